@@ -4,6 +4,100 @@
  */
 
 export interface paths {
+    "/.well-known/jwks.json": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns the public key of access tokens.
+         * @description With this JSON Web Key Set (RFC 7517) other services can check the signature of our access tokens.
+         */
+        get: operations["get_well_known_jwks_json"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/healthz": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Returns 200 while the process is running. */
+        get: operations["get_healthz"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/problems": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists all problem codes as a web page. */
+        get: operations["get_problems"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/problems/{code}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Explains a problem code on a web page.
+         * @description The member `type` of a problem response is the address of this page.
+         */
+        get: operations["get_problems_code"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/readyz": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns 200 while the node can serve requests.
+         * @description A load balancer should send requests to this node only while this is 200. While the node starts or shuts down, it is 503.
+         */
+        get: operations["get_readyz"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/auth/login": {
         parameters: {
             query?: never;
@@ -772,7 +866,7 @@ export interface paths {
         };
         /**
          * Opens the live channel.
-         * @description Connect with the WebSocket protocol and the subprotocol `resalehub.v1.json`. Send `hello`, then `subscribe` to `room:<id>`: you get the messages after `after_seq`, then new ones as they are posted. To continue after an interruption, connect with a new ticket and send `resume` with the last `seq` that you have of each channel.
+         * @description Connect with the WebSocket protocol and the subprotocol `resalehub.v1.json`. Send `hello`, then `subscribe` to `room:<id>`: you get the messages after `after_seq`, then new ones as they are posted. To continue after an interruption, connect with a new ticket and send `resume` with the last `seq` that you have of each channel. The channel `user` reports changes of your chat rooms, orders and cart; `listing:<id>` those of a listing.
          */
         get: operations["get_v1_ws"];
         put?: never;
@@ -837,11 +931,6 @@ export interface components {
                 code: string;
                 detail: string;
             }[];
-        };
-        capture_view: {
-            id: string;
-            amount: components["schemas"]["money"];
-            checkout_id: string;
         };
         cart_add_item_body_request: {
             /** Format: password */
@@ -918,33 +1007,8 @@ export interface components {
             expires_in: number;
         };
         empty_body_request: Record<string, never>;
-        entity_location: {
-            id: string;
-            partition: number;
-            leader: string | null;
-            replicas: string[];
-        };
         health_view: {
             status: string;
-        };
-        inspected: {
-            id: string;
-            kind: string;
-            version: number;
-            partition: number;
-            shown: unknown;
-            state: unknown;
-            timers: components["schemas"]["stored_timer"][];
-            events: components["schemas"]["inspected_event"][];
-            more: boolean;
-        };
-        inspected_event: {
-            version: number;
-            /** Format: date-time */
-            at: string;
-            by: string | null;
-            type: string;
-            fields: unknown;
         };
         key_set_view: {
             keys: components["schemas"]["key_view"][];
@@ -1014,16 +1078,6 @@ export interface components {
             amount: number;
             currency: string;
         };
-        node_summary: {
-            node: string;
-            state: string;
-            reachable: boolean;
-            region: string;
-            http: string;
-            admin: string;
-            leaders: number;
-            replicas: number;
-        };
         order_totals_view: {
             total: components["schemas"]["money"];
         };
@@ -1046,11 +1100,10 @@ export interface components {
             version: number;
             allowed_actions: string[];
         };
-        partition_summary: {
-            partition: number;
-            leader: string | null;
-            replicas: string[];
-            learners: string[];
+        page_position: {
+            next_cursor: string | null;
+            prev_cursor: string | null;
+            has_more: boolean;
         };
         person: {
             id: string;
@@ -1098,6 +1151,11 @@ export interface components {
             listing_id?: string | null;
             order_id?: string | null;
         };
+        room_page: {
+            data: components["schemas"]["room_view"][];
+            page: components["schemas"]["page_position"];
+            unread_total: number;
+        };
         room_post_body_request: {
             client_msg_id: string;
             text: string;
@@ -1122,17 +1180,9 @@ export interface components {
             token_type: string;
             expires_in: number;
         };
-        stored_timer: {
-            name: string;
-            /** Format: date-time */
-            due: string;
-        };
         ticket_view: {
             ticket: string;
             expires_in: number;
-        };
-        transfer_body_request: {
-            to: string;
         };
         user_address_body_request: {
             name: string;
@@ -1221,20 +1271,6 @@ export interface components {
             version: number;
             allowed_actions: string[];
         };
-        page_position: {
-            next_cursor: string | null;
-            prev_cursor: string | null;
-            has_more: boolean;
-        };
-        question_person: {
-            id: string;
-            display_name: string;
-        };
-        room_page: {
-            data: components["schemas"]["room_view"][];
-            page: components["schemas"]["page_position"];
-            unread_total: number;
-        };
     };
     responses: never;
     parameters: never;
@@ -1244,6 +1280,774 @@ export interface components {
 }
 export type $defs = Record<string, never>;
 export interface operations {
+    get_well_known_jwks_json: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The key set. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    /**
+                     * @example {
+                     *       "keys": [
+                     *         {
+                     *           "kty": "OKP",
+                     *           "crv": "Ed25519",
+                     *           "use": "sig",
+                     *           "alg": "EdDSA",
+                     *           "kid": "7fQ1",
+                     *           "x": "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo"
+                     *         }
+                     *       ]
+                     *     }
+                     */
+                    "application/json": components["schemas"]["key_set_view"];
+                };
+            };
+            /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description not_acceptable */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description rate_limited */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description internal */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description shard_unavailable, overloaded */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description deadline_exceeded */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_healthz: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The current state of the resource. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    /**
+                     * @example {
+                     *       "status": "ok"
+                     *     }
+                     */
+                    "application/json": components["schemas"]["health_view"];
+                };
+            };
+            /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unauthenticated */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description not_acceptable */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description internal */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description shard_unavailable, overloaded */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description deadline_exceeded */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_problems: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The text. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    /** @example <!doctype html><html lang="en">...</html> */
+                    "text/html": string;
+                };
+            };
+            /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unauthenticated */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description rate_limited */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description internal */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description shard_unavailable, overloaded */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description deadline_exceeded */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_problems_code: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A problem code, such as `rate_limited`. */
+                code: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The text. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    /** @example <!doctype html><html lang="en">...</html> */
+                    "text/html": string;
+                };
+            };
+            /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unauthenticated */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description not_found */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description rate_limited */
+            429: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description internal */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description shard_unavailable, overloaded */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description deadline_exceeded */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_readyz: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The current state of the resource. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    /**
+                     * @example {
+                     *       "status": "ready"
+                     *     }
+                     */
+                    "application/json": components["schemas"]["health_view"];
+                };
+            };
+            /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unauthenticated */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description not_acceptable */
+            406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description internal */
+            500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description shard_unavailable, overloaded */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description deadline_exceeded */
+            504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     post_v1_auth_login: {
         parameters: {
             query?: never;
@@ -1295,7 +2099,7 @@ export interface operations {
                     "application/json": components["schemas"]["session_view"] | components["schemas"]["cookie_session_view"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -1315,6 +2119,15 @@ export interface operations {
             };
             /** @description not_acceptable */
             406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description request_timeout */
+            408: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -1349,8 +2162,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -1376,8 +2216,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -1396,6 +2254,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -1439,7 +2306,7 @@ export interface operations {
                 };
                 content?: never;
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -1475,6 +2342,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description length_required */
             411: {
                 headers: {
@@ -1502,8 +2378,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -1529,8 +2432,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -1549,6 +2470,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -1617,7 +2547,7 @@ export interface operations {
                     "application/json": components["schemas"]["session_view"] | components["schemas"]["cookie_session_view"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -1653,6 +2583,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description length_required */
             411: {
                 headers: {
@@ -1680,8 +2619,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -1707,8 +2673,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -1727,6 +2711,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -1776,7 +2769,7 @@ export interface operations {
                     "application/json": components["schemas"]["user_session_list"];
                 };
             };
-            /** @description unknown_parameter, malformed_request, unexpected_body */
+            /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -1803,6 +2796,51 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description rate_limited */
             429: {
                 headers: {
@@ -1812,8 +2850,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -1832,6 +2888,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -1863,7 +2928,7 @@ export interface operations {
                 };
                 content?: never;
             };
-            /** @description unknown_parameter, malformed_request, unexpected_body */
+            /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -1908,8 +2973,53 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description version_conflict */
             412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -1926,8 +3036,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -1946,6 +3074,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -2020,7 +3157,7 @@ export interface operations {
                     "application/json": components["schemas"]["session_view"] | components["schemas"]["cookie_session_view"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, idempotency_key_required, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, idempotency_key_required, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -2031,6 +3168,15 @@ export interface operations {
             };
             /** @description not_acceptable */
             406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description request_timeout */
+            408: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -2074,8 +3220,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -2101,8 +3274,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -2121,6 +3312,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -2253,7 +3453,7 @@ export interface operations {
                     "application/json": components["schemas"]["cart_view"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -2271,8 +3471,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description forbidden */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description not_acceptable */
             406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description request_timeout */
+            408: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -2307,8 +3525,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -2334,8 +3579,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -2354,6 +3617,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -2434,7 +3706,7 @@ export interface operations {
                     "application/json": components["schemas"]["cart_view"];
                 };
             };
-            /** @description unknown_parameter, malformed_request, unexpected_body */
+            /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -2470,6 +3742,51 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description rate_limited */
             429: {
                 headers: {
@@ -2479,8 +3796,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -2499,6 +3834,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -2585,7 +3929,7 @@ export interface operations {
                     "application/json": components["schemas"]["cart_view"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, idempotency_key_required, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, idempotency_key_required, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -2630,6 +3974,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description insufficient_stock, invalid_transition, idempotency_in_progress, currency_mismatch */
             409: {
                 headers: {
@@ -2666,8 +4019,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -2693,8 +4073,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -2713,6 +4111,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -2798,7 +4205,7 @@ export interface operations {
                     "application/json": components["schemas"]["cart_view"];
                 };
             };
-            /** @description unknown_parameter, malformed_request, unexpected_body */
+            /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -2809,6 +4216,15 @@ export interface operations {
             };
             /** @description unauthenticated, token_expired, session_revoked */
             401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description forbidden */
+            403: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -2834,6 +4250,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description invalid_transition */
             409: {
                 headers: {
@@ -2852,6 +4277,42 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description rate_limited */
             429: {
                 headers: {
@@ -2861,8 +4322,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -2881,6 +4360,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -2975,7 +4463,7 @@ export interface operations {
                     "application/json": components["schemas"]["cart_view"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -2986,6 +4474,15 @@ export interface operations {
             };
             /** @description unauthenticated, token_expired, session_revoked */
             401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description forbidden */
+            403: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -3004,6 +4501,15 @@ export interface operations {
             };
             /** @description not_acceptable */
             406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description request_timeout */
+            408: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -3047,8 +4553,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -3074,8 +4607,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -3094,6 +4645,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -3144,7 +4704,7 @@ export interface operations {
                     "application/json": components["schemas"]["category_list"];
                 };
             };
-            /** @description unknown_parameter, malformed_request, unexpected_body */
+            /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -3162,6 +4722,51 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description rate_limited */
             429: {
                 headers: {
@@ -3171,8 +4776,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -3191,6 +4814,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -3271,7 +4903,6 @@ export interface operations {
                      *       ],
                      *       "page": {
                      *         "next_cursor": null,
-                     *         "prev_cursor": null,
                      *         "has_more": false
                      *       }
                      *     }
@@ -3280,13 +4911,12 @@ export interface operations {
                         data: components["schemas"]["checkout_view"][];
                         page: {
                             next_cursor: string | null;
-                            prev_cursor: string | null;
                             has_more: boolean;
                         };
                     };
                 };
             };
-            /** @description unknown_parameter, invalid_parameter, invalid_cursor, malformed_request, unexpected_body */
+            /** @description unknown_parameter, invalid_parameter, invalid_cursor, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -3313,8 +4943,53 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description cursor_expired */
             410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -3331,8 +5006,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -3351,6 +5044,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -3437,7 +5139,7 @@ export interface operations {
                     "application/json": components["schemas"]["checkout_view"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, idempotency_key_required, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, idempotency_key_required, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -3482,6 +5184,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description insufficient_stock, already_exists, invalid_transition, idempotency_in_progress, currency_mismatch */
             409: {
                 headers: {
@@ -3518,8 +5229,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -3545,8 +5283,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -3565,6 +5321,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -3661,7 +5426,7 @@ export interface operations {
                 };
                 content?: never;
             };
-            /** @description unknown_parameter, malformed_request, unexpected_body */
+            /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -3697,6 +5462,51 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description rate_limited */
             429: {
                 headers: {
@@ -3706,8 +5516,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -3726,6 +5554,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -3802,7 +5639,7 @@ export interface operations {
                     "application/json": components["schemas"]["checkout_view"];
                 };
             };
-            /** @description unknown_parameter, malformed_request, unexpected_body */
+            /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -3813,6 +5650,15 @@ export interface operations {
             };
             /** @description unauthenticated, token_expired, session_revoked */
             401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description forbidden */
+            403: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -3838,6 +5684,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description invalid_transition, reservation_expired, checkout_completed */
             409: {
                 headers: {
@@ -3856,6 +5711,42 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description rate_limited */
             429: {
                 headers: {
@@ -3865,8 +5756,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -3885,6 +5794,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -3983,7 +5901,7 @@ export interface operations {
                     "application/json": components["schemas"]["checkout_view"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, idempotency_key_required, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, idempotency_key_required, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -4037,6 +5955,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description insufficient_stock, invalid_transition, reservation_expired, idempotency_in_progress, price_changed, checkout_completed */
             409: {
                 headers: {
@@ -4073,8 +6000,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -4100,8 +6054,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -4129,6 +6101,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -4224,7 +6205,7 @@ export interface operations {
                     "application/json": components["schemas"]["checkout_view"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, idempotency_key_required, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, idempotency_key_required, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -4269,6 +6250,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description insufficient_stock, invalid_transition, reservation_expired, idempotency_in_progress, price_changed, checkout_completed */
             409: {
                 headers: {
@@ -4305,8 +6295,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -4332,8 +6349,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -4352,6 +6387,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -4453,7 +6497,7 @@ export interface operations {
                     };
                 };
             };
-            /** @description unknown_parameter, invalid_parameter, invalid_cursor, malformed_request, unexpected_body */
+            /** @description unknown_parameter, invalid_parameter, invalid_cursor, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -4480,8 +6524,53 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description cursor_expired */
             410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -4498,8 +6587,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -4518,6 +6625,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -4596,7 +6712,7 @@ export interface operations {
                     "application/json": components["schemas"]["listing_view"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, idempotency_key_required, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, idempotency_key_required, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -4625,6 +6741,15 @@ export interface operations {
             };
             /** @description not_acceptable */
             406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description request_timeout */
+            408: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -4668,8 +6793,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -4695,8 +6847,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -4715,6 +6885,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -4796,7 +6975,7 @@ export interface operations {
                 };
                 content?: never;
             };
-            /** @description unknown_parameter, malformed_request, unexpected_body */
+            /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -4832,6 +7011,51 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description rate_limited */
             429: {
                 headers: {
@@ -4841,8 +7065,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -4861,6 +7103,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -4920,7 +7171,7 @@ export interface operations {
                     "application/json": components["schemas"]["listing_view"];
                 };
             };
-            /** @description unknown_parameter, malformed_request, unexpected_body */
+            /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -4965,6 +7216,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description invalid_transition */
             409: {
                 headers: {
@@ -4983,6 +7243,42 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description rate_limited */
             429: {
                 headers: {
@@ -4992,8 +7288,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -5012,6 +7326,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -5098,7 +7421,7 @@ export interface operations {
                     "application/json": components["schemas"]["listing_view"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -5143,6 +7466,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description invalid_transition, currency_mismatch */
             409: {
                 headers: {
@@ -5179,8 +7511,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -5206,8 +7565,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -5226,6 +7603,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -5301,7 +7687,7 @@ export interface operations {
                     "application/json": components["schemas"]["listing_view"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -5346,6 +7732,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description invalid_transition */
             409: {
                 headers: {
@@ -5382,8 +7777,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -5409,8 +7831,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -5429,6 +7869,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -5508,7 +7957,7 @@ export interface operations {
                     "application/json": components["schemas"]["listing_view"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -5553,6 +8002,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description invalid_transition */
             409: {
                 headers: {
@@ -5589,8 +8047,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -5616,8 +8101,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -5636,6 +8139,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -5715,7 +8227,7 @@ export interface operations {
                     "application/json": components["schemas"]["listing_view"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -5760,6 +8272,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description invalid_transition */
             409: {
                 headers: {
@@ -5796,8 +8317,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -5823,8 +8371,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -5843,6 +8409,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -5918,7 +8493,7 @@ export interface operations {
                     };
                 };
             };
-            /** @description unknown_parameter, invalid_parameter, invalid_cursor, malformed_request, unexpected_body */
+            /** @description unknown_parameter, invalid_parameter, invalid_cursor, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -5954,8 +8529,53 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description cursor_expired */
             410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -5972,8 +8592,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -5992,6 +8630,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -6053,7 +8700,7 @@ export interface operations {
                     "application/json": components["schemas"]["question_view"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, idempotency_key_required, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, idempotency_key_required, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -6098,6 +8745,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description idempotency_in_progress */
             409: {
                 headers: {
@@ -6134,8 +8790,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -6161,8 +8844,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -6181,6 +8882,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -6260,7 +8970,7 @@ export interface operations {
                     "application/json": components["schemas"]["listing_view"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -6305,6 +9015,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description invalid_transition */
             409: {
                 headers: {
@@ -6341,8 +9060,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -6368,8 +9114,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -6388,6 +9152,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -6475,7 +9248,7 @@ export interface operations {
                     "application/json": components["schemas"]["listing_view"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, idempotency_key_required, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, idempotency_key_required, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -6520,6 +9293,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description insufficient_stock, invalid_transition, idempotency_in_progress */
             409: {
                 headers: {
@@ -6556,8 +9338,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -6583,8 +9392,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -6603,6 +9430,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -6666,7 +9502,7 @@ export interface operations {
                 };
                 content?: never;
             };
-            /** @description unknown_parameter, malformed_request, unexpected_body */
+            /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -6693,6 +9529,51 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description rate_limited */
             429: {
                 headers: {
@@ -6702,8 +9583,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -6722,6 +9621,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -6779,7 +9687,7 @@ export interface operations {
                     "application/json": components["schemas"]["user_view"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -6815,6 +9723,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description length_required */
             411: {
                 headers: {
@@ -6842,8 +9759,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -6869,8 +9813,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -6889,6 +9851,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -6951,7 +9922,7 @@ export interface operations {
                 };
                 content?: never;
             };
-            /** @description unknown_parameter, malformed_request, unexpected_body */
+            /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -6978,6 +9949,51 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description rate_limited */
             429: {
                 headers: {
@@ -6987,8 +10003,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -7007,6 +10041,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -7086,7 +10129,7 @@ export interface operations {
                     "application/json": components["schemas"]["user_address_view"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -7131,6 +10174,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description length_required */
             411: {
                 headers: {
@@ -7158,8 +10210,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -7185,8 +10264,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -7205,6 +10302,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -7245,7 +10351,7 @@ export interface operations {
                 };
                 content?: never;
             };
-            /** @description unknown_parameter, malformed_request, unexpected_body */
+            /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -7290,8 +10396,53 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description version_conflict */
             412: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -7308,8 +10459,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -7328,6 +10497,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -7429,7 +10607,7 @@ export interface operations {
                     };
                 };
             };
-            /** @description unknown_parameter, invalid_parameter, invalid_cursor, malformed_request, unexpected_body */
+            /** @description unknown_parameter, invalid_parameter, invalid_cursor, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -7456,8 +10634,53 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description cursor_expired */
             410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -7474,8 +10697,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -7494,6 +10735,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -7529,7 +10779,7 @@ export interface operations {
                 };
                 content?: never;
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -7565,6 +10815,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description length_required */
             411: {
                 headers: {
@@ -7592,8 +10851,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -7619,8 +10905,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -7639,6 +10943,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -7689,7 +11002,7 @@ export interface operations {
                     "application/json": components["schemas"]["user_seller_view"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -7725,6 +11038,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description length_required */
             411: {
                 headers: {
@@ -7752,8 +11074,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -7779,8 +11128,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -7799,6 +11166,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -7840,7 +11216,7 @@ export interface operations {
                     "application/json": Record<string, never>;
                 };
             };
-            /** @description unknown_parameter, malformed_request, unexpected_body */
+            /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -7858,6 +11234,51 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description rate_limited */
             429: {
                 headers: {
@@ -7867,8 +11288,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -7887,6 +11326,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -7971,7 +11419,6 @@ export interface operations {
                      *       ],
                      *       "page": {
                      *         "next_cursor": null,
-                     *         "prev_cursor": null,
                      *         "has_more": false
                      *       }
                      *     }
@@ -7980,13 +11427,12 @@ export interface operations {
                         data: components["schemas"]["order_view"][];
                         page: {
                             next_cursor: string | null;
-                            prev_cursor: string | null;
                             has_more: boolean;
                         };
                     };
                 };
             };
-            /** @description unknown_parameter, invalid_parameter, invalid_cursor, malformed_request, unexpected_body */
+            /** @description unknown_parameter, invalid_parameter, invalid_cursor, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -8013,8 +11459,53 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description cursor_expired */
             410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -8031,8 +11522,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -8051,6 +11560,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -8140,7 +11658,7 @@ export interface operations {
                 };
                 content?: never;
             };
-            /** @description unknown_parameter, malformed_request, unexpected_body */
+            /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -8176,6 +11694,51 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description rate_limited */
             429: {
                 headers: {
@@ -8185,8 +11748,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -8205,6 +11786,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -8264,7 +11854,7 @@ export interface operations {
                     "application/json": components["schemas"]["question_view"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -8309,6 +11899,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description invalid_transition */
             409: {
                 headers: {
@@ -8345,8 +11944,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -8372,8 +11998,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -8392,6 +12036,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -8468,7 +12121,7 @@ export interface operations {
                     "application/json": components["schemas"]["room_page"];
                 };
             };
-            /** @description unknown_parameter, invalid_parameter, invalid_cursor, malformed_request, unexpected_body */
+            /** @description unknown_parameter, invalid_parameter, invalid_cursor, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -8495,8 +12148,53 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description cursor_expired */
             410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -8513,8 +12211,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -8533,6 +12249,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -8631,7 +12356,7 @@ export interface operations {
                     "application/json": components["schemas"]["room_view"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, idempotency_key_required, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, idempotency_key_required, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -8676,6 +12401,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description idempotency_in_progress */
             409: {
                 headers: {
@@ -8712,8 +12446,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -8739,8 +12500,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -8759,6 +12538,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -8833,7 +12621,7 @@ export interface operations {
                 };
                 content?: never;
             };
-            /** @description unknown_parameter, malformed_request, unexpected_body */
+            /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -8869,6 +12657,51 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description rate_limited */
             429: {
                 headers: {
@@ -8878,8 +12711,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -8898,6 +12749,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -8949,7 +12809,6 @@ export interface operations {
                      *       ],
                      *       "page": {
                      *         "next_cursor": null,
-                     *         "prev_cursor": null,
                      *         "has_more": false
                      *       }
                      *     }
@@ -8958,13 +12817,12 @@ export interface operations {
                         data: components["schemas"]["room_message"][];
                         page: {
                             next_cursor: string | null;
-                            prev_cursor: string | null;
                             has_more: boolean;
                         };
                     };
                 };
             };
-            /** @description unknown_parameter, invalid_parameter, invalid_cursor, malformed_request, unexpected_body */
+            /** @description unknown_parameter, invalid_parameter, invalid_cursor, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -9000,8 +12858,53 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description cursor_expired */
             410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -9018,8 +12921,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -9038,6 +12959,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -9112,7 +13042,7 @@ export interface operations {
                     "application/json": components["schemas"]["room_message"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -9123,6 +13053,15 @@ export interface operations {
             };
             /** @description unauthenticated, token_expired, session_revoked */
             401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description forbidden */
+            403: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -9141,6 +13080,15 @@ export interface operations {
             };
             /** @description not_acceptable */
             406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description request_timeout */
+            408: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -9175,8 +13123,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -9202,8 +13177,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -9222,6 +13215,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -9298,7 +13300,7 @@ export interface operations {
                     "application/json": components["schemas"]["room_view"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -9309,6 +13311,15 @@ export interface operations {
             };
             /** @description unauthenticated, token_expired, session_revoked */
             401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description forbidden */
+            403: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -9327,6 +13338,15 @@ export interface operations {
             };
             /** @description not_acceptable */
             406: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description request_timeout */
+            408: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -9361,8 +13381,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -9388,8 +13435,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -9408,6 +13473,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -9465,7 +13539,7 @@ export interface operations {
                 };
                 content?: never;
             };
-            /** @description unknown_parameter, malformed_request, unexpected_body */
+            /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -9501,6 +13575,51 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description rate_limited */
             429: {
                 headers: {
@@ -9510,8 +13629,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -9530,6 +13667,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -9558,7 +13704,7 @@ export interface operations {
                 };
                 content?: never;
             };
-            /** @description unknown_parameter, invalid_parameter, malformed_request, unexpected_body */
+            /** @description unknown_parameter, invalid_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -9594,6 +13740,51 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description payload_too_large */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description upgrade_required */
             426: {
                 headers: {
@@ -9612,8 +13803,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -9632,6 +13841,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -9670,7 +13888,7 @@ export interface operations {
                     "application/json": components["schemas"]["ticket_view"];
                 };
             };
-            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, unexpected_body */
+            /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -9706,6 +13924,15 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description request_timeout */
+            408: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description length_required */
             411: {
                 headers: {
@@ -9733,8 +13960,35 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description uri_too_long */
+            414: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description unsupported_media */
             415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description expectation_failed */
+            417: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description misdirected_request */
+            421: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -9760,8 +14014,26 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
+            /** @description header_fields_too_large */
+            431: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
             /** @description internal */
             500: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description unsupported_transfer_coding */
+            501: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -9780,6 +14052,15 @@ export interface operations {
             };
             /** @description deadline_exceeded */
             504: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+            /** @description http_version_not_supported */
+            505: {
                 headers: {
                     [name: string]: unknown;
                 };
