@@ -12,18 +12,20 @@ set(RESALEHUB_SANITIZE "" CACHE STRING "Sanitizer: address, thread, or empty for
 find_package(Threads REQUIRED)
 find_program(MOLD mold)
 
-# The options of all targets. Targets that link resalehub_test_main are tests. They use -O1, which
-# compiles a quarter faster, but makes g++ 12 warn wrongly of uninitialised variables.
+# The options of all targets. Targets that link resalehub_test_main are tests. They are not
+# optimised, because compiling them takes much longer than running them.
 add_library(resalehub_flags INTERFACE)
 target_include_directories(resalehub_flags INTERFACE ${CMAKE_SOURCE_DIR})
 set(is_test $<OR:$<STREQUAL:$<TARGET_PROPERTY:NAME>,resalehub_test_main>,$<IN_LIST:resalehub_test_main,$<TARGET_PROPERTY:LINK_LIBRARIES>>>)
-set(optimisation -O$<IF:${is_test},1,2> -g1)
+set(optimisation -O$<IF:${is_test},0,2>)
 if(RESALEHUB_DEBUG)
   set(optimisation -O0 -g)
+elseif(RESALEHUB_SANITIZE)
+  set(optimisation -O$<IF:${is_test},0,1> -g1)
 endif()
 target_compile_options(resalehub_flags INTERFACE
   ${optimisation} -Wall -Wextra
-  $<${is_test}:-Wno-maybe-uninitialized> $<${is_test}:-Wno-missing-field-initializers>
+  $<${is_test}:-Wno-missing-field-initializers>
   -fno-omit-frame-pointer -fstack-protector-strong -D_GLIBCXX_ASSERTIONS)
 # BOOST_DISABLE_ASSERTS: clients can trigger assertions of Beast.
 target_compile_definitions(resalehub_flags INTERFACE
@@ -55,4 +57,8 @@ add_subdirectory(app)
 add_subdirectory(tests)
 add_subdirectory(bench)
 
-include(cmake/precompiled.cmake)  # last, because it needs the list of all targets
+# The debug build compiles each source by itself, so that it rebuilds quickly after an edit.
+if(NOT RESALEHUB_DEBUG)
+  include(cmake/unity.cmake)
+  use_unity_builds(${CMAKE_SOURCE_DIR})
+endif()

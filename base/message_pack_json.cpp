@@ -17,7 +17,7 @@ constexpr std::string_view hidden_value = "\"(hidden)\"";
 constexpr std::size_t entity_bytes = 22;
 constexpr std::size_t typed_id_bytes = 18;
 
-bool is_text(std::string_view bytes) {
+bool is_printable_text(std::string_view bytes) {
   const auto* at = reinterpret_cast<const utf8proc_uint8_t*>(bytes.data());
   auto left = static_cast<utf8proc_ssize_t>(bytes.size());
   while (left > 0) {
@@ -49,7 +49,7 @@ std::string text_of_typed_id(slot_number slot, const ulid& unique) {
 std::string id_or_hexadecimal(std::string_view packed_bytes, std::string_view bytes) {
   message_pack_reader again{packed_bytes};
   entity_id any;
-  if (bytes.size() == entity_bytes && packing::take_value(again, any) && is_text(any.kind.text()))
+  if (bytes.size() == entity_bytes && packing::take_value(again, any) && is_printable_text(any.kind.text()))
     return to_text(any);
   slot_number slot = 0;
   ulid unique{};
@@ -122,7 +122,7 @@ class printer {
   bool text(message_pack_reader& in) {
     std::string_view seen;
     if (!in.text(seen)) return false;
-    if (is_text(seen)) write_text(out_, seen);
+    if (is_printable_text(seen)) write_text(out_, seen);
     else write_text(out_, hexadecimal(seen));
     return true;
   }

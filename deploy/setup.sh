@@ -73,7 +73,7 @@ set_up_browser() {
   cmp -s tests/browser/requirements.txt $stamp && return
   install_missing $BROWSER_PACKAGES
   print_step "installing Playwright"
-  { python3 -m venv --clear --system-site-packages build/browser &&
+  { /usr/bin/python3 -m venv --clear --system-site-packages build/browser &&
     build/browser/bin/pip install --quiet --requirement tests/browser/requirements.txt; } \
     >build/browser.log 2>&1 || { tail -n 20 build/browser.log >&2; fail "see build/browser.log"; }
   cp tests/browser/requirements.txt $stamp
@@ -91,11 +91,9 @@ configure() {
   # All builds use the same Rust library and the same shop.
   [ "$folder" = build ] || options+=(-DRESALEHUB_CARGO_DIR="$PWD/build/cargo"
                                      -DRESALEHUB_WEB_DIR="$PWD/build/web")
-  # ccache only caches files that use precompiled headers if it is told to ignore these differences.
-  local launcher="env;CCACHE_SLOPPINESS=pch_defines,time_macros;ccache"
   print_step "configuring $folder"
   mkdir -p "$folder"
-  cmake -S . -B "$folder" -G Ninja -DCMAKE_CXX_COMPILER_LAUNCHER="$launcher" "${options[@]}" \
+  cmake -S . -B "$folder" -G Ninja -DCMAKE_CXX_COMPILER_LAUNCHER=ccache "${options[@]}" \
     >"$folder/configure.log" 2>&1 ||
     { tail -n 30 "$folder/configure.log" >&2; fail "cmake failed; see $folder/configure.log"; }
 }

@@ -218,6 +218,7 @@ def every_file_is_used(tree):
 
 
 BREAKABLE = "tests/simulation/CMakeLists.txt"
+BREAKABLE_FOLDERS = r"storage/|actors/runtime/|cluster/(node|raft)/"  # compiled again as a whole
 
 
 def a_planted_bug_is_compiled_into_simulation_breakable(tree):
@@ -225,7 +226,7 @@ def a_planted_bug_is_compiled_into_simulation_breakable(tree):
         if name == "base/bug.hpp" and not re.match(OUTSIDE, path):
             if not path.endswith(".cpp"):
                 yield f"{path}:1: a header with planted bugs would have to be compiled twice"
-            elif f"../../{path}\n" not in tree.get(BREAKABLE, ""):
+            elif not re.match(BREAKABLE_FOLDERS, path) and path not in tree.get(BREAKABLE, ""):
                 yield f"{path}:1: {BREAKABLE} does not compile it for simulation_breakable"
 
 

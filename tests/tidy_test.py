@@ -79,7 +79,7 @@ EXAMPLES = {
         [{"base/id.cpp": '#include "base/id.hpp"\n', "base/id.hpp": "int x;\n",
           "base/CMakeLists.txt": "add_library(a id.cpp)"}]),
     tidy.a_planted_bug_is_compiled_into_simulation_breakable: (
-        [{"storage/log_store.cpp": '#include "base/bug.hpp"\n', tidy.BREAKABLE: ""},
+        [{"actors/trade/cart.cpp": '#include "base/bug.hpp"\n', tidy.BREAKABLE: ""},
          {"storage/log_store.hpp": '#include "base/bug.hpp"\n',
           tidy.BREAKABLE: "  ../../storage/log_store.hpp\n"}],
         [{"storage/log_store.cpp": '#include "base/bug.hpp"\n',

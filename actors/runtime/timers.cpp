@@ -10,7 +10,7 @@
 
 namespace resalehub {
 namespace {
-constexpr instant never{INT64_MAX};
+constexpr instant never_due{INT64_MAX};
 }
 
 timers::timers(keys::partition_number partition, const host_ports& ports)
@@ -22,7 +22,7 @@ void timers::fire_due(instant now, const std::function<void(std::string, std::st
   if (now < next_due_ && !has_bug(bug::timer_early)) return;
   const auto prefix = keys::timer_prefix(partition_);
   std::vector<std::pair<std::string, std::string>> due;
-  instant following = never;
+  instant following = never_due;
   ports_.store->scan({family::queue, prefix, keys::after_prefix(prefix)},
                      [&](std::string_view key, std::string_view command) {
                        const auto at = keys::parse_timer(key).due;

@@ -1,10 +1,11 @@
 #include "cluster/network/link_acceptor.hpp"
 
-#include <boost/asio/as_tuple.hpp>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
 #include <boost/asio/use_awaitable.hpp>
 #include <utility>
+
+#include "cluster/network/as_error.hpp"
 
 namespace resalehub {
 namespace {
@@ -13,7 +14,6 @@ namespace asio = boost::asio;
 using asio::ip::tcp;
 using boost::system::error_code;
 
-constexpr asio::as_tuple_t<asio::use_awaitable_t<link_executor>> as_error{};
 /// Pause after a connection could not be accepted, for example because the process has too many
 /// open files.
 constexpr std::chrono::milliseconds pause_after_failure{100};

@@ -5,7 +5,6 @@
 #include <openssl/ssl.h>
 #include <openssl/x509.h>
 
-#include <boost/asio/as_tuple.hpp>
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
@@ -17,6 +16,7 @@
 #include <utility>
 
 #include "cluster/network/certificates.hpp"
+#include "cluster/network/as_error.hpp"
 
 namespace resalehub {
 namespace {
@@ -25,7 +25,6 @@ namespace asio = boost::asio;
 using asio::ip::tcp;
 using boost::system::error_code;
 
-constexpr asio::as_tuple_t<asio::use_awaitable_t<link_executor>> as_error{};
 /// Limit on the bytes that the kernel has accepted but not sent. Urgent messages have to wait for
 /// these bytes, so the limit is low.
 constexpr int kernel_unsent_bytes_max = 128 * 1024;

@@ -3,8 +3,8 @@
 namespace resalehub {
 namespace {
 
-constexpr std::size_t numbers_size = 24;
-constexpr std::size_t token_size_max = 512;
+constexpr std::size_t refresh_numbers_size = 24;
+constexpr std::size_t refresh_token_size_max = 512;
 
 }  // namespace
 
@@ -19,11 +19,11 @@ std::string issue_refresh_token(const secret_key& key, const session_claims& cla
 
 std::optional<session_claims> read_refresh_token(const secret_key& key, std::string_view token) {
   std::string message;
-  if (token.size() > token_size_max || !token.starts_with("rt_") ||
-      !verify_signed_text(key, token.substr(3), message) || message.size() < numbers_size)
+  if (token.size() > refresh_token_size_max || !token.starts_with("rt_") ||
+      !verify_signed_text(key, token.substr(3), message) || message.size() < refresh_numbers_size)
     return std::nullopt;
   const std::string_view all = message;
-  const auto user = id_from_text<user_id>(all.substr(numbers_size));
+  const auto user = id_from_text<user_id>(all.substr(refresh_numbers_size));
   if (!user) return std::nullopt;
   return session_claims{.user = *user,
                         .session = u64_at(all, 16),

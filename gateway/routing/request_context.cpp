@@ -41,7 +41,7 @@ namespace {
 
 /// Returns the last member "version" of an entity's JSON. No text of a user can look like it,
 /// because quotation marks in texts are escaped.
-std::optional<std::uint64_t> version_in(std::string_view json) {
+std::optional<std::uint64_t> version_in_json(std::string_view json) {
   constexpr std::string_view name = R"("version":)";
   const auto at = json.rfind(name);
   if (at == std::string_view::npos) return std::nullopt;
@@ -72,7 +72,7 @@ handler_result send_to_entity(request_context& context, kind_prefix kind, reques
 }
 
 void use_shown_version(request_context& context, answer& response) {
-  const auto shown = version_in(response.bytes);
+  const auto shown = version_in_json(response.bytes);
   if (!shown || *shown == response.version) return;
   response.version = *shown;
   context.is_version_exact = false;

@@ -1,7 +1,6 @@
 #include "gateway/server/http_server.hpp"
 
 #include <atomic>
-#include <boost/asio/as_tuple.hpp>
 #include <boost/asio/basic_socket_acceptor.hpp>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
@@ -12,6 +11,7 @@
 #include <utility>
 
 #include "gateway/server/http_session.hpp"
+#include "cluster/network/as_error.hpp"
 
 namespace resalehub {
 namespace {
@@ -23,7 +23,6 @@ using loop_timer =
     asio::basic_waitable_timer<std::chrono::steady_clock,
                                asio::wait_traits<std::chrono::steady_clock>, loop_executor>;
 
-constexpr asio::as_tuple_t<asio::use_awaitable_t<loop_executor>> as_error{};
 /// Wait after a failed accept: probably no file descriptor is free.
 constexpr milliseconds accept_error_pause{100};
 constexpr std::chrono::seconds files_check_every{5};

@@ -1,7 +1,6 @@
 #include "gateway/server/http_session.hpp"
 
 #include <array>
-#include <boost/asio/as_tuple.hpp>
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
@@ -13,13 +12,13 @@
 #include "gateway/server/request_target.hpp"
 #include "gateway/server/websocket_handshake.hpp"
 #include "gateway/server/websocket_session.hpp"
+#include "cluster/network/as_error.hpp"
 
 namespace resalehub {
 namespace {
 
 namespace asio = boost::asio;
 
-constexpr asio::as_tuple_t<asio::use_awaitable_t<loop_executor>> as_error{};
 /// When responses of this size are queued, write them.
 constexpr std::size_t queued_bytes_max = 64 * 1024;
 constexpr std::size_t body_read_bytes = 32 * 1024;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "gateway/server/ascii.hpp"
 #include "gateway/server/request_rules.hpp"
 
 namespace resalehub {
@@ -9,13 +10,6 @@ namespace {
 
 constexpr std::uint8_t size_digits_max = 16;  // hexadecimal digits of a 64-bit number
 
-int hex_value(char byte) {
-  if (byte >= '0' && byte <= '9') return byte - '0';
-  if (byte >= 'a' && byte <= 'f') return byte - 'a' + 10;
-  if (byte >= 'A' && byte <= 'F') return byte - 'A' + 10;
-  return -1;
-}
-bool is_blank(char byte) { return byte == ' ' || byte == '\t'; }
 bool may_be_quoted(char byte) {
   auto code = static_cast<unsigned char>(byte);
   return byte == '\t' || (code >= 0x20 && code != 0x7F);
@@ -101,7 +95,7 @@ void body_reader::scan_size(char byte) {
     remaining_ = 0;
     size_digits_ = 0;
   }
-  if (int digit = hex_value(byte); digit >= 0) {
+  if (int digit = ascii::hex_value(byte); digit >= 0) {
     if (++size_digits_ > size_digits_max)
       return refuse(code::malformed_chunk, "A chunk size has too many digits.");
     remaining_ = remaining_ << 4 | static_cast<std::uint64_t>(digit);
@@ -123,23 +117,23 @@ void body_reader::scan_extension(char byte) {
     return refuse(code::malformed_chunk, "The chunk extensions are too long.");
   switch (phase_) {
     case phase::extension_start:
-      if (is_blank(byte)) return;
+      if (ascii::is_blank(byte)) return;
       if (!is_token_byte(byte)) break;
       phase_ = phase::extension_name;
       return;
     case phase::extension_name:
       if (is_token_byte(byte)) return;
       if (byte == '=') phase_ = phase::extension_value_start;
-      else if (is_blank(byte)) phase_ = phase::extension_gap;
+      else if (ascii::is_blank(byte)) phase_ = phase::extension_gap;
       else end_extension(byte);
       return;
     case phase::extension_gap:
-      if (is_blank(byte)) return;
+      if (ascii::is_blank(byte)) return;
       if (byte != '=' && byte != ';') break;
       phase_ = byte == '=' ? phase::extension_value_start : phase::extension_start;
       return;
     case phase::extension_value_start:
-      if (is_blank(byte)) return;
+      if (ascii::is_blank(byte)) return;
       if (byte != '"' && !is_token_byte(byte)) break;
       phase_ = byte == '"' ? phase::extension_quoted : phase::extension_token;
       return;
@@ -171,7 +165,7 @@ void body_reader::scan_extension(char byte) {
 void body_reader::end_extension(char byte) {
   if (byte == '\r') phase_ = phase::size_feed;
   else if (byte == ';') phase_ = phase::extension_start;
-  else if (is_blank(byte)) phase_ = phase::extension_end;
+  else if (ascii::is_blank(byte)) phase_ = phase::extension_end;
   else refuse(code::malformed_chunk, "A chunk extension is malformed.");
 }
 

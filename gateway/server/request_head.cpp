@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "gateway/server/ascii.hpp"
 #include "gateway/server/request_rules.hpp"
 
 namespace resalehub {
@@ -27,8 +28,6 @@ constexpr auto byte_classes = make_byte_classes();
 bool is_allowed(char byte, std::uint8_t where) {
   return (byte_classes[static_cast<unsigned char>(byte)] & where) != 0;
 }
-bool is_blank(char byte) { return byte == ' ' || byte == '\t'; }
-bool is_digit(char byte) { return byte >= '0' && byte <= '9'; }
 
 // The parser accepts any digit in place of each 1, so that a wrong version gets an error of its
 // own.
@@ -157,7 +156,7 @@ void head_reader::scan_version(char byte) {
     phase_ = phase::line_feed;
   } else {
     char expected = version_pattern[version_digits_];
-    if (is_digit(expected) ? !is_digit(byte) : byte != expected)
+    if (ascii::is_digit(expected) ? !ascii::is_digit(byte) : byte != expected)
       return refuse(code::malformed_request, "The HTTP version is malformed.");
     if (version_digits_ == 5) version_major_ = byte;
     if (version_digits_ == 7) head_.version_minor = byte - '0';
@@ -189,7 +188,7 @@ void head_reader::start_field(char byte) {
     ++position_;
     return;
   }
-  if (is_blank(byte)) return refuse(code::malformed_request, "Folded headers are not supported.");
+  if (ascii::is_blank(byte)) return refuse(code::malformed_request, "Folded headers are not supported.");
   if (spans_.size() >= limits_.header_fields)
     return refuse(code::header_fields_too_large, "There are too many headers.");
   name_at_ = position_;
@@ -211,7 +210,7 @@ void head_reader::scan_name(std::string_view bytes) {
 void head_reader::scan_value(std::string_view bytes) {
   auto end = std::min(bytes.size(), limit_end());
   if (phase_ == phase::value_start) {
-    while (position_ < end && is_blank(bytes[position_])) ++position_;
+    while (position_ < end && ascii::is_blank(bytes[position_])) ++position_;
     if (position_ == end) return;
     value_at_ = position_;
     phase_ = phase::value;
@@ -229,7 +228,7 @@ void head_reader::scan_value(std::string_view bytes) {
 
 void head_reader::finish_value(std::string_view bytes) {
   auto end = position_ - 2;
-  while (end > value_at_ && is_blank(bytes[end - 1])) --end;
+  while (end > value_at_ && ascii::is_blank(bytes[end - 1])) --end;
   spans_.push_back({name_at_, name_size_, value_at_, end - value_at_, has_non_ascii_});
 }
 

@@ -3,34 +3,29 @@
 #include <algorithm>
 #include <array>
 
+#include "gateway/server/ascii.hpp"
+
 namespace resalehub {
 namespace {
 
 enum : std::uint8_t { in_path = 1, in_query = 2 };
 
-constexpr std::array<std::uint8_t, 256> make_byte_classes() {
-  std::array<std::uint8_t, 256> byte_classes{};
-  for (int byte = 0x21; byte <= 0x7E; ++byte) byte_classes[byte] = in_path | in_query;
-  for (char byte : std::string_view("\\^`{|}")) byte_classes[byte] = in_query;
-  for (char byte : std::string_view("\"<>#")) byte_classes[byte] = 0;
-  byte_classes['%'] = 0;  // accept_byte() handles escapes
-  return byte_classes;
+constexpr std::array<std::uint8_t, 256> make_target_byte_classes() {
+  std::array<std::uint8_t, 256> target_byte_classes{};
+  for (int byte = 0x21; byte <= 0x7E; ++byte) target_byte_classes[byte] = in_path | in_query;
+  for (char byte : std::string_view("\\^`{|}")) target_byte_classes[byte] = in_query;
+  for (char byte : std::string_view("\"<>#")) target_byte_classes[byte] = 0;
+  target_byte_classes['%'] = 0;  // accept_byte() handles escapes
+  return target_byte_classes;
 }
-constexpr auto byte_classes = make_byte_classes();
+constexpr auto target_byte_classes = make_target_byte_classes();
 
-int hex_value(unsigned char byte) {
-  if (byte >= '0' && byte <= '9') return byte - '0';
-  if (byte >= 'a' && byte <= 'f') return byte - 'a' + 10;
-  if (byte >= 'A' && byte <= 'F') return byte - 'A' + 10;
-  return -1;
-}
 
-bool is_digit(char byte) { return byte >= '0' && byte <= '9'; }
 char lower(char byte) { return byte >= 'A' && byte <= 'Z' ? static_cast<char>(byte + 32) : byte; }
 bool is_letter(char byte) { return lower(byte) >= 'a' && lower(byte) <= 'z'; }
 
 bool is_port(std::string_view text) {
-  if (text.size() > 5 || !std::all_of(text.begin(), text.end(), is_digit)) return false;
+  if (text.size() > 5 || !std::all_of(text.begin(), text.end(), ascii::is_digit)) return false;
   unsigned value = 0;
   for (char digit : text) value = value * 10 + static_cast<unsigned>(digit - '0');
   return value <= 65535;
@@ -39,7 +34,7 @@ bool is_port(std::string_view text) {
 bool is_host_name(std::string_view host) {
   return !host.empty() && host.size() <= 255 &&
          std::all_of(host.begin(), host.end(), [](char byte) {
-           return is_letter(byte) || is_digit(byte) || byte == '-' || byte == '.' || byte == '_';
+           return is_letter(byte) || ascii::is_digit(byte) || byte == '-' || byte == '.' || byte == '_';
          });
 }
 
@@ -48,7 +43,7 @@ bool is_ipv6_literal(std::string_view host) {
   auto inside = host.substr(1, host.size() - 2);
   return std::count(inside.begin(), inside.end(), ':') >= 2 &&
          std::all_of(inside.begin(), inside.end(), [](char byte) {
-           return hex_value(static_cast<unsigned char>(byte)) >= 0 || byte == ':' || byte == '.';
+           return ascii::hex_value(static_cast<unsigned char>(byte)) >= 0 || byte == ':' || byte == '.';
          });
 }
 
@@ -69,7 +64,7 @@ std::size_t target_scan::validate_next(std::string_view bytes) {
 
 bool target_scan::accept_byte(unsigned char byte) {
   if (escape_digits_ > 0) {
-    int digit = hex_value(byte);
+    int digit = ascii::hex_value(byte);
     if (digit < 0) return false;
     escape_value_ = static_cast<std::uint8_t>(escape_value_ << 4 | digit);
     return --escape_digits_ > 0 || (escape_value_ != 0 && escaped_.validate_next(escape_value_));
@@ -81,7 +76,7 @@ bool target_scan::accept_byte(unsigned char byte) {
   }
   if (!escaped_.at_character_boundary()) return false;
   if (byte == '?') in_query_ = true;
-  return (byte_classes[byte] & (in_query_ ? in_query : in_path)) != 0;
+  return (target_byte_classes[byte] & (in_query_ ? in_query : in_path)) != 0;
 }
 
 // -- forms ---

@@ -1,7 +1,6 @@
 #include "gateway/server/websocket_session.hpp"
 
 #include <array>
-#include <boost/asio/as_tuple.hpp>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
 #include <boost/asio/post.hpp>
@@ -16,6 +15,7 @@
 
 #include "base/utf8.hpp"
 #include "gateway/server/websocket_transport.hpp"
+#include "cluster/network/as_error.hpp"
 
 namespace resalehub {
 namespace {
@@ -25,7 +25,6 @@ namespace beast = boost::beast;
 using websocket = beast::websocket::stream<websocket_transport, false>;
 using boost::system::error_code;
 
-constexpr asio::as_tuple_t<asio::use_awaitable_t<loop_executor>> as_error{};
 /// Stop encoding messages for one write at this size.
 constexpr std::size_t write_bytes_max = 64 * 1024;
 constexpr std::size_t idle_buffer_bytes_max = 4 * 1024;

@@ -78,27 +78,16 @@ target_link_libraries(resalehub_simulated_cluster
 add_executable(simulation broken_variant_runner.cpp)
 target_link_libraries(simulation PRIVATE resalehub_simulation_main resalehub_simulated_cluster)
 
-# The same program with the broken variants of the product (base/bug.hpp). The sources that contain
-# variants are compiled again with RESALEHUB_BROKEN_VARIANTS. As they are part of the program
-# itself, the linker does not take them from the libraries.
-add_executable(simulation_breakable
-  broken_variant_runner.cpp
-  ../../actors/catalog/listing.cpp
-  ../../actors/runtime/commit_rows.cpp
-  ../../actors/runtime/entity_actor.cpp
-  ../../actors/runtime/entity_cache.cpp
-  ../../actors/runtime/entity_host.cpp
-  ../../actors/runtime/outbox.cpp
-  ../../actors/runtime/scan_queue.cpp
-  ../../actors/runtime/timers.cpp
-  ../../cluster/node/partition_actor.cpp
-  ../../cluster/node/request_forwarder.cpp
-  ../../cluster/raft/replica.cpp
-  ../../cluster/raft/snapshot_receiver.cpp
-  ../../storage/log_store.cpp
-  ../../storage/partition_snapshot.cpp
-  ../../storage/state_store.cpp
-)
+# The same program with the broken variants of the product (base/bug.hpp). The libraries that
+# contain variants are compiled again with RESALEHUB_BROKEN_VARIANTS. As their sources are part of
+# the program itself, the linker takes nothing from these libraries.
+add_executable(simulation_breakable broken_variant_runner.cpp ../../actors/catalog/listing.cpp)
+foreach(library IN ITEMS resalehub_storage resalehub_runtime resalehub_cluster)
+  get_target_property(sources ${library} SOURCES)
+  get_target_property(folder ${library} SOURCE_DIR)
+  list(TRANSFORM sources PREPEND ${folder}/)
+  target_sources(simulation_breakable PRIVATE ${sources})
+endforeach()
 target_link_libraries(simulation_breakable
   PRIVATE resalehub_simulation_main resalehub_simulated_cluster)
 target_compile_definitions(simulation_breakable PRIVATE RESALEHUB_BROKEN_VARIANTS)

@@ -28,7 +28,6 @@ namespace {
 
 constexpr std::uint32_t carts_max = 2;
 constexpr std::uint32_t items_per_client = 8;
-const currency euro = *currency::from_text("EUR");
 
 class cart_workload final : public client_workload {
  public:

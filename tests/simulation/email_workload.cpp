@@ -13,8 +13,6 @@ namespace {
 
 constexpr std::uint32_t addresses_max = 12;
 constexpr virtual_ns address_every = 4 * second_ns;
-/// Longer than the longest retry delay of an outbox.
-constexpr virtual_ns delivery_limit_ns = 45 * second_ns;
 
 class email_workload final : public client_workload {
  public:

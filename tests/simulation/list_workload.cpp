@@ -17,7 +17,6 @@ namespace {
 
 constexpr std::uint32_t page = 4;
 constexpr std::uint32_t listings_of_a_client = 12;
-constexpr std::uint32_t everything = 1'000'000;
 /// How far lists that are merged from all partitions may lag behind. Faults that delay a replica
 /// increase the lag, because it does not know that its leader has committed more.
 constexpr virtual_ns lag_ns_max = 2 * second_ns;
@@ -241,7 +240,7 @@ class list_workload final : public client_workload {
 
   std::string difference(machine_number at, const walk& what) {
     auto request = page_of(what);
-    request.limit = everything;
+    request.limit = all_rows;
     std::set<listing_id> there;
     for (const auto& row : rows_of(at, request))
       if (const auto id = row_key::id_at_end<listing_id>(row.key)) there.insert(*id);

@@ -16,8 +16,6 @@ using namespace accounts;
 
 constexpr std::uint32_t accounts_max = 6;
 constexpr std::int64_t initial_balance = 1'000'000;
-/// Longer than the longest retry delay of an outbox.
-constexpr virtual_ns delivery_limit_ns = 45 * second_ns;
 
 class outbox_workload final : public client_workload {
  public:

@@ -11,8 +11,6 @@
 namespace resalehub::simulation {
 namespace {
 
-/// Longer than the longest retry delay of an outbox.
-constexpr virtual_ns delivery_limit_ns = 45 * second_ns;
 const user_id seller{1, derive_ulid("seller of questions")};
 
 class question_workload final : public client_workload {

@@ -19,8 +19,7 @@ namespace resalehub::simulation {
 namespace {
 
 constexpr std::uint32_t rooms_max = 2;
-constexpr std::uint32_t page = 20;
-constexpr std::uint32_t everything = 1'000'000;
+constexpr std::uint32_t messages_per_page = 20;
 
 class room_workload final : public client_workload {
  public:
@@ -128,7 +127,7 @@ class room_workload final : public client_workload {
 
   void read_next_page(std::uint32_t client, simulated_room& one) {
     const auto acknowledged = one.acknowledged;
-    list(rows_after(one, one.read[client], page),
+    list(rows_after(one, one.read[client], messages_per_page),
          [this, client, &one, acknowledged](const client_rows& response) {
            if (response && *response) check_page(client, one, **response, acknowledged);
            schedule_next(client);
@@ -145,7 +144,7 @@ class room_workload final : public client_workload {
                                           " after " + std::to_string(read));
       read = *seq;
     }
-    if (rows.size() < page && read < acknowledged)
+    if (rows.size() < messages_per_page && read < acknowledged)
       report_violation("C3", "a reader got only the messages up to " + std::to_string(read) +
                                  ", but " + std::to_string(acknowledged) + " was acknowledged");
   }
@@ -153,7 +152,7 @@ class room_workload final : public client_workload {
   // -- final checks -------------------------------------------------------------------------------
 
   void check_messages(simulated_room& one) {
-    const auto rows = rows_of(1, rows_after(one, 0, everything));
+    const auto rows = rows_of(1, rows_after(one, 0, all_rows));
     std::set<std::string> seen;
     for (const auto& row : rows) {
       const auto message = from_json<room::message>(row.value);

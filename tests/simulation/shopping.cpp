@@ -10,9 +10,7 @@
 namespace resalehub::simulation {
 namespace {
 
-const currency euro = *currency::from_text("EUR");
 constexpr std::int64_t price_minor_max = 10'000;
-constexpr retry_policy setup_retries{.timeout_ms = 300'000};
 /// For requests that wait for other entities.
 constexpr retry_policy checkout_retries{.timeout_ms = 20'000};
 

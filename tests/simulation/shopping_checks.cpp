@@ -15,7 +15,6 @@ namespace {
 constexpr virtual_ns list_lag_ns = 30 * second_ns;
 /// For purchases that the check itself cancels.
 constexpr virtual_ns cancel_limit_ns = 20 * second_ns;
-constexpr std::uint32_t everything = 1'000'000;
 
 bool has_ended(checkout::phase now) {
   switch (now) {
@@ -137,7 +136,7 @@ void shopping::check_phases(const purchase& one) {
 void shopping::read_captures() {
   scan request;
   request.index = sandbox_charge::captures_index;
-  request.limit = everything;
+  request.limit = all_rows;
   for (const auto& row : rows_of(any_machine(), request)) {
     sandbox_charge::capture_row capture;
     if (!unpack(row.value, capture)) return report_violation("P4", "a capture cannot be read");
@@ -230,7 +229,7 @@ void shopping::check_stock(const item& one) {
 std::string shopping::describe_missing_sales() {
   std::set<order_id> all;
   scan request;
-  request.limit = everything;
+  request.limit = all_rows;
   for (const auto& seller : sellers_) {
     request.index = user::sales_index(seller);
     request.slot = seller.slot;

@@ -11,12 +11,10 @@
 namespace resalehub::simulation {
 namespace {
 
-const currency euro = *currency::from_text("EUR");
 constexpr milliseconds hold_time{40'000};
 /// The longest retry delay of an outbox comes on top of the reservation.
 constexpr virtual_ns release_limit_ns = 90 * second_ns;
-constexpr retry_policy setup_retries{.timeout_ms = 300'000};
-constexpr retry_policy checkout_retries{.timeout_ms = 30'000};
+constexpr retry_policy takeover_retries{.timeout_ms = 30'000};
 
 class takeover_workload final : public client_workload {
  public:
@@ -109,7 +107,7 @@ class takeover_workload final : public client_workload {
           if (random_.chance(500'000)) pay_without_waiting(client, id);
           schedule_next(client);
         },
-        checkout_retries);
+        takeover_retries);
   }
 
   /// The payment never succeeds. The client begins its next checkout while it may still run.
@@ -119,7 +117,7 @@ class takeover_workload final : public client_workload {
     send(
         command_of<checkout::command>(id, shoppers_[client].buyer,
                                       checkout::complete{method, hold_time}, fresh_key()),
-        [](const client_response&) {}, checkout_retries);
+        [](const client_response&) {}, takeover_retries);
   }
 
   /// Returns whether the client continues. After a request without a response it stops: that

@@ -10,6 +10,7 @@
 #include <memory>
 #include <string>
 
+#include "base/money.hpp"
 #include "tests/simulation/simulated_cluster.hpp"
 
 namespace resalehub::simulation {
@@ -35,6 +36,14 @@ struct retry_policy {
   std::int64_t pause_ms = 100;
   machine_number machine = 0;  ///< send all attempts to this one; 0: to random ones
 };
+/// For the requests that prepare a workload: they must succeed, whatever faults occur.
+constexpr retry_policy setup_retries{.timeout_ms = 300'000};
+/// Longer than the longest retry delay of an outbox.
+constexpr virtual_ns delivery_limit_ns = 45 * second_ns;
+/// A page size that no list reaches.
+constexpr std::uint32_t all_rows = 1'000'000;
+inline const currency euro = *currency::from_text("EUR");
+
 struct client_context {
   simulated_cluster& cluster;
   random_stream& random;

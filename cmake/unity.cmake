@@ -1,0 +1,34 @@
+# Unity builds: the sources of a target that lie in the same folder are compiled as one file. Most
+# of the compiler's time goes into templates of Asio, CAF and the standard library, which it then
+# instantiates once per folder. So two sources in a folder must not use the same file-local name.
+
+function(compile_folders_as_units target)
+  get_target_property(sources ${target} SOURCES)
+  get_target_property(base ${target} SOURCE_DIR)
+  foreach(source IN LISTS sources)
+    cmake_path(ABSOLUTE_PATH source BASE_DIRECTORY ${base} NORMALIZE)
+    cmake_path(GET source PARENT_PATH folder)
+    cmake_path(GET folder FILENAME group)
+    set_source_files_properties(${source} TARGET_DIRECTORY ${target}
+                                PROPERTIES UNITY_GROUP ${group})
+  endforeach()
+  set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
+  # g++ takes an included source for a header, in which file-local types would be a mistake.
+  target_compile_options(${target} PRIVATE -Wno-subobject-linkage)
+endfunction()
+
+# Applies to the targets in and below `folder`, except those that set UNITY_BUILD themselves.
+function(use_unity_builds folder)
+  get_property(targets DIRECTORY ${folder} PROPERTY BUILDSYSTEM_TARGETS)
+  foreach(target IN LISTS targets)
+    get_target_property(type ${target} TYPE)
+    get_property(has_own_setting TARGET ${target} PROPERTY UNITY_BUILD SET)
+    if(type MATCHES "EXECUTABLE|STATIC_LIBRARY" AND NOT has_own_setting)
+      compile_folders_as_units(${target})
+    endif()
+  endforeach()
+  get_property(subfolders DIRECTORY ${folder} PROPERTY SUBDIRECTORIES)
+  foreach(subfolder IN LISTS subfolders)
+    use_unity_builds(${subfolder})
+  endforeach()
+endfunction()
