@@ -18,7 +18,7 @@ BOOST_DESCRIBE_STRUCT(problem_response, (),
 
 constexpr std::size_t response_bytes_max = 64u << 20;
 
-problem problem_from(const client_response& response) {
+problem problem_from_response(const client_response& response) {
   const auto body = from_json<problem_response>(response.body);
   problem out{code::internal, "the node answered " + std::to_string(response.status)};
   if (!body) return out;
@@ -47,7 +47,7 @@ result<std::string> admin_client::send(const admin_request& request) {
                                 .timeout = options_.timeout,
                                 .response_bytes_max = response_bytes_max});
     if (response && response->status < 400) return std::move(response->body);
-    if (response) return problem_from(*response);
+    if (response) return problem_from_response(*response);
     last_error.detail = "no answer from " + address + ": " + response.problem().detail;
   }
   return last_error;
@@ -118,7 +118,7 @@ result<parsed_json<node_summary>> admin_client::remove_dead_node(const std::stri
   return fetch<node_summary>({"DELETE", path_of_node(node) + "?dead=1", ""});
 }
 
-result<parsed_json<partition_summary>> admin_client::start_transfer(std::uint32_t partition,
+result<parsed_json<partition_summary>> admin_client::start_leader_transfer(std::uint32_t partition,
                                                                     const std::string& node) {
   const auto path = "/admin/partitions/" + std::to_string(partition) + "/transfer";
   return fetch<partition_summary>({"POST", path, to_json(transfer_body{{node}})});

@@ -48,7 +48,7 @@ class admin_client {
   result<parsed_json<node_summary>> remove_drained_node(const std::string& node);
   result<parsed_json<node_summary>> remove_dead_node(const std::string& node);
   /// Starts to make `node` the leader of the partition. Returns before it leads.
-  result<parsed_json<partition_summary>> start_transfer(std::uint32_t partition,
+  result<parsed_json<partition_summary>> start_leader_transfer(std::uint32_t partition,
                                                         const std::string& node);
 
  private:

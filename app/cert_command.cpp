@@ -5,7 +5,7 @@
 namespace resalehub {
 namespace {
 
-int print_files(const result<certificate_files>& files) {
+int print_certificate_paths(const result<certificate_files>& files) {
   if (!files) return print_error(files.problem().detail);
   return print("wrote " + files->certificate + " and " + files->key);
 }
@@ -14,12 +14,13 @@ int print_files(const result<certificate_files>& files) {
 
 int run_cert_init(const cert_options& options, const clock_port& clock, entropy_port& entropy) {
   const validity valid{.from = clock.now(), .days = options.authority_days};
-  return print_files(make_authority(options.folder, valid, entropy));
+  return print_certificate_paths(make_authority(options.folder, valid, entropy));
 }
 
 int run_cert_node(const cert_options& options, const clock_port& clock, entropy_port& entropy) {
   const validity valid{.from = clock.now(), .days = options.node_days};
-  return print_files(make_node_certificate(options.folder, options.node_name, valid, entropy));
+  return print_certificate_paths(make_node_certificate(options.folder, options.node_name, valid,
+      entropy));
 }
 
 }  // namespace resalehub

@@ -11,7 +11,7 @@
 namespace resalehub {
 
 struct cert_options {
-  std::string folder;     ///< contains the authority's certificate and key
+  std::string folder;     ///< folder with the certificate authority's certificate and key
   std::string node_name;  ///< the node to certify; only for `cert node`
   std::int64_t authority_days = resalehub::authority_days;
   std::int64_t node_days = resalehub::node_days;

@@ -60,7 +60,7 @@ void add_node_flags(CLI::App& command, const options& defaults, flags& into) {
         .add_option_function<std::string>(
             "--" + name,
             [&into, name](const std::string& text) { into.given.emplace_back(name, text); },
-            std::string{one->sentence()} + default_text)
+            std::string{one->help_text()} + default_text)
         ->type_name("VALUE")
         ->group("Options");
   }
@@ -139,8 +139,8 @@ void add_cert_commands(CLI::App& app, command_line& into) {
 
 // -- ctl ------------------------------------------------------------------------------------------
 
-/// Checks a name or an id, which becomes part of a URL. Returns an error text, or an empty text if
-/// it is valid, as CLI11 requires.
+/// Checks a node name or an entity id, which becomes part of a URL. Returns an error text, or an
+/// empty text if it is valid, as CLI11 requires.
 std::string check_url_part(const std::string& text) {
   const bool is_valid = std::all_of(text.begin(), text.end(), [](unsigned char c) {
     return c > ' ' && c < 127 && c != '/' && c != '?' && c != '#' && c != '%';
@@ -217,7 +217,7 @@ std::optional<int> parse_command_line(int count, const char* const* words, comma
   add_cert_commands(app, into);
   add_ctl_command(app, defaults, into);
   try {
-    app.parse(count, const_cast<char**>(words));  // CLI11 does not change the words
+    app.parse(count, const_cast<char**>(words));  // CLI11 does not modify the arguments
     return std::nullopt;
   } catch (const CLI::Success& help) {
     return app.exit(help);

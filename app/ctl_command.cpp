@@ -16,12 +16,14 @@ namespace resalehub {
 namespace {
 
 constexpr milliseconds poll_interval{1000};
-constexpr int drain_failures_max = 30;  ///< `drain` gives up after more failed polls in a row
+/// `ctl drain` gives up when more than this many polls in a row have failed.
+constexpr int drain_failures_max = 30;
 /// Time between two checks of who leads the partition. It is short, because the cluster may soon
 /// move the leadership again to balance the nodes.
 constexpr milliseconds transfer_poll_interval{50};
 constexpr int transfer_polls_max = 300;
-constexpr milliseconds metrics_timeout{1500};  ///< short: one hanging node must not stop `top`
+/// The timeout is short, so that one hanging node does not block `ctl top`.
+constexpr milliseconds metrics_timeout{1500};
 
 int print_refusal(const std::string& reason) { return print_error(reason, exit_refused); }
 
@@ -80,11 +82,11 @@ class ctl_command {
   int list_partitions();
   int locate_entity();
   int inspect_entity();
-  int drain();
+  int drain_node();
   int wait_for_drain();
-  int transfer();
-  int wait_for_transfer();
-  int top();
+  int transfer_leader();
+  int wait_for_new_leader();
+  int run_top();
   std::vector<top_row> measure_nodes(const std::vector<node_summary>& nodes);
 
   int print_node(const result<parsed_json<node_summary>>& node);
@@ -103,13 +105,13 @@ int ctl_command::run() {
     case ctl_action::partitions: return list_partitions();
     case ctl_action::where: return locate_entity();
     case ctl_action::inspect: return inspect_entity();
-    case ctl_action::drain: return drain();
+    case ctl_action::drain: return drain_node();
     case ctl_action::keep: return print_node(cluster_.cancel_drain(name));
     case ctl_action::remove:
       return print_node(options_.dead ? cluster_.remove_dead_node(name)
                                       : cluster_.remove_drained_node(name));
-    case ctl_action::transfer: return transfer();
-    case ctl_action::top: return top();
+    case ctl_action::transfer: return transfer_leader();
+    case ctl_action::top: return run_top();
   }
   return exit_usage_error;
 }
@@ -157,7 +159,7 @@ int ctl_command::inspect_entity() {
 
 // -- change ---------------------------------------------------------------------------------------
 
-int ctl_command::drain() {
+int ctl_command::drain_node() {
   const auto started = cluster_.start_drain(options_.name);
   if (!started) return print_refusal(started.problem().detail);
   return wait_for_drain();
@@ -188,13 +190,13 @@ int ctl_command::wait_for_drain() {
   return print_refusal("no node answers; the cluster continues the drain when it can");
 }
 
-int ctl_command::transfer() {
-  const auto started = cluster_.start_transfer(options_.partition, options_.name);
+int ctl_command::transfer_leader() {
+  const auto started = cluster_.start_leader_transfer(options_.partition, options_.name);
   if (!started) return print_refusal(started.problem().detail);
-  return wait_for_transfer();
+  return wait_for_new_leader();
 }
 
-int ctl_command::wait_for_transfer() {
+int ctl_command::wait_for_new_leader() {
   const auto partition = std::to_string(options_.partition);
   for (int polls = 0; polls <= transfer_polls_max; ++polls) {
     const auto partitions = cluster_.partitions();
@@ -212,7 +214,7 @@ int ctl_command::wait_for_transfer() {
 
 // -- top ------------------------------------------------------------------------------------------
 
-int ctl_command::top() {
+int ctl_command::run_top() {
   const bool is_terminal = isatty(STDOUT_FILENO) != 0 && !options_.json;
   const std::string clear_screen = is_terminal ? "\x1b[H\x1b[2J" : "";
   // A rate needs two samples, so the first round prints no table.

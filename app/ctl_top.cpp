@@ -20,7 +20,7 @@ std::optional<double> parse_number(std::string_view text) {
 }
 
 /// Returns the upper bound of a histogram bucket, which Prometheus writes as the label `le`.
-std::optional<double> bucket_bound(std::string_view labels) {
+std::optional<double> parse_bucket_bound(std::string_view labels) {
   constexpr std::string_view name = "le=\"";
   const auto at = labels.find(name);
   if (at == std::string_view::npos) return std::nullopt;
@@ -59,7 +59,7 @@ metrics_sample parse_metrics(std::string_view text, std::int64_t taken_us) {
     for (const auto& [known, into] : metrics)
       if (name == known) *into = static_cast<std::int64_t>(*value);
     if (!name.starts_with(latency_metric)) continue;
-    if (const auto bound = bucket_bound(name))  // a line is for one route; add up all routes
+    if (const auto bound = parse_bucket_bound(name))  // sum the latency buckets of all routes
       out.requests_by_latency[*bound] += static_cast<std::int64_t>(*value);
   }
   return out;

@@ -22,11 +22,13 @@ namespace {
 
 namespace files = std::filesystem;
 
-/// Add these to a node's public port to get its admin port and its port for other nodes.
+/// Add these offsets to a node's public port to get its admin port and its port for other nodes.
 constexpr int admin_offset = 1000;
 constexpr int links_offset = -1000;
 
-problem refusal(std::string sentence) { return {code::internal, std::move(sentence)}; }
+problem cluster_folder_problem(std::string sentence) {
+  return {code::internal, std::move(sentence)};
+}
 
 std::string loopback_address(int port) { return "127.0.0.1:" + std::to_string(port); }
 
@@ -47,7 +49,7 @@ result<std::optional<local_cluster>> local_cluster::read(const std::string& fold
   text << std::ifstream(path).rdbuf();
   const auto content = from_json<local_cluster_file>(text.str());
   if (!content || content->http_base < 1 || content->http_base > UINT16_MAX)
-    return refusal("The file " + path + " is damaged.");
+    return cluster_folder_problem("The file " + path + " is damaged.");
   local_cluster found(absolute, static_cast<std::uint16_t>(content->http_base));
   found.nodes_ = content->nodes;
   return std::optional<local_cluster>(std::move(found));
@@ -57,14 +59,15 @@ result<local_cluster> local_cluster::create(const std::string& folder, std::uint
                                             instant now, entropy_port& entropy) {
   local_cluster created(absolute_path(folder), http_base);
   std::error_code error;
-  files::create_directories(created.certificates(), error);
+  files::create_directories(created.certificates_folder(), error);
   if (error)
-    return refusal("The folder " + created.folder_ + " cannot be created: " + error.message() +
+    return cluster_folder_problem("The folder " + created.folder_ + " cannot be created: " +
+        error.message() +
                    ".");
-  // The authority exists already if an earlier attempt failed after this step.
-  if (!files::exists(created.certificates() + "/ca.pem", error)) {
+  // The certificate authority exists already if an earlier attempt failed after this step.
+  if (!files::exists(created.certificates_folder() + "/ca.pem", error)) {
     const validity valid{.from = now, .days = authority_days};
-    auto authority = make_authority(created.certificates(), valid, entropy);
+    auto authority = make_authority(created.certificates_folder(), valid, entropy);
     if (!authority) return std::move(authority).problem();
   }
   return created;
@@ -74,7 +77,8 @@ result<local_node> local_cluster::add_node(instant now, entropy_port& entropy) {
   const auto count = static_cast<int>(nodes_.size());
   const auto http = http_base_ + count;
   if (http + admin_offset > UINT16_MAX || http + links_offset < 1)
-    return refusal("There are no ports left for another node. The first port, --http-base, is " +
+    return cluster_folder_problem(
+        "There are no ports left for another node. The first port, --http-base, is " +
                    std::to_string(http_base_) + ".");
   const auto name = "n" + std::to_string(count + 1);
   const local_node added{.node = name,
@@ -83,9 +87,9 @@ result<local_node> local_cluster::add_node(instant now, entropy_port& entropy) {
                          .links = loopback_address(http + links_offset),
                          .dir = folder_ + "/" + name};
   std::error_code error;
-  if (!files::exists(certificates() + "/" + name + ".pem", error)) {
+  if (!files::exists(certificates_folder() + "/" + name + ".pem", error)) {
     const validity valid{.from = now, .days = node_days};
-    auto certificate = make_node_certificate(certificates(), name, valid, entropy);
+    auto certificate = make_node_certificate(certificates_folder(), name, valid, entropy);
     if (!certificate) return std::move(certificate).problem();
   }
   nodes_.push_back(added);
@@ -102,14 +106,14 @@ result<done> local_cluster::save() const {
   file.close();
   std::error_code error;
   if (file) files::rename(new_path, path, error);
-  if (!file || error) return refusal("The file " + path + " cannot be written.");
+  if (!file || error) return cluster_folder_problem("The file " + path + " cannot be written.");
   return done{};
 }
 
 std::vector<std::string> local_cluster::serve_command(const local_node& node,
                                                       const std::string& program,
                                                       const std::string& config_file) const {
-  const auto certificate = certificates() + "/" + node.node;
+  const auto certificate = certificates_folder() + "/" + node.node;
   std::vector<std::string> words{program,  "serve",   "--data-dir", node.dir,
                                  "--http", node.http, "--admin",    node.admin};
   if (!config_file.empty()) words.insert(words.end(), {"--config", config_file});
@@ -117,7 +121,7 @@ std::vector<std::string> local_cluster::serve_command(const local_node& node,
       words.end(),
       {"--node.name=" + node.node, "--links.port=" + port_of(node.links),
        "--links.certificate=" + certificate + ".pem", "--links.key=" + certificate + ".key",
-       "--links.authority=" + certificates() + "/ca.pem", "--log.file=" + log_path(node)});
+       "--links.authority=" + certificates_folder() + "/ca.pem", "--log.file=" + log_path(node)});
   std::string others;
   for (const auto& one : nodes_)
     if (one.node != node.node) others += (others.empty() ? "" : ",") + one.links;

@@ -20,8 +20,8 @@ namespace resalehub {
 /// One node of the local cluster. Its addresses have the form HOST:PORT.
 struct local_node {
   std::string node;   ///< the node's name, such as "n1"
-  std::string http;   ///< public listener
-  std::string admin;  ///< admin listener
+  std::string http;   ///< address of the node's public listener
+  std::string admin;  ///< address of the node's admin listener
   std::string links;  ///< listener for connections from other nodes
   std::string dir;    ///< data folder
 };
@@ -47,10 +47,10 @@ class local_cluster {
  private:
   local_cluster(std::string folder, std::uint16_t http_base)
       : folder_(std::move(folder)), http_base_(http_base) {}
-  std::string certificates() const { return folder_ + "/certificates"; }
+  std::string certificates_folder() const { return folder_ + "/certificates"; }
   result<done> save() const;
 
-  std::string folder_;  ///< absolute path
+  std::string folder_;  ///< absolute path of the cluster's folder
   std::uint16_t http_base_;
   std::vector<local_node> nodes_;
 };

@@ -43,7 +43,8 @@ int run(int count, char** words) {
     case subcommand::ctl: return run_ctl(line.ctl, clock, signals);
     case subcommand::serve:
     case subcommand::config_explain:
-    case subcommand::cluster_init: break;  // handled below, because they need the options of a node
+    // These subcommands run below, after the node's options are loaded.
+    case subcommand::cluster_init: break;
   }
 
   options set;

@@ -88,7 +88,7 @@ class server {
   /// Starts all components. The detail of an error is a sentence for the operator.
   result<done> start();
   void stop();
-  std::string addresses() const;
+  std::string listener_urls() const;
 
  private:
   result<done> check_options() const;
@@ -131,9 +131,9 @@ result<done> server::start() {
 }
 
 void server::stop() {
-  monitor_.mark_not_ready();  // load balancers choose other nodes
+  monitor_.mark_not_ready();  // makes load balancers send requests to other nodes
   node_->hand_over();         // other nodes take over the partitions that this one leads
-  close_listeners();          // running requests are finished
+  close_listeners();          // waits for running HTTP requests to finish
   pushes_.target = nullptr;
   gateway_->stop();
   node_->stop();
@@ -233,7 +233,7 @@ void server::close_listeners() {
   admin_stopped.get_future().wait();
 }
 
-std::string server::addresses() const {
+std::string server::listener_urls() const {
   const std::string scheme = options_.http_certificate->empty() ? "http://" : "https://";
   return scheme + host_and_port(*options_.http_address, public_port_) + " (admin: http://" +
          host_and_port(*options_.admin_address, admin_port_) + ")";
@@ -249,7 +249,7 @@ int serve(const options& set, stop_signals& signals) {
   auto running = std::make_unique<server>(set, signals, removal);
   if (const auto started = running->start(); !started)
     return signals.interrupted() ? 0 : print_error(started.problem().detail);
-  print("resalehub serves " + running->addresses());
+  print("resalehub serves " + running->listener_urls());
 
   log_event(log_level::info, "stopping", {{"signal", signals.wait()}});
   running->stop();

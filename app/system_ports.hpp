@@ -29,7 +29,7 @@ class real_clock final : public clock_port {
 class real_entropy final : public entropy_port {
  public:
   std::uint64_t next() override {
-    thread_local block fetched;
+    thread_local random_word_buffer fetched;
     if (fetched.used == std::size(fetched.words)) {
       randombytes_buf(fetched.words, sizeof fetched.words);
       fetched.used = 0;
@@ -41,7 +41,7 @@ class real_entropy final : public entropy_port {
   }
 
  private:
-  struct block {
+  struct random_word_buffer {
     std::uint64_t words[128];
     std::size_t used = 128;
   };

@@ -91,7 +91,7 @@ BOOST_DESCRIBE_STRUCT(started_node, (), (node, pid, http, admin, dir))
 struct node_process {
   local_node node;
   std::vector<std::string> command;
-  pid_t id;  ///< 0 after the process has ended
+  pid_t id;  ///< process id; 0 after the process has ended
 };
 
 /// One run of `resalehub up`. `run` calls the other functions in the order of their declaration.
@@ -111,20 +111,20 @@ class up_command {
 
   // -- wait until ready ---------------------------------------------------------------------------
   bool wait_until_ready();
-  bool all_ready() const;
+  bool is_cluster_ready() const;
   admin_client make_client(const node_process& process) const;
   bool is_fully_replicated(const node_process& responding) const;
   void print_nodes() const;
 
   // -- watch and stop -----------------------------------------------------------------------------
   void report_ended_nodes();
-  bool any_running() const;
+  bool is_any_node_running() const;
   void stop_nodes();
 
   const up_options& options_;
   const up_ports& ports_;
   std::string program_;
-  std::string config_file_;  ///< absolute path, or empty
+  std::string config_file_;  ///< absolute path of the nodes' TOML file; empty if there is none
   std::uint32_t partitions_ = 0;
   std::size_t replication_ = 0;
   std::optional<local_cluster> cluster_;
@@ -138,9 +138,9 @@ int up_command::run() {
   }
   if (wait_until_ready()) {
     print_nodes();
-    while (any_running() && ports_.signals.pause(poll_interval)) report_ended_nodes();
+    while (is_any_node_running() && ports_.signals.pause(poll_interval)) report_ended_nodes();
   }
-  const bool all_failed = !any_running();
+  const bool all_failed = !is_any_node_running();
   stop_nodes();
   return all_failed ? exit_refused : 0;
 }
@@ -223,16 +223,16 @@ result<done> up_command::start_node(const local_node& node) {
 
 /// Returns false if the operator stops the program, or all nodes end, before the cluster is ready.
 bool up_command::wait_until_ready() {
-  while (!all_ready()) {
+  while (!is_cluster_ready()) {
     report_ended_nodes();
-    if (!any_running() || !ports_.signals.pause(poll_interval)) return false;
+    if (!is_any_node_running() || !ports_.signals.pause(poll_interval)) return false;
   }
   return true;
 }
 
 /// True if all running nodes are ready and, in a cluster that was started as a whole, each
 /// partition has all its replicas.
-bool up_command::all_ready() const {
+bool up_command::is_cluster_ready() const {
   const node_process* last = nullptr;
   for (const auto& process : processes_) {
     if (process.id == 0) continue;
@@ -289,7 +289,7 @@ void up_command::report_ended_nodes() {
   }
 }
 
-bool up_command::any_running() const {
+bool up_command::is_any_node_running() const {
   return std::any_of(processes_.begin(), processes_.end(),
                      [](const node_process& process) { return process.id != 0; });
 }
@@ -304,10 +304,10 @@ void up_command::stop_nodes() {
     // they are ending as well.
     if (!options_.add) ::kill(process.id, SIGINT);
   }
-  for (auto left = stop_timeout; any_running() && left.count() > 0; left -= poll_interval) {
+  for (auto left = stop_timeout; is_any_node_running() && left.count() > 0; left -= poll_interval) {
     for (auto& process : processes_)
       if (process.id != 0 && ::waitpid(process.id, nullptr, WNOHANG) == process.id) process.id = 0;
-    if (any_running() && !ports_.signals.pause(poll_interval)) break;
+    if (is_any_node_running() && !ports_.signals.pause(poll_interval)) break;
   }
   for (const auto& process : processes_)
     if (process.id != 0) ::kill(process.id, SIGKILL);

@@ -16,7 +16,7 @@ enum class bug : std::uint8_t {
 };
 
 #ifdef RESALEHUB_BROKEN_VARIANTS
-/// Set before anything else runs.
+/// The deliberate bug that is switched on. Set it before the simulation starts.
 inline bug enabled_bug = bug::none;
 inline bool has_bug(bug which) { return which == enabled_bug; }
 #else

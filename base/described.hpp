@@ -60,25 +60,25 @@ using descriptors_of =
                            boost::mp11::mp_list>;
 
 template <class Member, class T>
-Member pointed_to(Member T::*);
+Member pointee_type_of(Member T::*);
 template <class Descriptor>
-using member_type = decltype(pointed_to(Descriptor::pointer));
+using member_type = decltype(pointee_type_of(Descriptor::pointer));
 
 template <class Descriptors, class... Path>
-struct flattened;
+struct flat_member_list;
 template <class Descriptor, class... Path>
-struct expanded {
+struct expanded_member {
   using type = boost::mp11::mp_list<described_member<Path..., Descriptor>>;
 };
 template <class Descriptor, class... Path>
 requires field_group<member_type<Descriptor>>
-struct expanded<Descriptor, Path...>
-    : flattened<descriptors_of<member_type<Descriptor>>, Path..., Descriptor> {
+struct expanded_member<Descriptor, Path...>
+    : flat_member_list<descriptors_of<member_type<Descriptor>>, Path..., Descriptor> {
 };
 template <class... Descriptors, class... Path>
-struct flattened<boost::mp11::mp_list<Descriptors...>, Path...> {
+struct flat_member_list<boost::mp11::mp_list<Descriptors...>, Path...> {
   using type = boost::mp11::mp_append<boost::mp11::mp_list<>,
-                                      typename expanded<Descriptors, Path...>::type...>;
+                                      typename expanded_member<Descriptors, Path...>::type...>;
 };
 
 template <class T>
@@ -86,7 +86,7 @@ struct members {
   using type = boost::mp11::mp_list<>;
 };
 template <described_struct T>
-struct members<T> : flattened<descriptors_of<T>> {};
+struct members<T> : flat_member_list<descriptors_of<T>> {};
 
 }  // namespace described_detail
 

@@ -70,7 +70,7 @@ struct id {
 
   id() = default;
   id(slot_number slot_value, ulid unique_value) : slot(slot_value), unique(unique_value) {}
-  /// `any` must be of this kind: check it with `matches` first.
+  /// Converts an untyped id, which must be of this entity kind: check that with `matches` first.
   explicit id(const entity_id& any) : slot(any.slot), unique(any.unique) {}
 
   static bool matches(const entity_id& any) { return any.kind == kind; }
@@ -106,8 +106,8 @@ struct request_id {
   friend auto operator<=>(const request_id&, const request_id&) = default;
 };
 
-/// Hashes the parts (BLAKE2b, each part preceded by its length). The same parts give the same id on
-/// every node and in every version. Do not use it for secrets.
+/// Derives a request id by hashing the given parts (BLAKE2b, each part preceded by its length). The
+/// same parts give the same id on every node and in every version. Do not use it for secrets.
 request_id derive_request_id(std::string_view a, std::string_view b = {}, std::string_view c = {},
                              std::string_view d = {});
 /// Hashes the parts like derive_request_id(), but returns a ULID. It becomes the id of an entity

@@ -10,8 +10,10 @@ namespace resalehub::json_text {
 namespace {
 
 constexpr std::size_t depth_max = 32;
-constexpr std::size_t number_size_max = 40;  ///< for numbers with a fraction or an exponent
-constexpr int exponent_max = 1000;           ///< larger ones count as 1000; no double has one
+/// A number with a fraction or an exponent is never read as an integer if its text is longer than
+/// this.
+constexpr std::size_t number_size_max = 40;
+constexpr int exponent_max = 1000;           ///< larger exponents are clamped to this value
 
 /// Returns true if a JSON number with a fraction or an exponent is an integer: 1.0, 1.5e1, 100e-2.
 /// This looks at the digits, because a double would round a small fraction away.
@@ -19,7 +21,7 @@ bool has_integer_value(std::string_view text) {
   const auto mark = std::min(text.find_first_of("eE"), text.size());
   const auto digits = text.substr(0, mark);
   const auto last = digits.find_last_not_of(".0-");
-  if (last == std::string_view::npos) return true;  // zero
+  if (last == std::string_view::npos) return true;  // the number is zero
   int exponent = 0;
   for (const char c : text.substr(std::min(mark + 1, text.size())))
     if (c >= '0' && c <= '9') exponent = std::min(exponent * 10 + (c - '0'), exponent_max);
@@ -30,7 +32,7 @@ bool has_integer_value(std::string_view text) {
   return (at < point ? point - at - 1 : point - at) + exponent >= 0;
 }
 
-class collector final : public nlohmann::json_sax<nlohmann::json> {
+class token_collector final : public nlohmann::json_sax<nlohmann::json> {
  public:
   document out;
   std::optional<problem> refused;
@@ -67,7 +69,7 @@ class collector final : public nlohmann::json_sax<nlohmann::json> {
   bool end_array() override { return close_container(); }
 
   bool end_object() override {
-    if (has_duplicate(open_.back().first_key)) {
+    if (has_duplicate_key(open_.back().first_key)) {
       refused = problem{code::duplicate_key, "an object has the same key twice"};
       return false;
     }
@@ -80,7 +82,7 @@ class collector final : public nlohmann::json_sax<nlohmann::json> {
     constexpr int number_overflow = 406;
     if (why.id == number_overflow)
       refused = problem{code::out_of_range, "a value is out of range"}.at(
-          pointer_of_next(), code::out_of_range, "is too large");
+          next_value_pointer(), code::out_of_range, "is too large");
     else
       refused = problem{code::malformed_json, "not valid JSON at byte " + std::to_string(position)};
     return false;
@@ -89,7 +91,7 @@ class collector final : public nlohmann::json_sax<nlohmann::json> {
   bool binary(nlohmann::json::binary_t&) override { return false; }
 
  private:
-  struct container {
+  struct unclosed_container {
     std::uint32_t at;       ///< index of the container's token
     std::size_t first_key;  ///< index of the container's first key in keys_
   };
@@ -121,7 +123,7 @@ class collector final : public nlohmann::json_sax<nlohmann::json> {
     return true;
   }
 
-  bool has_duplicate(std::size_t first) {
+  bool has_duplicate_key(std::size_t first) {
     const auto begin = keys_.begin() + static_cast<std::ptrdiff_t>(first);
     const auto text = [&](std::uint32_t at) { return out.text_of(at); };
     std::sort(begin, keys_.end(), [&](auto a, auto b) { return text(a) < text(b); });
@@ -130,7 +132,7 @@ class collector final : public nlohmann::json_sax<nlohmann::json> {
   }
 
   /// Returns the JSON pointer of the value that the parser reads next.
-  std::string pointer_of_next() const {
+  std::string next_value_pointer() const {
     std::vector<path> steps(open_.size() + 1);
     for (std::size_t i = 0; i < open_.size(); ++i) {
       auto& step = steps[i + 1];
@@ -145,7 +147,7 @@ class collector final : public nlohmann::json_sax<nlohmann::json> {
     return steps.back().pointer();
   }
 
-  std::vector<container> open_;
+  std::vector<unclosed_container> open_;
   std::vector<std::uint32_t> keys_;
 };
 
@@ -158,7 +160,7 @@ result<document> parse(std::string_view text) {
   if (text.starts_with("\xEF\xBB\xBF")) return malformed("a byte order mark is not allowed");
   if (text.find('\0') != std::string_view::npos) return malformed("not valid JSON: a NUL byte");
   if (text.size() > 1u << 30) return malformed("the body is too large to be read");
-  collector sax;
+  token_collector sax;
   if (!nlohmann::json::sax_parse(text.begin(), text.end(), &sax))
     return sax.refused ? std::move(*sax.refused) : malformed("not valid JSON");
   return std::move(sax.out);

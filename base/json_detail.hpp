@@ -156,7 +156,7 @@ void read_integer(json_reader& from, std::uint32_t at, const path& where, T& val
 
 template <class T>
 void read_sequence(json_reader& from, std::uint32_t at, const path& where, T& value) {
-  if (!from.expect(at, where, token_kind::array, "an array")) return;
+  if (!from.expect_kind(at, where, token_kind::array, "an array")) return;
   std::int64_t index = 0;
   for (auto child = at + 1; child < from.next_sibling(at); child = from.next_sibling(child)) {
     typename T::value_type one{};
@@ -168,7 +168,7 @@ void read_sequence(json_reader& from, std::uint32_t at, const path& where, T& va
 template <class T>
 void read_map(json_reader& from, std::uint32_t at, const path& where, T& value) {
   static_assert(std::is_same_v<typename T::key_type, std::string>, "keys of JSON are strings");
-  if (!from.expect(at, where, token_kind::object, "an object")) return;
+  if (!from.expect_kind(at, where, token_kind::object, "an object")) return;
   for (auto key = at + 1; key < from.next_sibling(at); key = from.next_sibling(key + 1)) {
     typename T::mapped_type one{};
     read(from, key + 1, path{&where, from.text_at(key)}, one);
@@ -190,11 +190,12 @@ void read(json_reader& from, std::uint32_t at, const path& where, T& value) {
   if constexpr (requires { from.read(at, where, value); }) {
     from.read(at, where, value);
   } else if constexpr (described_enum<T>) {
-    if (const auto found = from.read_name(at, where, enum_names<T>)) value = enum_values<T>[*found];
+    if (const auto found = from.read_enum_name(at, where, enum_names<T>))
+      value = enum_values<T>[*found];
   } else if constexpr (std::is_integral_v<T>) {
     read_integer(from, at, where, value);
   } else if constexpr (std::is_same_v<T, raw_json>) {
-    value.text = from.minified(at);
+    value.text = from.minified_json(at);
   } else if constexpr (is_typed_id<T>) {
     read_id(from, at, where, value);
   } else if constexpr (is_text<T>) {

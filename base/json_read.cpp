@@ -10,7 +10,8 @@ namespace {
 
 constexpr std::size_t errors_max = 16;
 constexpr std::size_t listed_names_max = 12;
-constexpr std::size_t unknown_name_bytes_max = 128;  ///< the error repeats this much of the key
+/// The error for an unknown field quotes at most this many bytes of the field's name.
+constexpr std::size_t unknown_name_bytes_max = 128;
 
 }  // namespace
 
@@ -19,7 +20,7 @@ void json_reader::refuse(const path& where, code which, std::string sentence) {
     errors_.push_back({.pointer = where.pointer(), .code = which, .detail = std::move(sentence)});
 }
 
-bool json_reader::expect(std::uint32_t at, const path& where, token_kind kind,
+bool json_reader::expect_kind(std::uint32_t at, const path& where, token_kind kind,
                          std::string_view what) {
   if (kind_at(at) == kind) return true;
   refuse(where, code::validation_failed, "must be " + std::string{what});
@@ -27,11 +28,12 @@ bool json_reader::expect(std::uint32_t at, const path& where, token_kind kind,
 }
 
 void json_reader::read(std::uint32_t at, const path& where, bool& value) {
-  if (expect(at, where, token_kind::boolean, "true or false")) value = from_.tokens[at].number != 0;
+  if (expect_kind(at, where, token_kind::boolean, "true or false"))
+    value = from_.tokens[at].number != 0;
 }
 
 void json_reader::read(std::uint32_t at, const path& where, std::string& value) {
-  if (!expect(at, where, token_kind::text, "a string")) return;
+  if (!expect_kind(at, where, token_kind::text, "a string")) return;
   if (text_at(at).find('\0') != std::string_view::npos)
     return refuse(where, code::validation_failed, "must not contain NUL");
   value = text_at(at);
@@ -39,7 +41,7 @@ void json_reader::read(std::uint32_t at, const path& where, std::string& value) 
 
 void json_reader::read_bounded_text(std::uint32_t at, const path& where, text_bounds within,
                                     std::string& value) {
-  if (!expect(at, where, token_kind::text, "a string")) return;
+  if (!expect_kind(at, where, token_kind::text, "a string")) return;
   if (source_ == text_source::this_program) {
     value = text_at(at);
     return;
@@ -52,7 +54,7 @@ void json_reader::read_bounded_text(std::uint32_t at, const path& where, text_bo
 
 void json_reader::read(std::uint32_t at, const path& where, instant& value) {
   constexpr std::string_view what = "an RFC 3339 time, as 2026-01-31T12:00:00Z";
-  if (!expect(at, where, token_kind::text, what)) return;
+  if (!expect_kind(at, where, token_kind::text, what)) return;
   const auto found = from_rfc3339(text_at(at));
   if (found) value = *found;
   else refuse(where, code::validation_failed, "must be " + std::string{what});
@@ -60,7 +62,7 @@ void json_reader::read(std::uint32_t at, const path& where, instant& value) {
 
 void json_reader::read(std::uint32_t at, const path& where, currency& value) {
   constexpr std::string_view what = "an ISO 4217 currency, as EUR";
-  if (!expect(at, where, token_kind::text, what)) return;
+  if (!expect_kind(at, where, token_kind::text, what)) return;
   const auto found = currency::from_text(text_at(at));
   if (found) value = *found;
   else refuse(where, code::validation_failed, "must be " + std::string{what});
@@ -75,7 +77,7 @@ void json_reader::read(std::uint32_t at, const path& where, price& value) {
 }
 
 void json_reader::read_money(std::uint32_t at, const path& where, bounds within, money& value) {
-  struct target {
+  struct bounded_money {
     bounds within;
     money value;
   } found{within, {}};
@@ -84,27 +86,27 @@ void json_reader::read_money(std::uint32_t at, const path& where, bounds within,
              .required = true,
              .read =
                  [](json_reader& from, std::uint32_t at, const path& where, void* object) {
-                   auto& to = *static_cast<target*>(object);
+                   auto& to = *static_cast<bounded_money*>(object);
                    if (const auto amount = from.read_number(at, where, to.within))
                      to.value.amount = *amount;
                  }},
       member{.name = "currency",
              .required = true,
              .read = [](json_reader& from, std::uint32_t at, const path& where, void* object) {
-               from.read(at, where, static_cast<target*>(object)->value.currency);
+               from.read(at, where, static_cast<bounded_money*>(object)->value.currency);
              }}};
   read_members(at, where, members, &found);
   value = found.value;
 }
 
 void json_reader::read(std::uint32_t at, const path& where, entity_id& value) {
-  if (!expect(at, where, token_kind::text, "an id")) return;
+  if (!expect_kind(at, where, token_kind::text, "an id")) return;
   const auto found = entity_id_from_text(text_at(at));
   if (found) value = *found;
   else refuse(where, code::not_found, "there is nothing with this id");
 }
 
-std::optional<std::size_t> json_reader::read_name(std::uint32_t at, const path& where,
+std::optional<std::size_t> json_reader::read_enum_name(std::uint32_t at, const path& where,
                                                   std::span<const std::string_view> names) {
   if (kind_at(at) == token_kind::text) {
     const auto found = std::find(names.begin(), names.end(), text_at(at));
@@ -131,7 +133,7 @@ std::optional<std::int64_t> json_reader::read_number(std::uint32_t at, const pat
 }
 
 template <class F>
-void json_reader::for_each_known(std::uint32_t at, const path& where,
+void json_reader::for_each_known_member(std::uint32_t at, const path& where,
                                  std::span<const member> members, F&& found) {
   // Members usually arrive in the order of the struct's description, so try the next one first.
   std::size_t expected = 0;
@@ -148,9 +150,9 @@ void json_reader::for_each_known(std::uint32_t at, const path& where,
 
 void json_reader::read_members(std::uint32_t at, const path& where, std::span<const member> members,
                                void* object) {
-  if (!expect(at, where, token_kind::object, "an object")) return;
+  if (!expect_kind(at, where, token_kind::object, "an object")) return;
   std::uint64_t seen = 0;
-  for_each_known(at, where, members, [&](std::size_t n, std::uint32_t value) {
+  for_each_known_member(at, where, members, [&](std::size_t n, std::uint32_t value) {
     members[n].read(*this, value, {&where, members[n].name}, object);
     seen |= std::uint64_t{1} << n;
   });
@@ -161,9 +163,9 @@ void json_reader::read_members(std::uint32_t at, const path& where, std::span<co
 
 std::uint64_t json_reader::read_partial(std::uint32_t at, const path& where,
                                         std::span<const member> members, void* object) {
-  if (!expect(at, where, token_kind::object, "an object")) return 0;
+  if (!expect_kind(at, where, token_kind::object, "an object")) return 0;
   std::uint64_t present = 0;
-  for_each_known(at, where, members, [&](std::size_t n, std::uint32_t value) {
+  for_each_known_member(at, where, members, [&](std::size_t n, std::uint32_t value) {
     if (kind_at(value) == token_kind::null) return;
     members[n].read(*this, value, {&where, members[n].name}, object);
     present |= std::uint64_t{1} << n;
@@ -171,7 +173,7 @@ std::uint64_t json_reader::read_partial(std::uint32_t at, const path& where,
   return present;
 }
 
-std::string json_reader::minified(std::uint32_t at) const {
+std::string json_reader::minified_json(std::uint32_t at) const {
   std::string out;
   const auto& one = from_.tokens[at];
   switch (one.kind) {
@@ -184,15 +186,15 @@ std::string json_reader::minified(std::uint32_t at) const {
     case token_kind::text: write_text(out, text_at(at)); break;
     case token_kind::array:
       for (auto child = at + 1; child < one.next; child = next_sibling(child))
-        out.append(out.empty() ? "[" : ",").append(minified(child));
+        out.append(out.empty() ? "[" : ",").append(minified_json(child));
       out += out.empty() ? "[]" : "]";
       break;
     case token_kind::object:
       for (auto key = at + 1; key < one.next; key = next_sibling(key + 1))
         out.append(out.empty() ? "{" : ",")
-            .append(minified(key))
+            .append(minified_json(key))
             .append(":")
-            .append(minified(key + 1));
+            .append(minified_json(key + 1));
       out += out.empty() ? "{}" : "}";
       break;
   }

@@ -75,7 +75,7 @@ class json_reader {
 
   void refuse(const path& where, code which, std::string sentence);
   /// Returns true if the value is of this kind. Otherwise adds the error "must be <what>".
-  bool expect(std::uint32_t at, const path& where, token_kind kind, std::string_view what);
+  bool expect_kind(std::uint32_t at, const path& where, token_kind kind, std::string_view what);
 
   void read(std::uint32_t at, const path& where, bool& value);
   void read(std::uint32_t at, const path& where, std::string& value);
@@ -86,7 +86,7 @@ class json_reader {
   void read(std::uint32_t at, const path& where, entity_id& value);
   /// Reads a string that must be one of `names`, and returns its index there. For any other value
   /// it adds an error and returns nothing.
-  std::optional<std::size_t> read_name(std::uint32_t at, const path& where,
+  std::optional<std::size_t> read_enum_name(std::uint32_t at, const path& where,
                                        std::span<const std::string_view> names);
   struct bounds {
     std::int64_t low;
@@ -103,7 +103,7 @@ class json_reader {
   void read_bounded_text(std::uint32_t at, const path& where, text_bounds within,
                          std::string& value);
   /// Returns the value as JSON without white space; 1.0 and 1e0 become 1.
-  std::string minified(std::uint32_t at) const;
+  std::string minified_json(std::uint32_t at) const;
 
   struct member {
     std::string_view name;
@@ -128,7 +128,7 @@ class json_reader {
   /// `members[n]`, where `value` is the index of its value's token. Adds an error for each unknown
   /// member.
   template <class F>
-  void for_each_known(std::uint32_t at, const path& where, std::span<const member> members,
+  void for_each_known_member(std::uint32_t at, const path& where, std::span<const member> members,
                       F&& found);
 
   const document& from_;

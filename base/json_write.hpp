@@ -13,7 +13,8 @@
 
 namespace resalehub::json_text {
 
-void write_text(std::string& out, std::string_view value);  ///< with quotes and escapes
+/// Appends the value as a JSON string, with quotes and escapes.
+void write_text(std::string& out, std::string_view value);
 void write_signed(std::string& out, std::int64_t value);
 void write_unsigned(std::string& out, std::uint64_t value);
 

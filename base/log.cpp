@@ -20,9 +20,10 @@
 namespace resalehub {
 namespace {
 
-constexpr std::size_t buffer_bytes_max = 4 << 20;  ///< new lines are dropped when it is full
-constexpr std::chrono::milliseconds flush_interval{
-    100};  ///< warnings and errors are written at once
+/// New log lines are dropped while the buffer holds this many bytes.
+constexpr std::size_t buffer_bytes_max = 4 << 20;
+/// How often buffered log lines are written. Warnings and errors are written at once.
+constexpr std::chrono::milliseconds flush_interval{100};
 
 /// Collects lines in memory; its thread writes them together. Logging a line does not wake this
 /// thread, because a wake-up per line took a sixth of the time of a small request.
@@ -78,10 +79,10 @@ class buffered_sink final : public spdlog::sinks::base_sink<std::mutex> {
   std::thread writer_;
 };
 
-// Set only by open_log and close_log, while no other thread logs.
+// The logger is set only by open_log and close_log, while no other thread logs.
 std::shared_ptr<spdlog::logger> logger;
 
-spdlog::level::level_enum level_of(log_level level) {
+spdlog::level::level_enum to_spdlog_level(log_level level) {
   switch (level) {
     case log_level::debug: return spdlog::level::debug;
     case log_level::info: return spdlog::level::info;
@@ -176,7 +177,7 @@ void write(log_level level, std::string_view event, log_fields fields) {
   thread_local std::string line;
   line.clear();
   append_line(line, event, fields);
-  logger->log(level_of(level), spdlog::string_view_t{line.data(), line.size()});
+  logger->log(to_spdlog_level(level), spdlog::string_view_t{line.data(), line.size()});
 }
 
 }  // namespace logging

@@ -10,7 +10,7 @@ namespace {
 
 // Format bytes of https://github.com/msgpack/msgpack/blob/master/spec.md.
 // clang-format off
-enum first_byte : std::uint8_t {
+enum format_byte : std::uint8_t {
   fixmap = 0x80, fixarray = 0x90, fixstr = 0xA0,
   nil = 0xC0, no = 0xC2, yes = 0xC3,
   bin8 = 0xC4, bin16, bin32,
@@ -28,7 +28,7 @@ enum first_byte : std::uint8_t {
 constexpr int skip_depth_max = 64;
 
 template <class Unsigned>
-void put_tagged(std::string& out, int tag, Unsigned value) {
+void put_tag_and_number(std::string& out, int tag, Unsigned value) {
   char bytes[1 + sizeof value];
   bytes[0] = static_cast<char>(tag);
   for (std::size_t i = 0; i < sizeof value; ++i)
@@ -39,9 +39,10 @@ void put_tagged(std::string& out, int tag, Unsigned value) {
 /// Appends the header of a string, binary, array or map with a 1, 2 or 4 byte length. `tag8` is 0
 /// for arrays and maps, which have no 1 byte form.
 void put_length(std::string& out, std::uint8_t tag8, std::uint8_t tag16, std::size_t size) {
-  if (tag8 != 0 && size <= 0xFF) return put_tagged(out, tag8, static_cast<std::uint8_t>(size));
-  if (size <= 0xFFFF) return put_tagged(out, tag16, static_cast<std::uint16_t>(size));
-  put_tagged(out, tag16 + 1, static_cast<std::uint32_t>(size));
+  if (tag8 != 0 && size <= 0xFF)
+    return put_tag_and_number(out, tag8, static_cast<std::uint8_t>(size));
+  if (size <= 0xFFFF) return put_tag_and_number(out, tag16, static_cast<std::uint16_t>(size));
+  put_tag_and_number(out, tag16 + 1, static_cast<std::uint32_t>(size));
 }
 
 }  // namespace
@@ -54,20 +55,21 @@ void put_bool(std::string& out, bool value) { out.push_back(static_cast<char>(va
 
 void put_unsigned(std::string& out, std::uint64_t value) {
   if (value < 0x80) return out.push_back(static_cast<char>(value));
-  if (value <= 0xFF) return put_tagged(out, uint8, static_cast<std::uint8_t>(value));
-  if (value <= 0xFFFF) return put_tagged(out, uint16, static_cast<std::uint16_t>(value));
-  if (value <= 0xFFFFFFFF) return put_tagged(out, uint32, static_cast<std::uint32_t>(value));
-  put_tagged(out, uint64, value);
+  if (value <= 0xFF) return put_tag_and_number(out, uint8, static_cast<std::uint8_t>(value));
+  if (value <= 0xFFFF) return put_tag_and_number(out, uint16, static_cast<std::uint16_t>(value));
+  if (value <= 0xFFFFFFFF)
+    return put_tag_and_number(out, uint32, static_cast<std::uint32_t>(value));
+  put_tag_and_number(out, uint64, value);
 }
 
 void put_signed(std::string& out, std::int64_t value) {
   if (value >= 0) return put_unsigned(out, static_cast<std::uint64_t>(value));
   if (value >= -32) return out.push_back(static_cast<char>(value));
-  if (value >= -0x80) return put_tagged(out, int8, static_cast<std::uint8_t>(value));
-  if (value >= -0x8000) return put_tagged(out, int16, static_cast<std::uint16_t>(value));
+  if (value >= -0x80) return put_tag_and_number(out, int8, static_cast<std::uint8_t>(value));
+  if (value >= -0x8000) return put_tag_and_number(out, int16, static_cast<std::uint16_t>(value));
   if (value >= std::numeric_limits<std::int32_t>::min())
-    return put_tagged(out, int32, static_cast<std::uint32_t>(value));
-  put_tagged(out, int64, static_cast<std::uint64_t>(value));
+    return put_tag_and_number(out, int32, static_cast<std::uint32_t>(value));
+  put_tag_and_number(out, int64, static_cast<std::uint64_t>(value));
 }
 
 void put_text(std::string& out, std::string_view value) {
@@ -81,12 +83,12 @@ void put_binary(std::string& out, const void* bytes, std::size_t size) {
   out.append(static_cast<const char*>(bytes), size);
 }
 
-void put_array(std::string& out, std::size_t count) {
+void put_array_size(std::string& out, std::size_t count) {
   if (count < 16) return out.push_back(static_cast<char>(fixarray | count));
   put_length(out, 0, array16, count);
 }
 
-void put_map(std::string& out, std::size_t count) {
+void put_map_size(std::string& out, std::size_t count) {
   if (count < 16) return out.push_back(static_cast<char>(fixmap | count));
   put_length(out, 0, map16, count);
 }
@@ -94,14 +96,14 @@ void put_map(std::string& out, std::size_t count) {
 // -- reading --------------------------------------------------------------------------------------
 
 bool message_pack_reader::read_big_endian(int size, std::uint64_t& value) {
-  if (left() < static_cast<std::size_t>(size)) return false;
+  if (bytes_left() < static_cast<std::size_t>(size)) return false;
   value = 0;
   for (int i = 0; i < size; ++i) value = value << 8 | static_cast<std::uint8_t>(*at_++);
   return true;
 }
 
 bool message_pack_reader::read_bytes(std::uint64_t size, std::string_view& value) {
-  if (size > left()) return false;
+  if (size > bytes_left()) return false;
   value = {at_, static_cast<std::size_t>(size)};
   at_ += size;
   return true;
@@ -113,7 +115,7 @@ bool message_pack_reader::take_nil() {
   return true;
 }
 
-bool message_pack_reader::boolean(bool& value) {
+bool message_pack_reader::read_bool(bool& value) {
   if (at_end()) return false;
   const auto tag = static_cast<std::uint8_t>(*at_++);
   value = tag == yes;
@@ -149,7 +151,7 @@ bool message_pack_reader::read_unsigned(std::uint64_t& value) {
   return tag >= uint8 && tag <= uint64 && read_big_endian(1 << (tag - uint8), value);
 }
 
-bool message_pack_reader::text(std::string_view& value) {
+bool message_pack_reader::read_text(std::string_view& value) {
   if (at_end()) return false;
   const auto tag = static_cast<std::uint8_t>(*at_++);
   if ((tag & 0xE0) == fixstr) return read_bytes(tag & 0x1F, value);
@@ -158,7 +160,7 @@ bool message_pack_reader::text(std::string_view& value) {
          read_bytes(size, value);
 }
 
-bool message_pack_reader::binary(std::string_view& value) {
+bool message_pack_reader::read_binary(std::string_view& value) {
   if (at_end()) return false;
   const auto tag = static_cast<std::uint8_t>(*at_++);
   std::uint64_t claimed = 0;
@@ -166,14 +168,14 @@ bool message_pack_reader::binary(std::string_view& value) {
          read_bytes(claimed, value);
 }
 
-bool message_pack_reader::binary(void* bytes, std::size_t size) {
+bool message_pack_reader::read_binary(void* bytes, std::size_t size) {
   std::string_view seen;
-  if (!binary(seen) || seen.size() != size) return false;
+  if (!read_binary(seen) || seen.size() != size) return false;
   std::memcpy(bytes, seen.data(), size);
   return true;
 }
 
-bool message_pack_reader::array(std::size_t& count) {
+bool message_pack_reader::read_array_size(std::size_t& count) {
   if (at_end()) return false;
   const auto tag = static_cast<std::uint8_t>(*at_++);
   std::uint64_t claimed = tag & 0x0F;
@@ -181,10 +183,10 @@ bool message_pack_reader::array(std::size_t& count) {
       !((tag == array16 || tag == array32) && read_big_endian(2 << (tag - array16), claimed)))
     return false;
   count = static_cast<std::size_t>(claimed);
-  return claimed <= left();
+  return claimed <= bytes_left();
 }
 
-bool message_pack_reader::map(std::size_t& count) {
+bool message_pack_reader::read_map_size(std::size_t& count) {
   if (at_end()) return false;
   const auto tag = static_cast<std::uint8_t>(*at_++);
   std::uint64_t claimed = tag & 0x0F;
@@ -192,30 +194,30 @@ bool message_pack_reader::map(std::size_t& count) {
       !((tag == map16 || tag == map32) && read_big_endian(2 << (tag - map16), claimed)))
     return false;
   count = static_cast<std::size_t>(claimed);
-  return 2 * claimed <= left();
+  return 2 * claimed <= bytes_left();
 }
 
-bool message_pack_reader::skip() { return skip_within(skip_depth_max); }
+bool message_pack_reader::skip_value() { return skip_nested_value(skip_depth_max); }
 
-bool message_pack_reader::skip_within(int depth) {
+bool message_pack_reader::skip_nested_value(int depth) {
   if (at_end() || depth == 0) return false;
   const auto tag = static_cast<std::uint8_t>(*at_);
   std::string_view seen;
   std::uint64_t size = 0;
   std::size_t count = 0;
   if ((tag & 0xF0) == fixmap || tag == map16 || tag == map32) {
-    if (!map(count)) return false;
+    if (!read_map_size(count)) return false;
     for (count *= 2; count > 0; --count)
-      if (!skip_within(depth - 1)) return false;
+      if (!skip_nested_value(depth - 1)) return false;
     return true;
   }
   if ((tag & 0xF0) == fixarray || tag == array16 || tag == array32) {
-    if (!array(count)) return false;
+    if (!read_array_size(count)) return false;
     for (; count > 0; --count)
-      if (!skip_within(depth - 1)) return false;
+      if (!skip_nested_value(depth - 1)) return false;
     return true;
   }
-  if ((tag & 0xE0) == fixstr || (tag >= str8 && tag <= str32)) return text(seen);
+  if ((tag & 0xE0) == fixstr || (tag >= str8 && tag <= str32)) return read_text(seen);
   ++at_;
   if (tag < 0x80 || tag >= negative_fixint || tag == nil || tag == no || tag == yes) return true;
   if (tag >= uint8 && tag <= uint64) return read_bytes(1u << (tag - uint8), seen);
@@ -239,27 +241,27 @@ namespace {
 std::optional<std::size_t> take_member_by_name(message_pack_reader& in, void* object,
                                                std::span<const member_codec> members) {
   std::string_view name;
-  if (!in.text(name)) return std::nullopt;
+  if (!in.read_text(name)) return std::nullopt;
   std::size_t n = 0;
   while (n < members.size() && members[n].name != name) ++n;
-  const bool taken = n < members.size() ? members[n].take_value(in, object) : in.skip();
+  const bool taken = n < members.size() ? members[n].take_value(in, object) : in.skip_value();
   return taken ? std::optional{n} : std::nullopt;
 }
 
 }  // namespace
 
 void put_members(std::string& out, const void* object, std::span<const member_codec> members) {
-  put_map(out, members.size());
+  put_map_size(out, members.size());
   for (const auto& one : members) one.put_value(out, object);
 }
 
 bool take_members(message_pack_reader& in, void* object, std::span<const member_codec> members) {
   std::size_t count = 0;
-  if (!in.map(count)) return false;
+  if (!in.read_map_size(count)) return false;
   // Fast path: put_members() writes all members in the order of this table.
   for (const auto& one : members) {
     if (count == 0) return true;
-    if (!in.take_literal(one.packed_name)) continue;
+    if (!in.take_if_equal(one.packed_name)) continue;
     --count;
     if (!one.take_value(in, object)) return false;
   }
@@ -270,7 +272,7 @@ bool take_members(message_pack_reader& in, void* object, std::span<const member_
 
 void put_partial(std::string& out, const void* object, std::uint64_t present,
                  std::span<const member_codec> members) {
-  put_map(out, static_cast<std::size_t>(std::popcount(present)));
+  put_map_size(out, static_cast<std::size_t>(std::popcount(present)));
   for (std::size_t n = 0; n < members.size(); ++n)
     if ((present >> n & 1) != 0) members[n].put_value(out, object);
 }
@@ -279,7 +281,7 @@ bool take_partial(message_pack_reader& in, void* object, std::uint64_t& present,
                   std::span<const member_codec> members) {
   present = 0;
   std::size_t count = 0;
-  if (!in.map(count)) return false;
+  if (!in.read_map_size(count)) return false;
   for (; count > 0; --count) {
     const auto taken = take_member_by_name(in, object, members);
     if (!taken) return false;
@@ -289,7 +291,7 @@ bool take_partial(message_pack_reader& in, void* object, std::uint64_t& present,
 }
 
 void put_alternative(std::string& out, const void* variant, const alternative_codec& held) {
-  put_map(out, 1);
+  put_map_size(out, 1);
   out.append(held.packed_name);
   put_members(out, held.get(variant), held.members);
 }
@@ -298,7 +300,7 @@ bool take_alternative(message_pack_reader& in, void* variant,
                       std::span<const alternative_codec> alternatives) {
   std::size_t count = 0;
   std::string_view name;
-  if (!in.map(count) || count != 1 || !in.text(name)) return false;
+  if (!in.read_map_size(count) || count != 1 || !in.read_text(name)) return false;
   for (const auto& one : alternatives)
     if (one.name == name) return take_members(in, one.emplace(variant), one.members);
   return false;
@@ -332,7 +334,8 @@ void put_typed_id(std::string& out, slot_number slot, const ulid& unique) {
 
 bool take_typed_id(message_pack_reader& in, slot_number& slot, ulid& unique) {
   typed_id_buffer bytes;
-  return in.binary(bytes.data(), bytes.size()) && read_slot_and_ulid(bytes.data(), slot, unique);
+  return in.read_binary(bytes.data(), bytes.size()) && read_slot_and_ulid(bytes.data(), slot,
+      unique);
 }
 
 void put_value(std::string& out, const entity_id& value) {
@@ -345,7 +348,7 @@ void put_value(std::string& out, const entity_id& value) {
 
 bool take_value(message_pack_reader& in, entity_id& value) {
   std::uint8_t bytes[22];
-  if (!in.binary(bytes, sizeof bytes)) return false;
+  if (!in.read_binary(bytes, sizeof bytes)) return false;
   value.kind.packed = 0;
   for (int i = 0; i < 4; ++i) value.kind.packed = value.kind.packed << 8 | bytes[i];
   return read_slot_and_ulid(bytes + 4, value.slot, value.unique);
@@ -356,14 +359,14 @@ void put_value(std::string& out, const request_id& value) {
 }
 
 bool take_value(message_pack_reader& in, request_id& value) {
-  return in.binary(value.bytes.data(), value.bytes.size());
+  return in.read_binary(value.bytes.data(), value.bytes.size());
 }
 
 void put_value(std::string& out, const currency& value) { put_text(out, value.text()); }
 
 bool take_value(message_pack_reader& in, currency& value) {
   std::string_view text;
-  if (!in.text(text)) return false;
+  if (!in.read_text(text)) return false;
   if (text.empty()) return value = {}, true;
   const auto known = currency::from_text(text);
   if (known) value = *known;
@@ -389,7 +392,7 @@ void put_value(std::string& out, const meta_value& value) {
 }
 
 bool take_value(message_pack_reader& in, meta_value& value) {
-  switch (in.next()) {
+  switch (in.peek_kind()) {
     case message_pack_reader::kind::number: return take_value(in, value.emplace<std::int64_t>());
     case message_pack_reader::kind::text: return take_value(in, value.emplace<std::string>());
     case message_pack_reader::kind::array:
@@ -400,7 +403,7 @@ bool take_value(message_pack_reader& in, meta_value& value) {
   return false;
 }
 
-message_pack_reader::kind message_pack_reader::next() const {
+message_pack_reader::kind message_pack_reader::peek_kind() const {
   if (at_end()) return kind::other;
   const auto tag = static_cast<std::uint8_t>(*at_);
   if (tag < 0x80 || tag >= negative_fixint) return kind::number;

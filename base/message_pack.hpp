@@ -24,9 +24,9 @@ std::string packed(const T& value) {
   return out;
 }
 
-/// Returns false when the bytes are damaged or encode another type; `value` is then unspecified.
-/// Lengths in the input are checked against its size, so that damaged bytes cannot cause a huge
-/// allocation.
+/// Decodes `bytes` into `value`. Returns false when the bytes are damaged or encode another type;
+/// `value` is then unspecified. Lengths in the input are checked against its size, so that damaged
+/// bytes cannot cause a huge allocation.
 template <class T>
 [[nodiscard]] bool unpack(std::string_view bytes, T& value);
 

@@ -14,13 +14,13 @@
 namespace resalehub::packing {
 
 void put_nil(std::string& out);
-void put_bool(std::string& out, bool value);  // NOLINT: a bool is what is packed
+void put_bool(std::string& out, bool value);  // NOLINT: the bool is data, not a flag
 void put_signed(std::string& out, std::int64_t value);
 void put_unsigned(std::string& out, std::uint64_t value);
 void put_text(std::string& out, std::string_view value);
 void put_binary(std::string& out, const void* bytes, std::size_t size);
-void put_array(std::string& out, std::size_t count);
-void put_map(std::string& out, std::size_t count);
+void put_array_size(std::string& out, std::size_t count);
+void put_map_size(std::string& out, std::size_t count);
 
 /// Reads one value after another from a buffer, which must outlive the reader. Each function
 /// returns false if the input is damaged or the next value has another type. The position is then
@@ -31,29 +31,33 @@ class message_pack_reader {
       : at_(bytes.data()), end_(at_ + bytes.size()) {}
 
   bool at_end() const { return at_ == end_; }
-  std::size_t left() const { return static_cast<std::size_t>(end_ - at_); }
-  std::string_view rest() const { return {at_, left()}; }
-  bool take_nil();  ///< skips a nil; if the next value is none, returns false and stays
-  bool take_literal(std::string_view bytes) {  ///< like take_nil, for exactly these bytes
-    if (left() < bytes.size() || std::memcmp(at_, bytes.data(), bytes.size()) != 0) return false;
+  std::size_t bytes_left() const { return static_cast<std::size_t>(end_ - at_); }
+  std::string_view unread_bytes() const { return {at_, bytes_left()}; }
+  /// Consumes the next value if it is nil. Otherwise returns false and consumes nothing.
+  bool take_nil();
+  /// Consumes `bytes` if the input continues with them. Otherwise returns false and consumes
+  /// nothing.
+  bool take_if_equal(std::string_view bytes) {
+    if (bytes_left() < bytes.size() || std::memcmp(at_, bytes.data(), bytes.size()) != 0)
+      return false;
     at_ += bytes.size();
     return true;
   }
-  bool boolean(bool& value);
+  bool read_bool(bool& value);
   bool read_signed(std::int64_t& value);
   bool read_unsigned(std::uint64_t& value);
-  bool text(std::string_view& value);
-  bool binary(void* bytes, std::size_t size);  ///< reads a binary value of exactly this size
-  bool binary(std::string_view& value);
-  bool array(std::size_t& count);  ///< reads the number of elements
-  bool map(std::size_t& count);    ///< reads the number of entries
-  bool skip();                     ///< skips one value of any type
+  bool read_text(std::string_view& value);
+  bool read_binary(void* bytes, std::size_t size);  ///< reads a binary value of exactly this size
+  bool read_binary(std::string_view& value);
+  bool read_array_size(std::size_t& count);  ///< reads an array's number of elements
+  bool read_map_size(std::size_t& count);    ///< reads a map's number of entries
+  bool skip_value();                     ///< skips one value of any type
 
   enum class kind { number, text, array, map, other };
-  kind next() const;
+  kind peek_kind() const;
 
  private:
-  bool skip_within(int depth);
+  bool skip_nested_value(int depth);
   bool read_big_endian(int size, std::uint64_t& value);
   bool read_bytes(std::uint64_t size, std::string_view& value);
 

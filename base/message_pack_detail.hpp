@@ -154,13 +154,13 @@ void put_value(std::string& out, const T& value) {
     if (value) put_value(out, *value);
     else put_nil(out);
   } else if constexpr (is_sequence<T>) {
-    put_array(out, value.size());
+    put_array_size(out, value.size());
     for (const auto& one : value) put_value(out, one);
   } else if constexpr (is_map<T>) {
-    put_map(out, value.size());
+    put_map_size(out, value.size());
     for (const auto& [key, one] : value) put_value(out, key), put_value(out, one);
   } else if constexpr (is_pair<T>) {
-    put_array(out, 2);
+    put_array_size(out, 2);
     put_value(out, value.first), put_value(out, value.second);
   } else if constexpr (is_variant<T>::value) {
     put_alternative(out, &value, alternative_codecs<T>[value.index()]);
@@ -188,7 +188,7 @@ bool take_number(message_pack_reader& in, T& value) {
 template <class T>
 bool take_sequence(message_pack_reader& in, T& value) {
   std::size_t count = 0;
-  if (!in.array(count)) return false;
+  if (!in.read_array_size(count)) return false;
   value.clear();
   for (std::size_t i = 0; i < count; ++i) {
     typename T::value_type one{};
@@ -201,7 +201,7 @@ bool take_sequence(message_pack_reader& in, T& value) {
 template <class T>
 bool take_map(message_pack_reader& in, T& value) {
   std::size_t count = 0;
-  if (!in.map(count)) return false;
+  if (!in.read_map_size(count)) return false;
   value.clear();
   for (std::size_t i = 0; i < count; ++i) {
     typename T::key_type key{};
@@ -213,9 +213,9 @@ bool take_map(message_pack_reader& in, T& value) {
 }
 
 template <class T>
-bool take_name(message_pack_reader& in, T& value) {
+bool take_enum_name(message_pack_reader& in, T& value) {
   std::string_view name;
-  if (!in.text(name)) return false;
+  if (!in.read_text(name)) return false;
   std::optional<T> found;
   if constexpr (std::is_same_v<T, code>) found = code_from_name(name);
   else found = enum_from<T>(name);
@@ -226,14 +226,14 @@ bool take_name(message_pack_reader& in, T& value) {
 template <class T>
 bool take_value(message_pack_reader& in, T& value) {
   if constexpr (std::is_same_v<T, bool>) {
-    return in.boolean(value);
+    return in.read_bool(value);
   } else if constexpr (std::is_same_v<T, code> || described_enum<T>) {
-    return take_name(in, value);
+    return take_enum_name(in, value);
   } else if constexpr (std::is_integral_v<T>) {
     return take_number(in, value);
   } else if constexpr (std::is_same_v<T, std::string>) {
     std::string_view seen;
-    return in.text(seen) && (value.assign(seen), true);
+    return in.read_text(seen) && (value.assign(seen), true);
   } else if constexpr (std::is_same_v<T, instant>) {
     return in.read_signed(value.unix_ms);
   } else if constexpr (std::is_same_v<T, milliseconds>) {
@@ -242,7 +242,7 @@ bool take_value(message_pack_reader& in, T& value) {
   } else if constexpr (is_typed_id<T>) {
     return take_typed_id(in, value.slot, value.unique);
   } else if constexpr (is_bytes<T>) {
-    return in.binary(value.data(), value.size());
+    return in.read_binary(value.data(), value.size());
   } else if constexpr (is_bounded<T>) {
     return take_value(in, value.value);
   } else if constexpr (is_optional<T>) {
@@ -254,7 +254,7 @@ bool take_value(message_pack_reader& in, T& value) {
     return take_map(in, value);
   } else if constexpr (is_pair<T>) {
     std::size_t count = 0;
-    return in.array(count) && count == 2 && take_value(in, value.first) &&
+    return in.read_array_size(count) && count == 2 && take_value(in, value.first) &&
            take_value(in, value.second);
   } else if constexpr (is_variant<T>::value) {
     return take_alternative(in, &value, alternative_codecs<T>);

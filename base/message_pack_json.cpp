@@ -17,7 +17,7 @@ constexpr std::string_view hidden_value = "\"(hidden)\"";
 constexpr std::size_t entity_bytes = 22;
 constexpr std::size_t typed_id_bytes = 18;
 
-bool is_printable_text(std::string_view bytes) {
+bool is_utf8_text(std::string_view bytes) {
   const auto* at = reinterpret_cast<const utf8proc_uint8_t*>(bytes.data());
   auto left = static_cast<utf8proc_ssize_t>(bytes.size());
   while (left > 0) {
@@ -30,7 +30,7 @@ bool is_printable_text(std::string_view bytes) {
   return true;
 }
 
-std::string hexadecimal(std::string_view bytes) {
+std::string bytes_as_hex(std::string_view bytes) {
   std::string out;
   for (const unsigned char byte : bytes) {
     out += "0123456789abcdef"[byte >> 4];
@@ -49,67 +49,68 @@ std::string text_of_typed_id(slot_number slot, const ulid& unique) {
 std::string id_or_hexadecimal(std::string_view packed_bytes, std::string_view bytes) {
   message_pack_reader again{packed_bytes};
   entity_id any;
-  if (bytes.size() == entity_bytes && packing::take_value(again, any) && is_printable_text(any.kind.text()))
+  if (bytes.size() == entity_bytes && packing::take_value(again, any) &&
+      is_utf8_text(any.kind.text()))
     return to_text(any);
   slot_number slot = 0;
   ulid unique{};
   again = message_pack_reader{packed_bytes};
   if (bytes.size() == typed_id_bytes && packing::take_typed_id(again, slot, unique))
     return text_of_typed_id(slot, unique);
-  return hexadecimal(bytes);
+  return bytes_as_hex(bytes);
 }
 
-class printer {
+class json_printer {
  public:
-  printer(std::string& out, std::span<const std::string_view> hidden)
+  json_printer(std::string& out, std::span<const std::string_view> hidden)
       : out_(out), hidden_(hidden) {}
 
   bool print_value(message_pack_reader& in, int depth) {
     if (depth == 0) return false;
-    switch (in.next()) {
-      case message_pack_reader::kind::map: return map(in, depth);
-      case message_pack_reader::kind::array: return array(in, depth);
-      case message_pack_reader::kind::text: return text(in);
-      case message_pack_reader::kind::number: return number(in);
-      case message_pack_reader::kind::other: return other(in);
+    switch (in.peek_kind()) {
+      case message_pack_reader::kind::map: return print_map(in, depth);
+      case message_pack_reader::kind::array: return print_array(in, depth);
+      case message_pack_reader::kind::text: return print_text(in);
+      case message_pack_reader::kind::number: return print_number(in);
+      case message_pack_reader::kind::other: return print_nil_bool_or_binary(in);
     }
     return false;
   }
 
  private:
-  bool map(message_pack_reader& in, int depth) {
+  bool print_map(message_pack_reader& in, int depth) {
     std::size_t count = 0;
-    if (!in.map(count)) return false;
+    if (!in.read_map_size(count)) return false;
     char before = '{';
     if (count == 0) out_ += before;
     for (; count > 0; --count) {
       out_ += std::exchange(before, ',');
       const auto name_at = out_.size();
-      if (!name(in)) return false;
+      if (!print_map_key(in)) return false;
       const auto name = std::string_view{out_}.substr(name_at + 1, out_.size() - name_at - 2);
       const bool hides = std::find(hidden_.begin(), hidden_.end(), name) != hidden_.end();
       out_ += ':';
       if (hides) out_ += hidden_value;
-      if (hides ? !in.skip() : !print_value(in, depth - 1)) return false;
+      if (hides ? !in.skip_value() : !print_value(in, depth - 1)) return false;
     }
     out_ += '}';
     return true;
   }
 
   /// Writes the key of a map entry. JSON keys must be strings, so a number is put in quotes.
-  bool name(message_pack_reader& in) {
-    if (in.next() == message_pack_reader::kind::text) return text(in);
+  bool print_map_key(message_pack_reader& in) {
+    if (in.peek_kind() == message_pack_reader::kind::text) return print_text(in);
     std::string inner;
-    printer bare{inner, hidden_};
+    json_printer bare{inner, hidden_};
     if (!bare.print_value(in, 1)) return false;
     if (inner.starts_with('"')) out_ += inner;
     else write_text(out_, inner);
     return true;
   }
 
-  bool array(message_pack_reader& in, int depth) {
+  bool print_array(message_pack_reader& in, int depth) {
     std::size_t count = 0;
-    if (!in.array(count)) return false;
+    if (!in.read_array_size(count)) return false;
     out_ += '[';
     for (std::size_t i = 0; i < count; ++i) {
       if (i > 0) out_ += ',';
@@ -119,15 +120,15 @@ class printer {
     return true;
   }
 
-  bool text(message_pack_reader& in) {
+  bool print_text(message_pack_reader& in) {
     std::string_view seen;
-    if (!in.text(seen)) return false;
-    if (is_printable_text(seen)) write_text(out_, seen);
-    else write_text(out_, hexadecimal(seen));
+    if (!in.read_text(seen)) return false;
+    if (is_utf8_text(seen)) write_text(out_, seen);
+    else write_text(out_, bytes_as_hex(seen));
     return true;
   }
 
-  bool number(message_pack_reader& in) {
+  bool print_number(message_pack_reader& in) {
     auto again = in;
     std::int64_t small = 0;
     if (again.read_signed(small)) {
@@ -141,17 +142,17 @@ class printer {
     return true;
   }
 
-  bool other(message_pack_reader& in) {
+  bool print_nil_bool_or_binary(message_pack_reader& in) {
     if (in.take_nil()) return out_ += "null", true;
     auto again = in;
-    if (bool yes = false; again.boolean(yes)) {
+    if (bool yes = false; again.read_bool(yes)) {
       in = again;
       out_ += yes ? "true" : "false";
       return true;
     }
-    const auto rest = in.rest();
+    const auto rest = in.unread_bytes();
     std::string_view bytes;
-    if (!in.binary(bytes)) return false;
+    if (!in.read_binary(bytes)) return false;
     write_text(out_, id_or_hexadecimal(rest, bytes));
     return true;
   }
@@ -166,17 +167,17 @@ std::optional<std::string> message_pack_as_json(std::string_view bytes,
                                                 std::span<const std::string_view> hidden) {
   std::string out;
   message_pack_reader in{bytes};
-  if (!printer{out, hidden}.print_value(in, depth_max) || !in.at_end()) return std::nullopt;
+  if (!json_printer{out, hidden}.print_value(in, depth_max) || !in.at_end()) return std::nullopt;
   return out;
 }
 
-std::optional<std::pair<std::string_view, std::string_view>> packed_alternative(
+std::optional<std::pair<std::string_view, std::string_view>> split_packed_variant(
     std::string_view bytes) {
   message_pack_reader in{bytes};
   std::size_t count = 0;
   std::string_view name;
-  if (!in.map(count) || count != 1 || !in.text(name)) return std::nullopt;
-  return std::pair{name, in.rest()};
+  if (!in.read_map_size(count) || count != 1 || !in.read_text(name)) return std::nullopt;
+  return std::pair{name, in.unread_bytes()};
 }
 
 }  // namespace resalehub

@@ -11,14 +11,14 @@
 
 namespace resalehub {
 
-/// Returns nothing when the bytes are not one MessagePack value. Members named in `hidden` are
-/// shown as "(hidden)", at every depth.
+/// Converts MessagePack to JSON. Returns nothing when the bytes are not one MessagePack value.
+/// Members named in `hidden` are shown as "(hidden)", at every depth.
 std::optional<std::string> message_pack_as_json(std::string_view bytes,
                                                 std::span<const std::string_view> hidden = {});
 
 /// Splits a packed variant into the alternative's name and its packed members. Returns nothing for
 /// other values.
-std::optional<std::pair<std::string_view, std::string_view>> packed_alternative(
+std::optional<std::pair<std::string_view, std::string_view>> split_packed_variant(
     std::string_view bytes);
 
 }  // namespace resalehub

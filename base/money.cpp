@@ -41,7 +41,7 @@ constexpr currency_row currencies[] = {
 static_assert(std::is_sorted(std::begin(currencies), std::end(currencies),
                              [](auto a, auto b) { return a.code < b.code; }));
 
-const currency_row* find_row(std::string_view code) {
+const currency_row* find_currency(std::string_view code) {
   const auto before = [](const currency_row& a, std::string_view b) { return a.code < b; };
   const auto* row = std::lower_bound(std::begin(currencies), std::end(currencies), code, before);
   return row != std::end(currencies) && row->code == code ? row : nullptr;
@@ -50,7 +50,7 @@ const currency_row* find_row(std::string_view code) {
 }  // namespace
 
 std::optional<currency> currency::from_text(std::string_view code) {
-  if (code.size() != 3 || find_row(code) == nullptr) return std::nullopt;
+  if (code.size() != 3 || find_currency(code) == nullptr) return std::nullopt;
   return currency{{code[0], code[1], code[2]}};
 }
 
@@ -58,8 +58,8 @@ std::string currency::text() const {
   return code_[0] == '\0' ? std::string{} : std::string{code_.data(), code_.size()};
 }
 
-int currency::exponent() const {
-  const auto* row = find_row({code_.data(), code_.size()});
+int currency::decimal_places() const {
+  const auto* row = find_currency({code_.data(), code_.size()});
   return row == nullptr ? 0 : row->exponent;
 }
 

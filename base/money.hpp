@@ -16,11 +16,11 @@ namespace resalehub {
 /// An ISO 4217 currency.
 class currency {
  public:
-  currency() = default;  ///< no currency, as in the sum of an empty list
+  currency() = default;  ///< creates "no currency", which the sum of an empty list has
   /// Returns nothing if `code` is not the code of a current currency, such as "EUR".
   static std::optional<currency> from_text(std::string_view code);
   std::string text() const;
-  int exponent() const;  ///< number of decimal places: EUR 2, JPY 0, KWD 3
+  int decimal_places() const;  ///< number of decimal places: EUR 2, JPY 0, KWD 3
   friend auto operator<=>(const currency&, const currency&) = default;
 
  private:
@@ -29,7 +29,7 @@ class currency {
 };
 
 struct money {
-  std::int64_t amount = 0;  ///< in minor units; only ledger entries may be negative
+  std::int64_t amount = 0;  ///< in minor units (cents); only ledger entries may be negative
   resalehub::currency currency;
 
   friend auto operator<=>(const money&, const money&) = default;
@@ -40,10 +40,10 @@ BOOST_DESCRIBE_STRUCT(money, (), (amount, currency))
 /// Largest amount that a request may contain, in minor units.
 inline constexpr std::int64_t money_amount_max = 1'000'000'000'000;
 
-/// Returns nothing if the currencies differ or the sum overflows. A default-constructed `money` can
-/// be added to any currency.
+/// Adds two amounts. Returns nothing if the currencies differ or the sum overflows. A
+/// default-constructed `money` can be added to any currency.
 std::optional<money> add(const money& a, const money& b);
-/// Returns nothing if the product overflows.
+/// Multiplies an amount by a quantity. Returns nothing if the product overflows.
 std::optional<money> multiply(const money& unit, std::int64_t quantity);
 
 }  // namespace resalehub

@@ -26,13 +26,14 @@ enum class code : std::uint16_t {
 /// A row of problem_codes.inc.
 struct code_row {
   resalehub::code code;
-  std::string_view name;    ///< as it is sent and stored, e.g. "not_found"
+  std::string_view name;    ///< the code's name as it is sent and stored, e.g. "not_found"
   int status;               ///< HTTP status
   bool retryable;           ///< the same request may succeed later
   std::string_view title;   ///< what happened, without the details of one occurrence
   std::string_view advice;  ///< what the client should do
 };
-std::span<const code_row> all_codes();  ///< in the order of the table
+/// Returns all problem codes in the order of problem_codes.inc.
+std::span<const code_row> all_codes();
 const code_row& code_row_of(code which);
 std::optional<code> code_from_name(std::string_view name);
 
@@ -59,7 +60,9 @@ struct problem {
   std::vector<field_problem> errors;
   std::vector<meta_entry> meta;
   std::optional<std::int64_t> retry_after_ms;
-  bool replayed = false;  ///< true: the stored result of an earlier attempt; not encoded
+  /// True if this problem is the stored response to an earlier attempt of the same request. This
+  /// flag is not serialised.
+  bool replayed = false;
 
   problem() = default;
   problem(resalehub::code which, std::string sentence) : code(which), detail(std::move(sentence)) {}

@@ -51,7 +51,9 @@ std::string component_name(std::string_view qualified) {
     const auto colons = qualified.find("::");
     const auto word = qualified.substr(0, colons);
     qualified.remove_prefix(colons == std::string_view::npos ? qualified.size() : colons + 2);
-    if (word == "resalehub" || word.starts_with('{')) continue;  // "{anonymous}"
+    // Leave out the project's namespace and anonymous namespaces, which g++ writes as
+    // "{anonymous}".
+    if (word == "resalehub" || word.starts_with('{')) continue;
     if (!out.empty()) out += '_';
     for (const char c : word)
       out += std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_' ? c : '_';
@@ -59,7 +61,7 @@ std::string component_name(std::string_view qualified) {
   return out;
 }
 
-void object::add(std::string_view name, const std::string& schema, presence must) {
+void object_builder::add(std::string_view name, const std::string& schema, presence must) {
   if (!properties_.empty()) properties_ += ',';
   json_text::write_text(properties_, name);
   properties_ += ':';
@@ -69,7 +71,7 @@ void object::add(std::string_view name, const std::string& schema, presence must
   json_text::write_text(required_, name);
 }
 
-std::string object::text(schema_use use) const {
+std::string object_builder::text(schema_use use) const {
   std::string out = R"({"type":"object","properties":{)" + properties_ + "}";
   if (!required_.empty()) out += R"(,"required":[)" + required_ + "]";
   if (use == schema_use::request) out += R"(,"additionalProperties":false)";
@@ -79,8 +81,8 @@ std::string object::text(schema_use use) const {
 }  // namespace schema_text
 
 std::string schema_registry::money_schema() {
-  schema_text::object schema;
-  using presence = schema_text::object::presence;
+  schema_text::object_builder schema;
+  using presence = schema_text::object_builder::presence;
   schema.add("amount", of<std::int64_t>(schema_use::response), presence::required);
   schema.add("currency", of<currency>(schema_use::response), presence::required);
   components_.emplace("money", schema.text(schema_use::response));
@@ -88,8 +90,8 @@ std::string schema_registry::money_schema() {
 }
 
 std::string schema_registry::price_schema() {
-  schema_text::object schema;
-  using presence = schema_text::object::presence;
+  schema_text::object_builder schema;
+  using presence = schema_text::object_builder::presence;
   schema.add("amount", schema_text::integer_schema(0, money_amount_max), presence::required);
   schema.add("currency", of<currency>(schema_use::request), presence::required);
   components_.emplace("price", schema.text(schema_use::request));

@@ -15,15 +15,19 @@
 namespace resalehub {
 
 enum class schema_use {
-  request,   ///< has bounds; forbids unknown fields; optional fields may be missing
-  response,  ///< has no bounds, so that they can change; every field is present
+  /// A request's schema has bounds, forbids unknown fields, and lets optional fields be missing.
+  request,
+  /// A response's schema requires every field and states no bounds, so that the bounds can change
+  /// later.
+  response,
 };
 
 namespace schema_text {
 
 std::string text_schema(std::size_t min, std::size_t max, text_form form);
 std::string integer_schema(std::int64_t low, std::int64_t high);
-std::string id_schema(kind_prefix kind);  ///< with an empty `kind`: for ids of all kinds
+/// Returns the schema of an id. If `kind` is empty, the schema accepts ids of all entity kinds.
+std::string id_schema(kind_prefix kind);
 std::string enum_schema(const std::string_view* names, std::size_t count);
 std::string optional_schema(std::string schema);
 std::string component_reference(const std::string& component);
@@ -32,7 +36,7 @@ std::string component_reference(const std::string& component);
 std::string component_name(std::string_view qualified);
 
 /// Builds the schema of an object member by member.
-class object {
+class object_builder {
  public:
   enum class presence { required, optional };
   void add(std::string_view name, const std::string& schema, presence must);
@@ -69,7 +73,7 @@ class schema_registry {
   template <class T>
   std::string struct_schema(schema_use use);
   template <class T>
-  schema_text::object object_schema(schema_use use);
+  schema_text::object_builder object_schema(schema_use use);
   template <class T>
   std::string map_schema(schema_use use);
   std::string money_schema();
@@ -88,9 +92,9 @@ std::string schema_registry::struct_schema(schema_use use) {
 }
 
 template <class T>
-schema_text::object schema_registry::object_schema(schema_use use) {
-  schema_text::object schema;
-  using presence = schema_text::object::presence;
+schema_text::object_builder schema_registry::object_schema(schema_use use) {
+  schema_text::object_builder schema;
+  using presence = schema_text::object_builder::presence;
   if constexpr (is_partial<T>) {
     for_each_member<typename T::whole>([&]<class Member>(Member) {
       using type = typename Member::template type<typename T::whole>;

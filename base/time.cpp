@@ -14,7 +14,7 @@ void write_digits(char* to, int value, int count) {
 }
 
 /// Parses `text` from the front. Each function removes the characters that it has read.
-struct scanner {
+struct rfc3339_scanner {
   std::string_view text;
 
   bool read_one_of(std::string_view accepted) {
@@ -47,7 +47,7 @@ struct scanner {
     return count >= 1 && count <= 9;
   }
 
-  bool read_offset(std::int64_t& minutes) {
+  bool read_utc_offset(std::int64_t& minutes) {
     if (read_one_of("Zz")) return minutes = 0, true;
     const bool west = !text.empty() && text[0] == '-';
     int hours = 0;
@@ -86,7 +86,7 @@ std::string to_rfc3339(instant at) {
 
 std::optional<instant> from_rfc3339(std::string_view text) {
   using namespace std::chrono;
-  scanner in{text};
+  rfc3339_scanner in{text};
   int year_number = 0, month_number = 0, day_number = 0;
   int hour = 0, minute = 0, second = 0, ms = 0;
   std::int64_t offset_minutes = 0;
@@ -97,7 +97,7 @@ std::optional<instant> from_rfc3339(std::string_view text) {
       !in.read_one_of(":") || !in.read_digits(2, second))
     return std::nullopt;
   if (in.read_one_of(".") && !in.read_fraction(ms)) return std::nullopt;
-  if (!in.read_offset(offset_minutes) || !in.text.empty()) return std::nullopt;
+  if (!in.read_utc_offset(offset_minutes) || !in.text.empty()) return std::nullopt;
   const year_month_day date{year{year_number}, month{static_cast<unsigned>(month_number)},
                             day{static_cast<unsigned>(day_number)}};
   if (!date.ok() || hour > 23 || minute > 59 || second > 59) return std::nullopt;

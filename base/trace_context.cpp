@@ -18,7 +18,7 @@ bool is_hexadecimal(std::string_view text) {
                      [](char c) { return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f'); });
 }
 
-bool is_zero(std::string_view text) {
+bool is_all_zeros(std::string_view text) {
   return text.find_first_not_of('0') == std::string_view::npos;
 }
 
@@ -31,8 +31,9 @@ bool is_traceparent(std::string_view text) {
   const auto span = text.substr(span_at, span_digits);
   const bool ends = text.size() == whole_size || (version != "00" && text[whole_size] == '-');
   return ends && text[2] == '-' && text[span_at - 1] == '-' && text[flags_at - 1] == '-' &&
-         is_hexadecimal(version) && version != "ff" && is_hexadecimal(trace) && !is_zero(trace) &&
-         is_hexadecimal(span) && !is_zero(span) && is_hexadecimal(text.substr(flags_at, 2));
+         is_hexadecimal(version) && version != "ff" && is_hexadecimal(trace) &&
+             !is_all_zeros(trace) &&
+         is_hexadecimal(span) && !is_all_zeros(span) && is_hexadecimal(text.substr(flags_at, 2));
 }
 
 std::string traceparent_of(std::string_view sent, std::string_view request_id) {

@@ -51,7 +51,7 @@ std::string explain(const options& all) {
     append_padded(out, one->name(), name_width);
     append_padded(out, display_value(*one), value_width);
     append_padded(out, one->source(), source_width);
-    out.append(one->accepted()).append("\n    ").append(one->sentence()).append("\n");
+    out.append(one->allowed_values()).append("\n    ").append(one->help_text()).append("\n");
   }
   return out;
 }
@@ -62,8 +62,8 @@ std::string explain_json(const options& all) {
     rows.push_back({.name = std::string{one->name()},
                     .value = {display_json(*one)},
                     .source = one->source(),
-                    .accepted = one->accepted(),
-                    .sentence = std::string{one->sentence()}});
+                    .accepted = one->allowed_values(),
+                    .sentence = std::string{one->help_text()}});
   return to_json(rows);
 }
 

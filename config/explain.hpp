@@ -7,7 +7,7 @@
 
 namespace resalehub {
 
-std::string explain(const options& all);       ///< a table for people to read
+std::string explain(const options& all);       ///< returns the options as a text table
 std::string explain_json(const options& all);  ///< a JSON array with one object for each option
 
 }  // namespace resalehub

@@ -13,7 +13,7 @@ namespace resalehub {
 
 /// The options that were given on the command line; see app/command_line.hpp.
 struct flags {
-  std::string config_file;                                 ///< --config
+  std::string config_file;                                 ///< path given with --config
   std::vector<std::pair<std::string, std::string>> given;  ///< option names and values, in order
 };
 

@@ -13,15 +13,15 @@ namespace {
 
 constexpr double seconds_per_us = 1e-6;
 
-double read(const std::atomic<std::uint64_t>& value) {
+double load_as_double(const std::atomic<std::uint64_t>& value) {
   return static_cast<double>(value.load(std::memory_order_relaxed));
 }
 
-void add_value(const std::atomic<std::uint64_t>& value, prometheus::ClientMetric& into) {
-  into.counter.value = read(value);
+void export_value(const std::atomic<std::uint64_t>& value, prometheus::ClientMetric& into) {
+  into.counter.value = load_as_double(value);
 }
 
-void add_value(const duration_histogram& value, prometheus::ClientMetric& into) {
+void export_value(const duration_histogram& value, prometheus::ClientMetric& into) {
   const auto& bounds = duration_histogram::bounds_us;
   std::uint64_t below = 0;
   for (std::size_t i = 0; i <= bounds.size(); ++i) {
@@ -34,10 +34,12 @@ void add_value(const duration_histogram& value, prometheus::ClientMetric& into) 
   into.histogram.sample_sum = static_cast<double>(value.sum_us()) * seconds_per_us;
 }
 
-constexpr auto type_of(const std::atomic<std::uint64_t>*) {
+constexpr auto prometheus_type_of(const std::atomic<std::uint64_t>*) {
   return prometheus::MetricType::Counter;
 }
-constexpr auto type_of(const duration_histogram*) { return prometheus::MetricType::Histogram; }
+constexpr auto prometheus_type_of(const duration_histogram*) {
+  return prometheus::MetricType::Histogram;
+}
 
 }  // namespace
 
@@ -49,7 +51,7 @@ std::string metrics_text(metric_list all) {
     auto& family = families.emplace_back();
     family.name = metric->name();
     family.help = metric->help();
-    metric->fill_family(family);
+    metric->export_values(family);
   }
   return prometheus::TextSerializer{}.Serialize(families);
 }
@@ -59,21 +61,21 @@ any_metric::any_metric(metric_list& all, std::string_view name, std::string_view
   all.push_back(this);
 }
 
-void counter::fill_family(prometheus::MetricFamily& into) const {
+void counter::export_values(prometheus::MetricFamily& into) const {
   into.type = prometheus::MetricType::Counter;
-  into.metric.emplace_back().counter.value = read(*this);
+  into.metric.emplace_back().counter.value = load_as_double(*this);
 }
 
-void gauge::fill_family(prometheus::MetricFamily& into) const {
+void gauge::export_values(prometheus::MetricFamily& into) const {
   into.type = prometheus::MetricType::Gauge;
-  into.metric.emplace_back().gauge.value = read(*this);
+  into.metric.emplace_back().gauge.value = load_as_double(*this);
 }
 
 computed_gauge::computed_gauge(metric_list& all, std::string_view name, std::string_view help,
                                std::function<std::uint64_t()> compute)
     : any_metric(all, name, help), compute_(std::move(compute)) {}
 
-void computed_gauge::fill_family(prometheus::MetricFamily& into) const {
+void computed_gauge::export_values(prometheus::MetricFamily& into) const {
   into.type = prometheus::MetricType::Gauge;
   into.metric.emplace_back().gauge.value = static_cast<double>(compute_());
 }
@@ -110,14 +112,14 @@ const Value* labelled_metric<Value>::find(const std::vector<std::string>& label_
 }
 
 template <class Value>
-void labelled_metric<Value>::fill_family(prometheus::MetricFamily& into) const {
-  into.type = type_of(static_cast<const Value*>(nullptr));
+void labelled_metric<Value>::export_values(prometheus::MetricFamily& into) const {
+  into.type = prometheus_type_of(static_cast<const Value*>(nullptr));
   const std::lock_guard lock{mutex_};
   for (const auto& [label_values, value] : values_) {
     auto& metric = into.metric.emplace_back();
     for (std::size_t i = 0; i < labels_.size(); ++i)
       metric.label.push_back({labels_[i], label_values[i]});
-    add_value(*value, metric);
+    export_value(*value, metric);
   }
 }
 

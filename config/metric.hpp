@@ -45,7 +45,7 @@ class any_metric {
 
   std::string_view name() const { return name_; }
   std::string_view help() const { return help_; }
-  virtual void fill_family(prometheus::MetricFamily& into) const = 0;
+  virtual void export_values(prometheus::MetricFamily& into) const = 0;
 
  private:
   std::string_view name_;
@@ -57,7 +57,7 @@ class counter final : public any_metric, public std::atomic<std::uint64_t> {
  public:
   using any_metric::any_metric;
   using std::atomic<std::uint64_t>::operator=;
-  void fill_family(prometheus::MetricFamily& into) const override;
+  void export_values(prometheus::MetricFamily& into) const override;
 };
 
 /// A number that goes up and down.
@@ -65,7 +65,7 @@ class gauge final : public any_metric, public std::atomic<std::uint64_t> {
  public:
   using any_metric::any_metric;
   using std::atomic<std::uint64_t>::operator=;
-  void fill_family(prometheus::MetricFamily& into) const override;
+  void export_values(prometheus::MetricFamily& into) const override;
 };
 
 /// A gauge whose value is computed when the page is requested, on the thread that serves it.
@@ -73,7 +73,7 @@ class computed_gauge final : public any_metric {
  public:
   computed_gauge(metric_list& all, std::string_view name, std::string_view help,
                  std::function<std::uint64_t()> compute);
-  void fill_family(prometheus::MetricFamily& into) const override;
+  void export_values(prometheus::MetricFamily& into) const override;
 
  private:
   std::function<std::uint64_t()> compute_;
@@ -114,7 +114,7 @@ class labelled_metric final : public any_metric {
   Value& at(const std::vector<std::string>& label_values);
   /// Returns null if `at` was never called with these label values.
   const Value* find(const std::vector<std::string>& label_values) const;
-  void fill_family(prometheus::MetricFamily& into) const override;
+  void export_values(prometheus::MetricFamily& into) const override;
 
  private:
   std::vector<std::string> labels_;

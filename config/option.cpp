@@ -8,16 +8,17 @@
 namespace resalehub {
 namespace {
 
-struct unit {
+struct unit_suffix {
   std::string_view text;
   std::int64_t factor;
 };
 
-constexpr unit byte_units[] = {{"KiB", 1 << 10}, {"MiB", 1 << 20}, {"GiB", 1 << 30}, {"B", 1}};
-constexpr unit time_units[] = {
+constexpr unit_suffix byte_units[] = {{"KiB", 1 << 10}, {"MiB", 1 << 20}, {"GiB", 1 << 30},
+    {"B", 1}};
+constexpr unit_suffix time_units[] = {
     {"ms", 1}, {"min", 60'000}, {"s", 1'000}, {"h", 3'600'000}, {"d", 86'400'000}};
 
-std::optional<std::int64_t> factor_of(std::string_view text, std::string_view name) {
+std::optional<std::int64_t> unit_factor(std::string_view text, std::string_view name) {
   if (text.empty()) return 1;
   const auto find = [&](const auto& units) -> std::optional<std::int64_t> {
     for (const auto& one : units)
@@ -36,11 +37,11 @@ std::optional<std::string> read_value(std::string_view text, const any_option& w
   const char* const end = text.data() + text.size();
   const auto read = std::from_chars(text.data(), end, value);
   const auto rest = std::string_view{read.ptr, static_cast<std::size_t>(end - read.ptr)};
-  const auto factor = factor_of(rest, which.name());
+  const auto factor = unit_factor(rest, which.name());
   if (read.ec == std::errc::invalid_argument || !factor)
     return quoted(text) + " is not a whole number";
   if (read.ec != std::errc{} || __builtin_mul_overflow(value, *factor, &value))
-    return std::string{text} + " is not within " + which.accepted();
+    return std::string{text} + " is not within " + which.allowed_values();
   return std::nullopt;
 }
 
@@ -64,7 +65,7 @@ std::optional<std::string> read_value(std::string_view text, const any_option&,
   return std::nullopt;
 }
 
-/// Words are separated by commas; spaces around them are ignored.
+/// Parses a list of words that are separated by commas; spaces around them are ignored.
 std::optional<std::string> read_value(std::string_view text, const any_option&,
                                       std::vector<std::string>& value) {
   value.clear();
@@ -89,8 +90,8 @@ std::string text_of(const std::vector<std::string>& words) {
   return out;
 }
 
-std::int64_t count_of(std::int64_t value) { return value; }
-std::int64_t count_of(milliseconds value) { return value.count(); }
+std::int64_t option_as_integer(std::int64_t value) { return value; }
+std::int64_t option_as_integer(milliseconds value) { return value.count(); }
 
 }  // namespace
 
@@ -107,21 +108,21 @@ std::string any_option::environment_name() const {
 }
 
 std::optional<std::string> any_option::set(std::string_view text, std::string source) {
-  auto refused = assign(text);
+  auto refused = parse_and_set(text);
   if (!refused) source_ = std::move(source);
   return refused;
 }
 
 template <class T>
-std::optional<std::string> option<T>::assign(std::string_view text) {
+std::optional<std::string> option<T>::parse_and_set(std::string_view text) {
   T value{};
   if (auto refused = read_value(text, *this, value)) return refused;
   if constexpr (is_number) {
-    if (count_of(value) < bounds_.low || count_of(value) > bounds_.high)
-      return std::string{text} + " is not within " + accepted();
+    if (option_as_integer(value) < bounds_.low || option_as_integer(value) > bounds_.high)
+      return std::string{text} + " is not within " + allowed_values();
   } else if constexpr (std::same_as<T, std::string>) {
     if (!words_.empty() && std::find(words_.begin(), words_.end(), value) == words_.end())
-      return quoted(text) + " is not one of " + accepted();
+      return quoted(text) + " is not one of " + allowed_values();
   }
   value_ = std::move(value);
   return std::nullopt;
@@ -138,7 +139,7 @@ std::string option<T>::json() const {
 }
 
 template <class T>
-std::string option<T>::accepted() const {
+std::string option<T>::allowed_values() const {
   if constexpr (is_number) {
     return std::to_string(bounds_.low) + " to " + std::to_string(bounds_.high);
   } else if constexpr (std::same_as<T, bool>) {

@@ -36,10 +36,14 @@ class any_option {
   any_option& operator=(const any_option&) = delete;
   virtual ~any_option() = default;
 
-  std::string_view name() const { return name_; }          ///< e.g. "http.port"
-  std::string_view sentence() const { return sentence_; }  ///< what it does, for the operator
-  const std::string& source() const { return source_; }    ///< e.g. "default", "flag --http.port"
-  std::string environment_name() const;                    ///< e.g. "RESALEHUB_HTTP_PORT"
+  /// Returns the option's name, such as "http.port".
+  std::string_view name() const { return name_; }
+  /// Returns the help text that tells the operator what the option does.
+  std::string_view help_text() const { return sentence_; }
+  /// Returns where the value was set, such as "default" or "flag --http.port".
+  const std::string& source() const { return source_; }
+  /// Returns the option's environment variable, such as "RESALEHUB_HTTP_PORT".
+  std::string environment_name() const;
 
   /// Parses the text that an operator wrote and sets the value. Returns the reason if the text is
   /// not valid, such as "70000 is not within 0 to 65535".
@@ -47,10 +51,10 @@ class any_option {
 
   virtual std::string text() const = 0;      ///< the value as text, which `set` accepts
   virtual std::string json() const = 0;      ///< the value as JSON
-  virtual std::string accepted() const = 0;  ///< allowed values, e.g. "0 to 65535"
+  virtual std::string allowed_values() const = 0;  ///< allowed values, e.g. "0 to 65535"
 
  protected:
-  virtual std::optional<std::string> assign(std::string_view text) = 0;
+  virtual std::optional<std::string> parse_and_set(std::string_view text) = 0;
 
  private:
   std::string_view name_;
@@ -93,10 +97,10 @@ class option final : public any_option {
   // clang-format on
   std::string text() const override;
   std::string json() const override;
-  std::string accepted() const override;
+  std::string allowed_values() const override;
 
  private:
-  std::optional<std::string> assign(std::string_view text) override;
+  std::optional<std::string> parse_and_set(std::string_view text) override;
 
   T value_;
   option_bounds bounds_;

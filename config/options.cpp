@@ -2,7 +2,8 @@
 
 namespace resalehub {
 
-// Defined here, because the code that constructs all options is large.
+// The constructor and destructor are not inline, because the code that constructs all options is
+// large.
 options::options() = default;
 options::~options() = default;
 

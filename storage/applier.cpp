@@ -37,11 +37,11 @@ class apply_round {
     store_.sync();
     unsynced_bytes_ = 0;
     for (auto& [partition, notice] : unsynced_) notice.state_synced = true;
-    report(unsynced_);
+    report_progress(unsynced_);
   }
 
  private:
-  using notices = std::map<keys::partition_number, applied_notice>;
+  using notice_map = std::map<keys::partition_number, applied_notice>;
 
   /// Only collects the entries. apply_pending_entries() then writes them in one batch.
   void process(committed_entries& entries) { pending_entries_.push_back(std::move(entries)); }
@@ -53,7 +53,7 @@ class apply_round {
     store_.install_chunk(chunk);
     unsynced_bytes_ += chunk.rows.size();
     if (is_last) {
-      unsynced_[chunk.partition] = notice_of(chunk.partition);
+      unsynced_[chunk.partition] = make_applied_notice(chunk.partition);
       unsynced_[chunk.partition].chunks = 1;
       sync();
     } else {
@@ -65,7 +65,7 @@ class apply_round {
   void process(drop_request request) {
     finish_round();
     store_.drop_partition(request.partition);
-    unsynced_[request.partition] = notice_of(request.partition);
+    unsynced_[request.partition] = make_applied_notice(request.partition);
     sync();
   }
 
@@ -83,10 +83,10 @@ class apply_round {
 
   void finish_round() {
     apply_pending_entries();
-    if (!round_progress_.empty()) report(round_progress_);
+    if (!round_progress_.empty()) report_progress(round_progress_);
   }
 
-  applied_notice notice_of(keys::partition_number partition) const {
+  applied_notice make_applied_notice(keys::partition_number partition) const {
     const auto position = store_.applied(partition);
     return {.partition = partition,
             .index = position.index,
@@ -95,13 +95,13 @@ class apply_round {
   }
 
   void record_progress(keys::partition_number partition) {
-    const auto notice = notice_of(partition);
+    const auto notice = make_applied_notice(partition);
     const auto chunks = round_progress_[partition].chunks;
     unsynced_[partition] = round_progress_[partition] = notice;
     round_progress_[partition].chunks = chunks;
   }
 
-  void report(notices& progress) {
+  void report_progress(notice_map& progress) {
     std::vector<applied_notice> batch;
     batch.reserve(progress.size());
     for (const auto& [partition, notice] : progress) batch.push_back(notice);
@@ -113,8 +113,8 @@ class apply_round {
   const std::size_t sync_every_bytes_;
   const applied_callback on_applied_;
   std::vector<committed_entries> pending_entries_;
-  notices round_progress_;  ///< applied in this round and not yet reported
-  notices unsynced_;        ///< applied since the last sync
+  notice_map round_progress_;  ///< each partition's progress in this round, not yet reported
+  notice_map unsynced_;        ///< each partition's progress since the last sync to disk
   std::size_t unsynced_bytes_ = 0;
   bool sync_requested_ = false;
 };
@@ -164,7 +164,8 @@ class manual_applier final : public inline_applier {
 
   bool run_once() override {
     if (queued_.empty()) return false;
-    auto queued = std::exchange(queued_, {});  // the callback may submit more
+    // Empty the queue first, because the callback may submit more work during the round.
+    auto queued = std::exchange(queued_, {});
     round_.run(queued);
     return true;
   }

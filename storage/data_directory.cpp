@@ -31,7 +31,7 @@ class file_descriptor {
   ~file_descriptor() {
     if (number_ >= 0) ::close(number_);
   }
-  bool open() const { return number_ >= 0; }
+  bool is_open() const { return number_ >= 0; }
   int number() const { return number_; }
 
  private:
@@ -52,7 +52,7 @@ problem internal_problem(std::string sentence) { return {code::internal, std::mo
 
 std::optional<problem> sync_directory(const std::string& path) {
   const file_descriptor directory(::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-  if (!directory.open() || ::fsync(directory.number()) != 0)
+  if (!directory.is_open() || ::fsync(directory.number()) != 0)
     return errno_problem("The directory " + path + " cannot be synced");
   return std::nullopt;
 }
@@ -76,7 +76,7 @@ std::optional<problem> write_file_atomically(const std::string& directory, const
   {
     const file_descriptor file(
         ::open(unfinished.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
-    if (!file.open() || !write_all(file, bytes) || ::fsync(file.number()) != 0)
+    if (!file.is_open() || !write_all(file, bytes) || ::fsync(file.number()) != 0)
       return errno_problem("The file " + path + " cannot be written");
   }
   if (::rename(unfinished.c_str(), path.c_str()) != 0)
@@ -87,7 +87,7 @@ std::optional<problem> write_file_atomically(const std::string& directory, const
 /// Returns the contents of a file, or an empty optional if the file does not exist.
 result<std::optional<std::string>> read_file(const std::string& path) {
   const file_descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
-  if (!file.open()) {
+  if (!file.is_open()) {
     if (errno == ENOENT) return std::optional<std::string>();
     return errno_problem("The file " + path + " cannot be read");
   }
@@ -104,7 +104,7 @@ result<std::optional<std::string>> read_file(const std::string& path) {
 
 // -- identity -------------------------------------------------------------------------------------
 
-std::string write_identity(const directory_identity& identity) {
+std::string identity_to_json(const directory_identity& identity) {
   return nlohmann::ordered_json{{"format", data_format},
                                 {"cluster", identity.cluster},
                                 {"node", identity.node},
@@ -115,7 +115,7 @@ std::string write_identity(const directory_identity& identity) {
 
 /// Parses the file `identity`. The format number is checked first, because in another format all
 /// other members may differ.
-result<directory_identity> read_identity(const std::string& path, const std::string& bytes) {
+result<directory_identity> parse_identity(const std::string& path, const std::string& bytes) {
   const auto damaged = [&] { return internal_problem("The file " + path + " is damaged."); };
   const auto json = nlohmann::json::parse(bytes, nullptr, false);
   if (!json.is_object()) return damaged();
@@ -243,7 +243,7 @@ std::optional<problem> refuse_foreign_files(const std::string& path) {
 
 result<file_descriptor> lock_directory(const std::string& path) {
   file_descriptor lock(::open((path + "/lock").c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
-  if (!lock.open()) return errno_problem("The file " + path + "/lock cannot be opened");
+  if (!lock.is_open()) return errno_problem("The file " + path + "/lock cannot be opened");
   if (::flock(lock.number(), LOCK_EX | LOCK_NB) != 0) {
     if (errno == EWOULDBLOCK)
       return internal_problem("The data directory " + path + " is in use by another process.");
@@ -270,13 +270,13 @@ result<directory_identity> read_or_write_identity(const std::string& path,
                                                   const directory_identity& fresh) {
   auto stored = read_file(path + "/identity");
   if (!stored) return std::move(stored).problem();
-  if (stored->has_value()) return read_identity(path + "/identity", **stored);
+  if (stored->has_value()) return parse_identity(path + "/identity", **stored);
   if (auto refused = refuse_foreign_files(path)) return *std::move(refused);
   if (auto refused = make_keys_directory(path)) return *std::move(refused);
   for (const auto& [name, bytes] : fresh.secrets)
     if (auto refused = write_file_atomically(path + "/keys", name, bytes))
       return *std::move(refused);
-  if (auto refused = write_file_atomically(path, "identity", write_identity(fresh)))
+  if (auto refused = write_file_atomically(path, "identity", identity_to_json(fresh)))
     return *std::move(refused);
   return fresh;
 }
@@ -305,7 +305,8 @@ result<std::unique_ptr<data_directory>> data_directory::open(const std::string& 
     const auto parent = (files::absolute(path) / "..").lexically_normal().string();
     if (auto refused = sync_directory(parent)) return *std::move(refused);
   }
-  // Check this before locking, because the lock file would be a change to a foreign directory.
+  // Check for foreign files before locking, because the lock file would be a change to a foreign
+  // directory.
   if (!files::exists(path + "/identity", failed))
     if (auto refused = refuse_foreign_files(path)) return *std::move(refused);
   auto lock = lock_directory(path);

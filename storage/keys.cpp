@@ -15,11 +15,11 @@ constexpr char outbox_kind = 'o';
 constexpr std::size_t longest_fixed_key = 2 + 1 + 8 + entity_bytes + 8;
 
 /// Flips the sign bit, so that times before 1970 sort before later ones.
-std::uint64_t due_number(instant due) {
+std::uint64_t encode_due_time(instant due) {
   return static_cast<std::uint64_t>(due.unix_ms) ^ (std::uint64_t{1} << 63);
 }
 
-instant due_instant(std::uint64_t number) {
+instant decode_due_time(std::uint64_t number) {
   return {static_cast<std::int64_t>(number ^ (std::uint64_t{1} << 63))};
 }
 
@@ -34,7 +34,7 @@ void append_entity(std::string& key, const entity_id& entity) {
   append_big_endian(key, entity.kind.packed);
 }
 
-entity_id entity_at(std::string_view key, std::size_t offset) {
+entity_id read_entity_id(std::string_view key, std::size_t offset) {
   entity_id entity;
   entity.slot = big_endian_at<slot_number>(key, offset);
   std::copy_n(key.data() + offset + 2, entity.unique.size(), entity.unique.begin());
@@ -51,19 +51,19 @@ std::string partition_prefix(partition_number partition) {
   return key;
 }
 
-std::string record(partition_number partition, const entity_id& entity) {
+std::string record_key(partition_number partition, const entity_id& entity) {
   auto key = partition_prefix(partition);
   append_entity(key, entity);
   return key;
 }
 
-std::string event(partition_number partition, const entity_id& entity, std::uint64_t version) {
-  auto key = record(partition, entity);
+std::string event_key(partition_number partition, const entity_id& entity, std::uint64_t version) {
+  auto key = record_key(partition, entity);
   append_big_endian(key, version);
   return key;
 }
 
-std::string row(partition_number partition, std::string_view index, std::string_view key) {
+std::string row_key(partition_number partition, std::string_view index, std::string_view key) {
   check(index.find('\0') == std::string_view::npos, "an index name contains no zero byte");
   std::string whole;
   whole.reserve(partition_bytes + index.size() + 1 + key.size());
@@ -73,7 +73,7 @@ std::string row(partition_number partition, std::string_view index, std::string_
   return whole;
 }
 
-std::string request(partition_number partition, std::uint32_t day, const request_id& id) {
+std::string request_key(partition_number partition, std::uint32_t day, const request_id& id) {
   auto key = request_day_prefix(partition, day);
   append_array(key, id.bytes);
   return key;
@@ -85,16 +85,16 @@ std::string request_day_prefix(partition_number partition, std::uint32_t day) {
   return key;
 }
 
-std::string timer(partition_number partition, instant due, const entity_id& entity,
+std::string timer_key(partition_number partition, instant due, const entity_id& entity,
                   std::string_view name) {
   auto key = timer_prefix(partition);
-  append_big_endian(key, due_number(due));
+  append_big_endian(key, encode_due_time(due));
   append_entity(key, entity);
   key.append(name);
   return key;
 }
 
-std::string outbox(partition_number partition, const entity_id& entity, std::uint64_t number) {
+std::string outbox_key(partition_number partition, const entity_id& entity, std::uint64_t number) {
   auto key = outbox_prefix(partition);
   append_entity(key, entity);
   append_big_endian(key, number);
@@ -113,7 +113,7 @@ std::string outbox_prefix(partition_number partition) {
   return key;
 }
 
-std::string after_prefix(std::string_view prefix) {
+std::string prefix_end_key(std::string_view prefix) {
   const auto last = prefix.find_last_not_of('\xff');
   if (last == std::string_view::npos) return {};
   std::string after(prefix.substr(0, last + 1));
@@ -144,15 +144,15 @@ bool is_timer(std::string_view queue_key) {
 timer_parts parse_timer(std::string_view key) {
   constexpr std::size_t name_at = partition_bytes + 1 + 8 + entity_bytes;
   check(key.size() >= name_at && is_timer(key), "a timer's key is well-formed");
-  return {due_instant(big_endian_at<std::uint64_t>(key, partition_bytes + 1)),
-          entity_at(key, partition_bytes + 9), key.substr(name_at)};
+  return {decode_due_time(big_endian_at<std::uint64_t>(key, partition_bytes + 1)),
+          read_entity_id(key, partition_bytes + 9), key.substr(name_at)};
 }
 
 outbox_parts parse_outbox(std::string_view key) {
   constexpr std::size_t number_at = partition_bytes + 1 + entity_bytes;
   check(key.size() == number_at + 8 && key[partition_bytes] == outbox_kind,
         "an outbox key is well-formed");
-  return {entity_at(key, partition_bytes + 1), big_endian_at<std::uint64_t>(key, number_at)};
+  return {read_entity_id(key, partition_bytes + 1), big_endian_at<std::uint64_t>(key, number_at)};
 }
 
 }  // namespace resalehub::keys

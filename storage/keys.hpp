@@ -23,15 +23,15 @@ namespace resalehub::keys {
 using partition_number = std::uint16_t;
 
 std::string partition_prefix(partition_number partition);
-std::string record(partition_number partition, const entity_id& entity);
-std::string event(partition_number partition, const entity_id& entity, std::uint64_t version);
-std::string row(partition_number partition, std::string_view index, std::string_view key);
-std::string request(partition_number partition, std::uint32_t day, const request_id& id);
+std::string record_key(partition_number partition, const entity_id& entity);
+std::string event_key(partition_number partition, const entity_id& entity, std::uint64_t version);
+std::string row_key(partition_number partition, std::string_view index, std::string_view key);
+std::string request_key(partition_number partition, std::uint32_t day, const request_id& id);
 /// Returns the prefix that the keys of one day's idempotency records have in common.
 std::string request_day_prefix(partition_number partition, std::uint32_t day);
-std::string timer(partition_number partition, instant due, const entity_id& entity,
+std::string timer_key(partition_number partition, instant due, const entity_id& entity,
                   std::string_view name);
-std::string outbox(partition_number partition, const entity_id& entity, std::uint64_t number);
+std::string outbox_key(partition_number partition, const entity_id& entity, std::uint64_t number);
 
 /// timer_prefix() and outbox_prefix() return the prefix that the keys of a partition's timers, or
 /// of its outbox rows, have in common.
@@ -40,7 +40,7 @@ std::string outbox_prefix(partition_number partition);
 
 /// Returns the smallest key that is greater than every key with this prefix, or "" if there is
 /// none.
-std::string after_prefix(std::string_view prefix);
+std::string prefix_end_key(std::string_view prefix);
 
 /// Returns the version that the entity has after the events of this row.
 std::uint64_t version_of_event(std::string_view key);

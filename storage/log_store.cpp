@@ -35,7 +35,7 @@ rocksdb::Slice slice(std::string_view bytes) { return {bytes.data(), bytes.size(
 
 /// First and last index of a group's stored log, and its hard state. They are kept in memory, so
 /// that `append` does not have to read them.
-struct group_extent {
+struct log_extent {
   std::uint64_t compacted_index = 0;
   std::uint64_t first =
       0;  ///< entries below this index are deleted already; 0: unknown, after a start
@@ -58,22 +58,22 @@ class rocks_log_store final : public log_store {
   void append(std::span<const log_append> appends) override;
 
  private:
-  struct read_log {
+  struct log_read_result {
     stored_log log;
     bool has_no_replica = false;  ///< the last reset removed this node's replica
-    std::string damage;           ///< what is wrong with the rows; empty if nothing is
-    rocksdb::Status status;       ///< of reading the rows
+    std::string damage;           ///< describes how the log is damaged; empty if it is intact
+    rocksdb::Status status;       ///< RocksDB's status after reading the log's rows
   };
-  read_log read(group_number group) const;
-  void read_entry(std::uint64_t index, std::string_view value, read_log& into) const;
+  log_read_result read(group_number group) const;
+  void read_entry(std::uint64_t index, std::string_view value, log_read_result& into) const;
 
   /// Adds the log reset to the batch. Returns true if `append` contains one.
-  bool add_reset(const log_append& append, group_extent& extent);
-  void add_compaction(const log_append& append, group_extent& extent);
-  void add_entries(const log_append& append, group_extent& extent);
+  bool add_reset(const log_append& append, log_extent& extent);
+  void add_compaction(const log_append& append, log_extent& extent);
+  void add_entries(const log_append& append, log_extent& extent);
   /// Returns true if this write must be synced: term and vote must survive a crash; the commit
   /// index can be recomputed.
-  bool add_hard_state(const log_append& append, group_extent& extent);
+  bool add_hard_state(const log_append& append, log_extent& extent);
   void erase_entry(std::string_view key);
   void erase_all_entries(group_number group);
   void flush_if_due();
@@ -84,16 +84,17 @@ class rocks_log_store final : public log_store {
   const std::shared_ptr<io_error_monitor> error_monitor_;
   const std::size_t bytes_between_flushes_;
   std::size_t unflushed_bytes_ = 0;
-  rocksdb::WriteBatch batch_;  // a member, so that its memory is reused
-  std::map<group_number, group_extent> extents_;
+  rocksdb::WriteBatch batch_;  // the batch is kept between writes to reuse its memory
+  std::map<group_number, log_extent> extents_;
 };
 
 // -- reading --------------------------------------------------------------------------------------
 
 void rocks_log_store::read_entry(std::uint64_t index, std::string_view value,
-                                 read_log& into) const {
+                                 log_read_result& into) const {
   auto& log = into.log;
-  if (index <= log.compacted_index) return;  // deleted, but reads ignore range tombstones
+  // Skip compacted entries: they are still visible, because reads ignore range tombstones.
+  if (index <= log.compacted_index) return;
   const auto expected = log.compacted_index + log.entries.size() + 1;
   if (index != expected) {
     into.damage =
@@ -112,11 +113,11 @@ void rocks_log_store::read_entry(std::uint64_t index, std::string_view value,
   log.entries.push_back(std::move(entry));
 }
 
-rocks_log_store::read_log rocks_log_store::read(group_number group) const {
-  read_log found;
+rocks_log_store::log_read_result rocks_log_store::read(group_number group) const {
+  log_read_result found;
   std::string prefix;
   append_big_endian(prefix, group);
-  const auto end = keys::after_prefix(prefix);
+  const auto end = keys::prefix_end_key(prefix);
   const rocksdb::Slice upper = slice(end);
   auto options = reading_options();
   if (!end.empty()) options.iterate_upper_bound = &upper;
@@ -157,7 +158,7 @@ std::optional<problem> rocks_log_store::read_extents() {
   while (rows->Valid()) {
     const auto group = big_endian_at<group_number>(rows->key().ToStringView(), 0);
     const auto found = read(group);
-    if (!found.status.ok()) return cannot_open_store("log", database_->GetName(), found.status);
+    if (!found.status.ok()) return store_open_problem("log", database_->GetName(), found.status);
     if (!found.damage.empty())
       return problem{code::internal, "The log of group " + std::to_string(group) +
                                          " is damaged: " + found.damage + "."};
@@ -168,7 +169,7 @@ std::optional<problem> rocks_log_store::read_extents() {
     if (group == UINT16_MAX) break;
     rows->Seek(keys::partition_prefix(static_cast<group_number>(group + 1)));
   }
-  if (!rows->status().ok()) return cannot_open_store("log", database_->GetName(), rows->status());
+  if (!rows->status().ok()) return store_open_problem("log", database_->GetName(), rows->status());
   return std::nullopt;
 }
 
@@ -193,8 +194,9 @@ void rocks_log_store::put_row(group_number group, char kind,
   require_ok(batch_.Put(log_key(group, kind), value), "building a batch for the log");
 }
 
-/// Also deletes entries below the compaction index, which may still be stored. The reset may lower
-/// this index, and then these entries would count as part of the new log.
+/// Deletes all entries of a group for a log reset, even those below the compaction index, which may
+/// still be stored. The reset may lower this index, and then these entries would count as part of
+/// the new log.
 void rocks_log_store::erase_all_entries(group_number group) {
   const auto end = log_key(group, 'e' + 1);
   const rocksdb::Slice upper = slice(end);
@@ -206,7 +208,7 @@ void rocks_log_store::erase_all_entries(group_number group) {
   require_ok(row->status(), "reading the log");
 }
 
-bool rocks_log_store::add_reset(const log_append& append, group_extent& extent) {
+bool rocks_log_store::add_reset(const log_append& append, log_extent& extent) {
   if (!append.reset) return false;
   const auto& reset = *append.reset;
   erase_all_entries(append.group);
@@ -217,7 +219,7 @@ bool rocks_log_store::add_reset(const log_append& append, group_extent& extent) 
   return true;
 }
 
-void rocks_log_store::add_compaction(const log_append& append, group_extent& extent) {
+void rocks_log_store::add_compaction(const log_append& append, log_extent& extent) {
   if (!append.compact_until || append.compact_until->index <= extent.compacted_index) return;
   const auto& compact_until = *append.compact_until;
   // The only range tombstone in the stores. Reads ignore it (see reading_options()), and that is
@@ -231,7 +233,7 @@ void rocks_log_store::add_compaction(const log_append& append, group_extent& ext
   extent.last = std::max(extent.last, compact_until.index);
 }
 
-void rocks_log_store::add_entries(const log_append& append, group_extent& extent) {
+void rocks_log_store::add_entries(const log_append& append, log_extent& extent) {
   if (append.entries.empty()) return;
   const auto from = append.entries.front().index;
   check(from > extent.compacted_index && from <= extent.last + 1,
@@ -259,7 +261,7 @@ void rocks_log_store::add_entries(const log_append& append, group_extent& extent
   extent.last = last;
 }
 
-bool rocks_log_store::add_hard_state(const log_append& append, group_extent& extent) {
+bool rocks_log_store::add_hard_state(const log_append& append, log_extent& extent) {
   if (!append.hard) return false;
   const auto& hard = *append.hard;
   put_row(append.group, 'h', {hard.term, hard.vote, hard.commit});
@@ -314,7 +316,7 @@ result<std::unique_ptr<log_store>> log_store::open(const store_options& options)
     return problem{code::internal,
                    "The log in " + options.directory + " is damaged: " + *damage + "."};
   if (const auto truncated = truncate_torn_write_ahead(env, options.directory); !truncated.ok())
-    return cannot_open_store("log", options.directory, truncated);
+    return store_open_problem("log", options.directory, truncated);
   std::unique_ptr<rocksdb::DB> database;
   const auto error_monitor = io_error_monitor::make();
   for (const auto& chosen : {log_recovery_options(options, *error_monitor),
@@ -323,13 +325,13 @@ result<std::unique_ptr<log_store>> log_store::open(const store_options& options)
     rocksdb::DB* opened = nullptr;
     const auto status = rocksdb::DB::Open(rocksdb::Options(chosen, log_family_options(options)),
                                           options.directory, &opened);
-    if (!status.ok()) return cannot_open_store("log", options.directory, status);
+    if (!status.ok()) return store_open_problem("log", options.directory, status);
     database.reset(opened);
   }
   auto store = std::make_unique<rocks_log_store>(std::move(database), error_monitor,
                                                  log_bytes_between_flushes(options));
   if (auto refused = store->read_extents()) return *std::move(refused);
-  if (!error_monitor->is_healthy()) return unreadable_store("log", options.directory);
+  if (!error_monitor->is_healthy()) return store_read_problem("log", options.directory);
   return std::unique_ptr<log_store>(std::move(store));
 }
 

@@ -48,8 +48,11 @@ struct log_reset {
 /// Changes to one group's log, made in the order reset, compaction, entries, hard state.
 struct log_append {
   group_number group = 0;
-  std::uint64_t ready = 0;         ///< number that durable_append returns; 0: do not report
-  std::vector<log_entry> entries;  ///< replace all stored entries from the first one's index on
+  /// The log writer reports this number when the append is durable; 0 means that no report is
+  /// wanted.
+  std::uint64_t ready = 0;
+  /// New entries, which replace all stored entries from the first one's index on.
+  std::vector<log_entry> entries;
   std::optional<hard_state> hard;
   std::optional<log_entry> compact_until;  ///< delete entries up to this one (its data is not used)
   std::optional<log_reset> reset;
@@ -57,7 +60,7 @@ struct log_append {
 
 /// The log of one group, as a node reads it from disk when it starts.
 struct stored_log {
-  std::uint64_t member = 0;  ///< see log_reset::member
+  std::uint64_t member = 0;  ///< this node's member id in the group; 0: it has no replica
   std::uint64_t retired_up_to = 0;
   hard_state hard;
   std::uint64_t compacted_index = 0;

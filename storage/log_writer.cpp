@@ -11,14 +11,14 @@ namespace {
 
 /// Writes one batch and reports it. Both log writers use it: log_writer_thread and
 /// manual_log_writer.
-class append_round {
+class log_batch_writer {
  public:
-  append_round(log_store& store, durable_callback on_durable)
+  log_batch_writer(log_store& store, durable_callback on_durable)
       : store_(store), on_durable_(std::move(on_durable)) {}
 
   void run(const std::vector<log_append>& taken) {
     store_.append(taken);
-    count(taken);
+    update_metrics(taken);
     std::vector<durable_append> reached;
     reached.reserve(taken.size());
     for (const auto& append : taken)
@@ -26,25 +26,25 @@ class append_round {
     if (!reached.empty()) on_durable_(std::move(reached));
   }
 
-  const log_writer_metrics& figures() const { return figures_; }
+  const log_writer_metrics& metrics() const { return metrics_; }
 
  private:
-  void count(const std::vector<log_append>& taken) {
+  void update_metrics(const std::vector<log_append>& taken) {
     std::uint64_t entries = 0;
     std::uint64_t bytes = 0;
     for (const auto& append : taken) {
       entries += append.entries.size();
       for (const auto& entry : append.entries) bytes += entry.data ? entry.data->size() : 0;
     }
-    figures_.syncs.fetch_add(1, std::memory_order_relaxed);
-    figures_.appends.fetch_add(taken.size(), std::memory_order_relaxed);
-    figures_.entries.fetch_add(entries, std::memory_order_relaxed);
-    figures_.bytes.fetch_add(bytes, std::memory_order_relaxed);
+    metrics_.syncs.fetch_add(1, std::memory_order_relaxed);
+    metrics_.appends.fetch_add(taken.size(), std::memory_order_relaxed);
+    metrics_.entries.fetch_add(entries, std::memory_order_relaxed);
+    metrics_.bytes.fetch_add(bytes, std::memory_order_relaxed);
   }
 
   log_store& store_;
   const durable_callback on_durable_;
-  log_writer_metrics figures_;
+  log_writer_metrics metrics_;
 };
 
 class log_writer_thread final : public threaded_log_writer {
@@ -58,7 +58,7 @@ class log_writer_thread final : public threaded_log_writer {
   }
 
   void submit(log_append append) override { queue_.add(std::move(append)); }
-  const log_writer_metrics& figures() const override { return round_.figures(); }
+  const log_writer_metrics& metrics() const override { return round_.metrics(); }
 
  private:
   void run() {
@@ -67,7 +67,7 @@ class log_writer_thread final : public threaded_log_writer {
     while (queue_.take(taken)) round_.run(taken);
   }
 
-  append_round round_;
+  log_batch_writer round_;
   work_queue<log_append> queue_;
   std::thread thread_;  // declared last, because the thread uses the other members
 };
@@ -79,17 +79,18 @@ class manual_log_writer final : public inline_log_writer {
 
   void submit(log_append append) override { queued_.push_back(std::move(append)); }
   bool idle() const override { return queued_.empty(); }
-  const log_writer_metrics& figures() const override { return round_.figures(); }
+  const log_writer_metrics& metrics() const override { return round_.metrics(); }
 
   bool run_once() override {
     if (queued_.empty()) return false;
-    const auto taken = std::exchange(queued_, {});  // the callback may submit more
+    // Empty the queue first, because the callback may submit more appends during the round.
+    const auto taken = std::exchange(queued_, {});
     round_.run(taken);
     return true;
   }
 
  private:
-  append_round round_;
+  log_batch_writer round_;
   std::vector<log_append> queued_;
 };
 

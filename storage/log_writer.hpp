@@ -42,7 +42,7 @@ struct log_writer_metrics {
 /// stops the thread.
 class threaded_log_writer : public log_writer {
  public:
-  virtual const log_writer_metrics& figures() const = 0;
+  virtual const log_writer_metrics& metrics() const = 0;
 };
 std::unique_ptr<threaded_log_writer> make_log_writer(log_store& store, durable_callback on_durable);
 
@@ -54,7 +54,7 @@ class inline_log_writer : public log_writer {
   /// was queued.
   virtual bool run_once() = 0;
   virtual bool idle() const = 0;
-  virtual const log_writer_metrics& figures() const = 0;
+  virtual const log_writer_metrics& metrics() const = 0;
 };
 std::unique_ptr<inline_log_writer> make_inline_log_writer(log_store& store,
                                                           durable_callback on_durable);

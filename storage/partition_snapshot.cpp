@@ -29,14 +29,14 @@ class rocksdb_snapshot_reader final : public snapshot_reader {
         error_monitor_(std::move(error_monitor)),
         partition_(partition),
         from_(keys::partition_prefix(partition)),
-        end_(keys::after_prefix(from_)),
+        end_(keys::prefix_end_key(from_)),
         snapshot_(&database),
         reading_(reading_options()) {
     reading_.snapshot = snapshot_.snapshot();
-    reading_.fill_cache = false;  // every row is read exactly once
-    as_of_ = parse_position(value_of(from_).value_or(std::string(16, '\0')));
+    reading_.fill_cache = false;  // skip the cache: a snapshot reads every row only once
+    as_of_ = parse_position(read_position_row(from_).value_or(std::string(16, '\0')));
     check(as_of_.inconsistent_until == 0, "an inconsistent partition is not sent");
-    members_ = value_of(members_key(partition)).value_or("");
+    members_ = read_position_row(members_key(partition)).value_or("");
   }
 
   snapshot_chunk next(std::size_t bytes) override {
@@ -63,7 +63,7 @@ class rocksdb_snapshot_reader final : public snapshot_reader {
   }
 
  private:
-  std::optional<std::string> value_of(const std::string& key) const {
+  std::optional<std::string> read_position_row(const std::string& key) const {
     std::string value;
     const auto status = database_.Get(reading_, families_.positions, key, &value);
     if (status.IsNotFound()) return std::nullopt;
@@ -125,9 +125,9 @@ class chunk_writer final : public write_visitor {
   const std::string_view to_;
 };
 
-std::string end_of(const snapshot_chunk& chunk) {
+std::string chunk_end_key(const snapshot_chunk& chunk) {
   if (!chunk.to.empty()) return chunk.to;
-  return keys::after_prefix(keys::partition_prefix(chunk.partition));
+  return keys::prefix_end_key(keys::partition_prefix(chunk.partition));
 }
 
 }  // namespace
@@ -141,8 +141,8 @@ std::unique_ptr<snapshot_reader> make_snapshot_reader(
 
 void add_chunk(state_batch& batch, const snapshot_chunk& chunk) {
   const auto prefix = keys::partition_prefix(chunk.partition);
-  const auto to = end_of(chunk);
-  check(prefix <= chunk.from && chunk.from <= to && to <= keys::after_prefix(prefix),
+  const auto to = chunk_end_key(chunk);
+  check(prefix <= chunk.from && chunk.from <= to && to <= keys::prefix_end_key(prefix),
         "a chunk's range lies within its partition");
   if (!has_bug(bug::snapshot_leaves_rows)) batch.erase_range(chunk.column_family, chunk.from, to);
   chunk_writer filler(batch, chunk, to);
@@ -160,7 +160,7 @@ void incoming_snapshots::check_next_chunk(const snapshot_chunk& chunk) {
               found->second.from == chunk.from,
           "the chunks of a snapshot arrive in order");
   }
-  const bool ends_family = end_of(chunk) == keys::after_prefix(prefix);
+  const bool ends_family = chunk_end_key(chunk) == keys::prefix_end_key(prefix);
   const bool ends_all = ends_family && is_last_family(chunk.column_family);
   check(ends_all == (chunk.last != 0),
         "only the chunk that completes the last family is marked as last");

@@ -37,13 +37,13 @@ class incoming_snapshots {
   void abort(keys::partition_number partition) { expected_.erase(partition); }
 
  private:
-  struct next_chunk {
+  struct expected_chunk {
     std::uint64_t index = 0;
     std::uint64_t term = 0;
     family column_family = family::records;
     std::string from;
   };
-  std::map<keys::partition_number, next_chunk> expected_;
+  std::map<keys::partition_number, expected_chunk> expected_;
 };
 
 }  // namespace resalehub

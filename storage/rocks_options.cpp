@@ -21,8 +21,8 @@ constexpr std::size_t arena_bytes_max = 1u << 20;
 
 rocksdb::ColumnFamilyOptions family_options(std::size_t flushed_bytes) {
   rocksdb::ColumnFamilyOptions chosen;
-  // Larger than what the store writes between two flushes, so that RocksDB never starts a flush
-  // itself.
+  // The write buffer is larger than what the store writes between two flushes, so that RocksDB
+  // never starts a flush itself.
   chosen.write_buffer_size = std::max(2 * flushed_bytes, slack_bytes_min);
   chosen.arena_block_size = std::min(flushed_bytes / 8, arena_bytes_max);
   chosen.max_write_buffer_number = 4;
@@ -93,7 +93,7 @@ rocksdb::ColumnFamilyOptions log_family_options(const store_options& options) {
   chosen.memtable_factory = std::make_shared<rocksdb::VectorRepFactory>();
   chosen.compression = rocksdb::kNoCompression;
   auto table = table_options();
-  table.no_block_cache = true;  // every entry is read once, at start
+  table.no_block_cache = true;  // no cache is needed: log entries are read once, at start
   chosen.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
   return chosen;
 }
@@ -110,7 +110,8 @@ rocksdb::DBOptions state_database_options(const store_options& options,
 }
 
 rocksdb::ColumnFamilyOptions position_family_options(const store_options& options) {
-  // rocks_state_store::flush_if_due() explains why the write buffer has this size.
+  // The write buffer is so large that RocksDB never flushes by itself: the state store must sync
+  // before each flush (see rocks_state_store::flush_if_due()).
   auto chosen = family_options(options.write_buffer_bytes);
   chosen.compression = rocksdb::kNoCompression;
   return chosen;
@@ -141,7 +142,7 @@ rocksdb::ReadOptions reading_options() {
   return chosen;
 }
 
-problem cannot_open_store(std::string_view store, const std::string& directory,
+problem store_open_problem(std::string_view store, const std::string& directory,
                           const rocksdb::Status& status) {
   const auto reason = status.ToString();
   auto sentence = "The " + std::string(store) + " in " + directory;
@@ -153,7 +154,7 @@ problem cannot_open_store(std::string_view store, const std::string& directory,
   return {code::internal, sentence + " cannot be opened: " + reason + "."};
 }
 
-problem unreadable_store(std::string_view store, const std::string& directory) {
+problem store_read_problem(std::string_view store, const std::string& directory) {
   return {code::internal,
           "The " + std::string(store) + " in " + directory + " cannot be read completely."};
 }

@@ -51,12 +51,12 @@ rocksdb::ColumnFamilyOptions state_family_options(family column_family,
 rocksdb::ReadOptions reading_options();
 
 /// Returns a sentence for the operator that says why a store cannot be opened.
-problem cannot_open_store(std::string_view store, const std::string& directory,
+problem store_open_problem(std::string_view store, const std::string& directory,
                           const rocksdb::Status& status);
 
 /// Returns a sentence for the operator about a store that RocksDB has opened although it could not
 /// read one of the store's files.
-problem unreadable_store(std::string_view store, const std::string& directory);
+problem store_read_problem(std::string_view store, const std::string& directory);
 
 /// Calls handle_storage_failure() unless the status is ok. `operation` is the start of the error
 /// message, such as "reading the state".

@@ -66,10 +66,10 @@ void state_batch::erase_range(family column_family, std::string_view from, std::
   put_key_collector gathered(families_.at(column_family)->GetID(), from, to);
   require_ok(batch_->Iterate(&gathered), building);
   for (const auto& key : gathered.found) erase(column_family, key);
-  (void)erase_some(column_family, from, to, SIZE_MAX);
+  (void)erase_at_most(column_family, from, to, SIZE_MAX);
 }
 
-bool state_batch::erase_some(family column_family, std::string_view from, std::string_view to,
+bool state_batch::erase_at_most(family column_family, std::string_view from, std::string_view to,
                              std::size_t rows_max) {
   if (from >= to) return true;
   const rocksdb::Slice upper = to;

@@ -32,17 +32,17 @@ constexpr std::size_t drop_batch_rows = 4096;
 
 /// An open database with the handles of its column families. The destructor closes the handles
 /// before the database, as RocksDB requires.
-class open_database {
+class database_with_families {
  public:
-  open_database(std::unique_ptr<rocksdb::DB> database,
+  database_with_families(std::unique_ptr<rocksdb::DB> database,
                 std::vector<rocksdb::ColumnFamilyHandle*> handles)
       : database_(std::move(database)), handles_(std::move(handles)) {
     families_.positions = handles_[0];
     for (int i = 0; i < family_count; ++i) families_.rows[i] = handles_[i + 1];
   }
-  open_database(const open_database&) = delete;
-  open_database& operator=(const open_database&) = delete;
-  ~open_database() {
+  database_with_families(const database_with_families&) = delete;
+  database_with_families& operator=(const database_with_families&) = delete;
+  ~database_with_families() {
     for (auto* handle : handles_) database_->DestroyColumnFamilyHandle(handle);
   }
 
@@ -93,17 +93,18 @@ class rocks_state_store final : public state_store {
 
   void flush_if_due();
   void write_batch();
-  rocksdb::ColumnFamilyHandle* handle(family column_family) const {
+  rocksdb::ColumnFamilyHandle* family_handle(family column_family) const {
     return database_.families().at(column_family);
   }
 
-  const open_database database_;
+  const database_with_families database_;
   const std::shared_ptr<io_error_monitor> error_monitor_;
   const rocksdb::ReadOptions reading_;
   const std::size_t write_buffer_bytes_;
-  state_batch batch_;  // a member, so that its memory is reused
+  state_batch batch_;  // the batch is kept between writes to reuse its memory
   std::size_t unflushed_bytes_ = 0;
-  mutable std::mutex progress_mutex_;  ///< for progress_: the applier writes it, replicas read it
+  /// Guards progress_: the applier writes it, replicas read it.
+  mutable std::mutex progress_mutex_;
   std::map<partition_number, partition_progress> progress_;
   incoming_snapshots incoming_snapshots_;
 };
@@ -145,13 +146,13 @@ std::optional<problem> rocks_state_store::read_positions() {
     else if (key == members_key(partition)) set_members(partition, rows->value().ToString());
   }
   if (rows->status().ok()) return std::nullopt;
-  return cannot_open_store("state", database_->GetName(), rows->status());
+  return store_open_problem("state", database_->GetName(), rows->status());
 }
 
 std::optional<std::string> rocks_state_store::get(family column_family,
                                                   std::string_view key) const {
   rocksdb::PinnableSlice value;
-  const auto status = database_->Get(reading_, handle(column_family), key, &value);
+  const auto status = database_->Get(reading_, family_handle(column_family), key, &value);
   if (status.IsNotFound()) return std::nullopt;
   require_ok(status, "reading the state");
   return value.ToString();
@@ -164,7 +165,7 @@ void rocks_state_store::scan(const range& rows, const row_visitor& row) const {
   options.iterate_lower_bound = &lower;
   if (!rows.to.empty()) options.iterate_upper_bound = &upper;
   std::unique_ptr<rocksdb::Iterator> at(
-      database_->NewIterator(options, handle(rows.column_family)));
+      database_->NewIterator(options, family_handle(rows.column_family)));
   const bool ascending = rows.direction == scan_order::ascending;
   ascending ? at->Seek(lower) : at->SeekToLast();
   while (at->Valid() && row(at->key().ToStringView(), at->value().ToStringView()))
@@ -227,17 +228,18 @@ void rocks_state_store::install_chunk(const snapshot_chunk& chunk) {
 /// that there are rows left to drop.
 void rocks_state_store::drop_partition(partition_number partition) {
   const auto from = keys::partition_prefix(partition);
-  const auto to = keys::after_prefix(from);
+  const auto to = keys::prefix_end_key(from);
   const rocksdb::Slice begin = from, end = to;
   for (int f = 0; f < family_count; ++f) {
     const auto column_family = static_cast<family>(f);
     // First delete whole table files, which is cheap. This is not atomic, but nothing reads the
     // partition any more.
-    require_ok(rocksdb::DeleteFilesInRange(&*database_, handle(column_family), &begin, &end, false),
+    require_ok(rocksdb::DeleteFilesInRange(&*database_, family_handle(column_family), &begin, &end,
+        false),
                "dropping a partition");
     for (bool done = false; !done;) {
       batch_.clear();
-      done = batch_.erase_some(column_family, from, to, drop_batch_rows);
+      done = batch_.erase_at_most(column_family, from, to, drop_batch_rows);
       write_batch();
     }
   }
@@ -292,18 +294,18 @@ result<std::unique_ptr<state_store>> state_store::open(const store_options& opti
 
   auto& env = options.env != nullptr ? *options.env : *rocksdb::Env::Default();
   if (const auto truncated = truncate_torn_write_ahead(env, options.directory); !truncated.ok())
-    return cannot_open_store("state", options.directory, truncated);
+    return store_open_problem("state", options.directory, truncated);
   rocksdb::DB* opened = nullptr;
   std::vector<rocksdb::ColumnFamilyHandle*> handles;
   const auto error_monitor = io_error_monitor::make();
   const auto status = rocksdb::DB::Open(state_database_options(options, *error_monitor),
                                         options.directory, families, &handles, &opened);
   std::unique_ptr<rocksdb::DB> database(opened);
-  if (!status.ok()) return cannot_open_store("state", options.directory, status);
+  if (!status.ok()) return store_open_problem("state", options.directory, status);
   auto store = std::make_unique<rocks_state_store>(std::move(database), std::move(handles),
                                                    error_monitor, options.write_buffer_bytes);
   if (auto refused = store->read_positions()) return *std::move(refused);
-  if (!error_monitor->is_healthy()) return unreadable_store("state", options.directory);
+  if (!error_monitor->is_healthy()) return store_read_problem("state", options.directory);
   return std::unique_ptr<state_store>(std::move(store));
 }
 

@@ -28,7 +28,8 @@ namespace resalehub {
 
 struct store_options {
   std::string directory;
-  rocksdb::Env* env = nullptr;     ///< null: the file system; tests pass an in-memory disk
+  /// If null, RocksDB uses the real file system; tests pass an in-memory disk.
+  rocksdb::Env* env = nullptr;
   std::size_t cache_bytes;         ///< cache for reading the state; the log store has none
   std::size_t write_buffer_bytes;  ///< bytes between two flushes; log store: at most 16 MiB
   int opening_threads = 16;        ///< threads that open table files; 1: only the calling thread
@@ -37,8 +38,8 @@ struct store_options {
 /// Consecutive committed entries of one partition.
 struct committed_entries {
   keys::partition_number partition = 0;
-  std::uint64_t index = 0;                                ///< of the last entry
-  std::uint64_t term = 0;                                 ///< of the last entry
+  std::uint64_t index = 0;                                ///< log index of the final entry
+  std::uint64_t term = 0;                                 ///< Raft term of the final entry
   std::vector<std::shared_ptr<const std::string>> lists;  ///< encoded write_lists, in log order
   std::optional<std::string> members;  ///< the group's members, if one of the entries changed them
 };
@@ -62,9 +63,9 @@ struct snapshot_chunk {
   applied_position as_of;  ///< the sender's position when the snapshot was opened
   family column_family = family::records;
   std::string from;
-  std::string to;         ///< empty: to the end of the partition's rows
+  std::string to;         ///< exclusive end key; if empty, the chunk reaches the partition's end
   std::string rows;       ///< an encoded write_list of puts
-  std::string members;    ///< the group's members as of `as_of`
+  std::string members;    ///< the Raft group's members when the snapshot was opened
   std::uint8_t last = 0;  ///< 1 in the last chunk of the snapshot
 };
 
@@ -85,13 +86,13 @@ class state_store {
   static result<std::unique_ptr<state_store>> open(const store_options& options);
   virtual ~state_store() = default;
 
-  /// Returns nothing if the key does not exist.
+  /// Returns the value of a key, or nothing if the key does not exist.
   virtual std::optional<std::string> get(family column_family, std::string_view key) const = 0;
   enum class scan_order { ascending, descending };
   struct range {
     family column_family;
     std::string_view from;
-    std::string_view to;  ///< excluded; empty: to the end
+    std::string_view to;  ///< exclusive end key; if empty, the range has no upper bound
     scan_order direction = scan_order::ascending;
   };
   using row_visitor = std::function<bool(std::string_view key, std::string_view value)>;

@@ -14,7 +14,7 @@ void exit_process(const std::string& sentence) {
   std::_Exit(storage_failure_exit);
 }
 
-storage_failure_handler& process_handler() {
+storage_failure_handler& installed_failure_handler() {
   static storage_failure_handler handler = exit_process;
   return handler;
 }
@@ -22,11 +22,11 @@ storage_failure_handler& process_handler() {
 }  // namespace
 
 storage_failure_handler set_storage_failure_handler(storage_failure_handler handler) {
-  return std::exchange(process_handler(), std::move(handler));
+  return std::exchange(installed_failure_handler(), std::move(handler));
 }
 
 void handle_storage_failure(const std::string& sentence) {
-  process_handler()(sentence);
+  installed_failure_handler()(sentence);
   std::_Exit(storage_failure_exit);
 }
 

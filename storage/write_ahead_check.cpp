@@ -27,7 +27,8 @@ constexpr std::size_t long_header_bytes = 11;
 constexpr std::uint8_t full = 1;
 constexpr std::uint8_t first = 2;
 constexpr std::uint8_t last = 4;
-constexpr std::uint8_t recyclable_type_offset = 4;  ///< added to the types in recyclable files
+/// In recyclable files, RocksDB adds this offset to the type number of each fragment.
+constexpr std::uint8_t recyclable_type_offset = 4;
 
 constexpr std::array<std::uint32_t, 256> crc_table() {
   std::array<std::uint32_t, 256> table{};
@@ -56,7 +57,7 @@ std::uint32_t unmask_crc(std::uint32_t stored) { return std::rotl(stored - 0xa28
 
 /// Returns true if flipping one bit of the bytes or of the stored crc would make the crc match. A
 /// torn write practically never looks like this.
-bool one_bit_off(std::string_view bytes, std::uint32_t stored) {
+bool is_one_bit_from_crc(std::string_view bytes, std::uint32_t stored) {
   const auto crc = crc_of(bytes);
   if (std::popcount(mask_crc(crc) ^ stored) == 1) return true;
   const auto difference = crc ^ unmask_crc(stored);
@@ -83,7 +84,7 @@ Number little_endian_at(std::string_view bytes, std::size_t at) {
 
 struct fragment {
   std::uint8_t type = 0;
-  std::size_t size = 0;  ///< including its header
+  std::size_t size = 0;  ///< size of the fragment in bytes, including its header
   bool intact = false;
   bool belongs_to_file = false;  ///< type and file number fit this file, with at most one wrong bit
 
@@ -98,33 +99,33 @@ class write_ahead_file {
   }
 
   /// A record of this file that cannot be read completely.
-  struct torn_end {
+  struct torn_record {
     std::size_t record = 0;    ///< offset of the torn record in the file
     std::size_t fragment = 0;  ///< offset of the record's first unreadable fragment
   };
   /// Returns the first torn record, or nothing if the file ends after an intact one.
-  std::optional<torn_end> torn() const {
+  std::optional<torn_record> find_torn_record() const {
     std::size_t at = 0, record = 0;
     bool within = false;
-    while (has_header(at)) {
+    while (header_fits_at(at)) {
       const auto found = fragment_at(at);
       if (!within) record = at;
       if (!found.intact && !within && !found.belongs_to_file && !has_single_bit_error(at))
         return std::nullopt;
-      if (!found.intact) return torn_end{record, at};
+      if (!found.intact) return torn_record{record, at};
       within = found.type != full && found.type != last;
-      at = next_header(at, found.size);
+      at = next_header_offset(at, found.size);
     }
     // The last few bytes of a recycled file may be left from its previous use.
     const bool short_header = (at == 0 || !recyclable_) && at < bytes_.size() &&
                               bytes_.find_first_not_of('\0', at) != bytes_.npos;
-    if (within || short_header) return torn_end{within ? record : at, at};
+    if (within || short_header) return torn_record{within ? record : at, at};
     return std::nullopt;
   }
 
   /// Returns true if the fragment at this offset has exactly one wrong bit.
   bool has_single_bit_error(std::size_t at) const {
-    if (!has_header(at)) return false;
+    if (!header_fits_at(at)) return false;
     const std::string_view bytes = bytes_;
     const auto stored = little_endian_at<std::uint32_t>(bytes, at);
     const auto length = little_endian_at<std::uint16_t>(bytes, at + 4);
@@ -133,7 +134,8 @@ class write_ahead_file {
       const auto size = header_bytes() + payload;
       return at + size <= block_end ? bytes.substr(at + 6, size - 6) : std::string_view();
     };
-    if (const auto all = covered(length); !all.empty() && one_bit_off(all, stored)) return true;
+    if (const auto all = covered(length); !all.empty() && is_one_bit_from_crc(all, stored))
+      return true;
     for (int bit = 0; bit < 16; ++bit)
       if (const auto all = covered(length ^ 1u << bit);
           !all.empty() && has_this_file_number(at) && mask_crc(crc_of(all)) == stored)
@@ -142,27 +144,27 @@ class write_ahead_file {
   }
 
   bool record_begins_after(std::size_t at) const {
-    if (!has_header(at)) return false;
-    for (at = next_header(at, fragment_at(at).size); has_header(at);) {
+    if (!header_fits_at(at)) return false;
+    for (at = next_header_offset(at, fragment_at(at).size); header_fits_at(at);) {
       const auto found = fragment_at(at);
       if (found.begins_record()) return true;
       const auto next_block = (at / block_bytes + 1) * block_bytes;
-      at = found.intact || found.belongs_to_file ? next_header(at, found.size) : next_block;
+      at = found.intact || found.belongs_to_file ? next_header_offset(at, found.size) : next_block;
     }
     return false;
   }
 
-  bool begins_with_record() const { return has_header(0) && fragment_at(0).begins_record(); }
+  bool begins_with_record() const { return header_fits_at(0) && fragment_at(0).begins_record(); }
 
  private:
   std::size_t header_bytes() const { return recyclable_ ? long_header_bytes : short_header_bytes; }
-  bool has_header(std::size_t at) const { return at + header_bytes() <= bytes_.size(); }
+  bool header_fits_at(std::size_t at) const { return at + header_bytes() <= bytes_.size(); }
 
   bool has_this_file_number(std::size_t at) const {
     return !recyclable_ || little_endian_at<std::uint32_t>(bytes_, at + 7) == number_;
   }
 
-  std::size_t next_header(std::size_t at, std::size_t size) const {
+  std::size_t next_header_offset(std::size_t at, std::size_t size) const {
     const auto block_end = (at / block_bytes + 1) * block_bytes;
     const auto next = at + size;
     return next + header_bytes() > block_end ? block_end : next;
@@ -194,7 +196,7 @@ class write_ahead_file {
   bool recyclable_ = false;
 };
 
-std::map<std::uint64_t, std::string> write_ahead_names(rocksdb::Env& env,
+std::map<std::uint64_t, std::string> list_write_ahead_files(rocksdb::Env& env,
                                                        const std::string& directory) {
   std::vector<std::string> names;
   std::map<std::uint64_t, std::string> found;
@@ -207,7 +209,8 @@ std::map<std::uint64_t, std::string> write_ahead_names(rocksdb::Env& env,
   return found;
 }
 
-rocksdb::Status read(rocksdb::Env& env, const std::string& path, std::string& bytes) {
+rocksdb::Status read_write_ahead_file(rocksdb::Env& env, const std::string& path,
+    std::string& bytes) {
   return rocksdb::ReadFileToString(&env, path, &bytes);
 }
 
@@ -220,12 +223,12 @@ rocksdb::Status truncate_file(rocksdb::Env& env, const std::string& path, std::u
 }
 
 rocksdb::Status truncate_torn_files(rocksdb::Env& env, const std::string& directory) {
-  for (const auto& [number, name] : write_ahead_names(env, directory)) {
+  for (const auto& [number, name] : list_write_ahead_files(env, directory)) {
     const auto path = directory + "/" + name;
     std::string bytes;
-    auto status = read(env, path, bytes);
+    auto status = read_write_ahead_file(env, path, bytes);
     if (!status.ok()) return status;
-    const auto torn = write_ahead_file(number, std::move(bytes)).torn();
+    const auto torn = write_ahead_file(number, std::move(bytes)).find_torn_record();
     if (torn) status = truncate_file(env, path, torn->record);
     if (!status.ok()) return status;
   }
@@ -237,13 +240,13 @@ rocksdb::Status truncate_torn_files(rocksdb::Env& env, const std::string& direct
 std::optional<std::string> find_write_ahead_damage(rocksdb::Env& env,
                                                    const std::string& directory) {
   std::string damaged;
-  for (const auto& [number, name] : write_ahead_names(env, directory)) {
+  for (const auto& [number, name] : list_write_ahead_files(env, directory)) {
     std::string bytes;
-    const auto status = read(env, directory + "/" + name, bytes);
+    const auto status = read_write_ahead_file(env, directory + "/" + name, bytes);
     if (!status.ok()) return name + " cannot be read: " + status.ToString();
     const write_ahead_file file(number, std::move(bytes));
     if (!damaged.empty() && file.begins_with_record()) return damaged;
-    const auto torn = file.torn();
+    const auto torn = file.find_torn_record();
     if (!torn) continue;
     const auto at = torn->fragment;
     damaged = name + " cannot be read at byte " + std::to_string(at);
@@ -253,7 +256,7 @@ std::optional<std::string> find_write_ahead_damage(rocksdb::Env& env,
 }
 
 rocksdb::Status truncate_torn_write_ahead(rocksdb::Env& env, const std::string& directory) {
-  if (write_ahead_names(env, directory).empty()) return rocksdb::Status::OK();
+  if (list_write_ahead_files(env, directory).empty()) return rocksdb::Status::OK();
   rocksdb::FileLock* lock = nullptr;
   auto status = env.LockFile(directory + "/LOCK", &lock);
   if (!status.ok()) return status;

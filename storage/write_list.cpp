@@ -7,7 +7,7 @@
 namespace resalehub {
 namespace {
 
-void append_text(std::string& bytes, std::string_view text) {
+void append_length_prefixed(std::string& bytes, std::string_view text) {
   std::size_t size = text.size();
   while (size >= 0x80) {
     bytes.push_back(static_cast<char>(size | 0x80));
@@ -25,23 +25,23 @@ class operation_reader {
 
   bool at_end() const { return rest_.empty(); }
 
-  std::optional<std::uint8_t> byte() {
+  std::optional<std::uint8_t> read_byte() {
     if (rest_.empty()) return std::nullopt;
     const auto first = static_cast<std::uint8_t>(rest_.front());
     rest_.remove_prefix(1);
     return first;
   }
 
-  std::optional<family> column_family() {
-    const auto number = byte();
+  std::optional<family> read_family() {
+    const auto number = read_byte();
     if (!number || *number >= family_count) return std::nullopt;
     return static_cast<family>(*number);
   }
 
-  std::optional<std::string_view> text() {
+  std::optional<std::string_view> read_string() {
     std::uint64_t size = 0;
     for (int shift = 0;; shift += 7) {
-      const auto part = byte();
+      const auto part = read_byte();
       if (!part || shift > 28) return std::nullopt;  // a length has at most five bytes
       size |= static_cast<std::uint64_t>(*part & 0x7f) << shift;
       if (*part < 0x80) break;
@@ -57,16 +57,16 @@ class operation_reader {
 };
 
 bool visit_operation(operation_reader& reader, write_visitor& visitor) {
-  const auto op = reader.byte();
-  const auto column_family = reader.column_family();
-  const auto key = column_family ? reader.text() : std::nullopt;
+  const auto op = reader.read_byte();
+  const auto column_family = reader.read_family();
+  const auto key = column_family ? reader.read_string() : std::nullopt;
   if (!op || !key) return false;
   if (*op == 'e') {
     visitor.erase(*column_family, *key);
     return true;
   }
   if (*op != 'p' && *op != 'r') return false;
-  const auto second = reader.text();
+  const auto second = reader.read_string();
   if (!second) return false;
   if (*op == 'p') {
     visitor.put(*column_family, *key, *second);
@@ -82,22 +82,22 @@ bool visit_operation(operation_reader& reader, write_visitor& visitor) {
 void write_list::put(family column_family, std::string_view key, std::string_view value) {
   bytes_.push_back('p');
   bytes_.push_back(static_cast<char>(column_family));
-  append_text(bytes_, key);
-  append_text(bytes_, value);
+  append_length_prefixed(bytes_, key);
+  append_length_prefixed(bytes_, value);
 }
 
 void write_list::erase(family column_family, std::string_view key) {
   bytes_.push_back('e');
   bytes_.push_back(static_cast<char>(column_family));
-  append_text(bytes_, key);
+  append_length_prefixed(bytes_, key);
 }
 
 void write_list::erase_range(family column_family, std::string_view from, std::string_view to) {
   check(from <= to, "an erased range does not end before it starts");
   bytes_.push_back('r');
   bytes_.push_back(static_cast<char>(column_family));
-  append_text(bytes_, from);
-  append_text(bytes_, to);
+  append_length_prefixed(bytes_, from);
+  append_length_prefixed(bytes_, to);
 }
 
 bool visit(std::string_view list, write_visitor& visitor) {

@@ -16,7 +16,7 @@ bool is_letter_or_digit(char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && 
 /// Returns true if the text consists of parts separated by dots, and each part has 1 to `part_max`
 /// allowed characters.
 template <class IsAllowed>
-bool has_valid_parts(std::string_view text, std::size_t part_max, IsAllowed is_allowed) {
+bool has_valid_dotted_parts(std::string_view text, std::size_t part_max, IsAllowed is_allowed) {
   std::size_t part = 0;
   for (const char c : text) {
     if (c == '.') {
@@ -29,21 +29,22 @@ bool has_valid_parts(std::string_view text, std::size_t part_max, IsAllowed is_a
   return part > 0;
 }
 
-bool is_mailbox(std::string_view local) {
-  return local.size() <= 64 && has_valid_parts(local, 64, [](char c) {
+bool is_valid_local_part(std::string_view local) {
+  return local.size() <= 64 && has_valid_dotted_parts(local, 64, [](char c) {
            return is_letter_or_digit(c) ||
                   std::string_view{"!#$%&'*+-/=?^_`{|}~"}.find(c) != std::string_view::npos;
          });
 }
 
-bool is_domain(std::string_view domain) {
+bool is_valid_email_domain(std::string_view domain) {
   const auto last = domain.rfind('.');
   if (last == std::string_view::npos) return false;
   if (domain.size() - last < 3 || domain.find("-.") != std::string_view::npos ||
       domain.find(".-") != std::string_view::npos)
     return false;
   return domain.front() != '-' && domain.back() != '-' &&
-         has_valid_parts(domain, 63, [](char c) { return is_letter_or_digit(c) || c == '-'; });
+         has_valid_dotted_parts(domain, 63,
+                                [](char c) { return is_letter_or_digit(c) || c == '-'; });
 }
 
 /// Removes white space at both ends: keyboards and the clipboard add it.
@@ -69,8 +70,8 @@ result<std::string> normalize_email(std::string_view written) {
   });
   const auto at = mail.find('@');
   const bool fits = mail.size() <= 254 && at != std::string::npos &&
-                    is_mailbox(std::string_view{mail}.substr(0, at)) &&
-                    is_domain(std::string_view{mail}.substr(at + 1));
+                    is_valid_local_part(std::string_view{mail}.substr(0, at)) &&
+                    is_valid_email_domain(std::string_view{mail}.substr(at + 1));
   if (!fits)
     return invalid_field("/email", code::validation_failed, "this is not an e-mail address");
   return mail;

@@ -31,7 +31,7 @@ struct state {
 };
 RESALEHUB_DESCRIBE(state, email, owner, phase, version)
 
-// -- commands of user entities: an empty reply ----------------------------------------------------
+// -- commands of user entities: the reply is empty ------------------------------------------------
 
 /// Sent by a user entity. The reply is empty. Refused with already_exists if another account has
 /// the address.

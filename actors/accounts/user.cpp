@@ -32,8 +32,10 @@ using decision_result = result<decision<event>>;
 
 // -- decide: registration -------------------------------------------------------------------------
 
-/// Returns the grant for this session, with the state that the account has after `events`.
-session_grant grant_after(state s, const std::vector<event>& events, std::uint64_t number) {
+/// Returns the data for the tokens of session `number`, with the state that the account has after
+/// `events`.
+session_grant session_grant_after_events(state s, const std::vector<event>& events,
+                                         std::uint64_t number) {
   for (const auto& e : events) apply(s, e);
   const auto& opened = s.sessions.at(number);
   return {.user_json = view_json(s, s.id),
@@ -106,16 +108,19 @@ decision_result handle(const state& s, const receive_answer& c, const context& c
       .effects = {send_to<email_claim::command>(claim, email_claim::confirm{})},
       .deferred_replies = {{.request = s.waiting.request,
                             .by = s.waiting.by,
-                            .content = reply_bytes{packed(grant_after(s, events, number))},
+                            .content =
+                                reply_bytes{packed(session_grant_after_events(s, events, number))},
                             .created = true}}};
 }
 
 // -- decide: sessions -----------------------------------------------------------------------------
 
-problem session_over() { return {code::session_revoked, "this session has ended: sign in again"}; }
+problem session_ended_problem() {
+  return {code::session_revoked, "this session has ended: sign in again"};
+}
 
 decision_result reply_with_grant(const state& s, std::vector<event> events, std::uint64_t number) {
-  auto bytes = packed(grant_after(s, events, number));
+  auto bytes = packed(session_grant_after_events(s, events, number));
   return decision<event>{.events = std::move(events),
                          .reply = {.content = reply_bytes{std::move(bytes)}}};
 }
@@ -130,7 +135,8 @@ decision_result handle(const state& s, const open_session& c, const context& ctx
 decision_result handle(const state& s, const refresh& c, const context& ctx) {
   if (!ctx.caller.is_none()) return entity_not_found();
   const auto found = s.sessions.find(c.session);
-  if (found == s.sessions.end() || c.generation > found->second.generation) return session_over();
+  if (found == s.sessions.end() || c.generation > found->second.generation)
+    return session_ended_problem();
   const auto& current = found->second;
   if (c.generation == current.generation)
     return reply_with_grant(
@@ -144,7 +150,8 @@ decision_result handle(const state& s, const refresh& c, const context& ctx) {
   return decision<event>{
       .events = {session_revoked{c.session}},
       .reply = {.content = reply_deferred{}},
-      .deferred_replies = {{.request = ctx.request, .by = ctx.caller, .content = session_over()}}};
+      .deferred_replies =
+          {{.request = ctx.request, .by = ctx.caller, .content = session_ended_problem()}}};
 }
 
 decision_result handle(const state& s, const end_session& c, const context& ctx) {
@@ -158,7 +165,7 @@ decision_result handle(const state& s, const end_session& c, const context& ctx)
 /// sure that the ticket is used only once.
 decision_result handle(const state& s, const use_ticket& c, const context& ctx) {
   if (!ctx.caller.is_none()) return entity_not_found();
-  if (!s.sessions.contains(c.session)) return session_over();
+  if (!s.sessions.contains(c.session)) return session_ended_problem();
   return decision<event>{.reply = empty_reply()};
 }
 
@@ -279,7 +286,7 @@ void apply_event(state& s, const registration_refused&) {
   s = {};
   s.version = version;
 }
-/// Makes this device the most recent one.
+/// Records the device as the account's most recently used one; drops the oldest beyond the limit.
 void remember_device(state& s, std::uint64_t device) {
   if (device == 0) return;
   std::erase(s.devices, device);
@@ -401,7 +408,8 @@ std::string view_json(const state& s, const entity_id& viewer) {
          .version = s.version,
          .allowed_actions = {}};
   if (s.is_seller) v.capabilities.push_back("seller");
-  if (viewer == s.id && !s.is_seller) v.allowed_actions = table.allowed(s.phase, role::owner);
+  if (viewer == s.id && !s.is_seller)
+    v.allowed_actions = table.allowed_actions(s.phase, role::owner);
   return to_json(v);
 }
 

@@ -18,7 +18,7 @@
 
 namespace resalehub::user {
 
-/// Limit for one account; when it is reached, a new session replaces the oldest.
+/// Maximum number of sessions of one account. At the limit, a new session replaces the oldest.
 inline constexpr std::size_t sessions_max = 20;
 inline constexpr std::size_t addresses_max = 10;
 /// Number of devices that an account remembers; a further one replaces the least recently used.
@@ -77,7 +77,7 @@ struct login_body {
   text<1, 200, text_form::secret> password;
   std::optional<bool> cookie = {};
 };
-/// Without a token, the one in the cookies is used.
+/// If the body has no refresh token, the gateway takes the token from the cookies.
 struct refresh_body {
   std::optional<text<1, 4096, text_form::secret>> refresh_token = {};
 };
@@ -85,7 +85,7 @@ struct password_body {
   text<1, 200, text_form::secret> current_password;
   text<8, 200, text_form::secret> new_password;
 };
-/// Fields that are missing stay as they are.
+/// Changes to the profile. A field that the request leaves out keeps its value.
 struct edit_body {
   std::optional<text<1, 80>> display_name = {};
   std::optional<language_tag> locale = {};
@@ -117,7 +117,8 @@ RESALEHUB_DESCRIBE(session, generation, started_at, refreshed_at, user_agent)
 struct deferred_request {
   request_id request;
   entity_id by;
-  /// Tag of the claim; answers to earlier claims have another tag and are ignored.
+  /// Tag of the claim of the e-mail address; answers to earlier claims have another tag and are
+  /// ignored.
   std::string tag;
   user::client client = {};
 };
@@ -133,9 +134,9 @@ struct state {
   deferred_request waiting;  ///< the deferred sign-up; used only in the phase `registering`
   std::map<std::uint64_t, session> sessions;  ///< key: the number of the session
   std::uint64_t sessions_started = 0;
-  /// Where the person has signed in, most recent last; see `client::device`.
+  /// Hashes of the network addresses from which the person has signed in, most recent last.
   std::vector<std::uint64_t> devices;
-  std::map<std::string, address> addresses;  ///< key: the id, which the client has chosen
+  std::map<std::string, address> addresses;  ///< The key is the address id that the client chose.
   std::optional<cart_id> cart;               ///< the open cart, if there is one
   std::uint64_t sales = 0;
   std::uint64_t version = 0;
@@ -165,7 +166,8 @@ struct refresh {
   std::uint64_t generation;
   std::uint64_t device = 0;
 };
-/// Sent by the gateway or the user. The reply is empty, even if the session is unknown.
+/// Ends a session. Sent by the gateway or the user. The reply is empty, even if the session is
+/// unknown.
 struct end_session {
   std::uint64_t session;
 };
@@ -178,7 +180,7 @@ struct use_ticket {
 
 // -- commands of the user -------------------------------------------------------------------------
 
-/// Sent by the user. The reply is the `view`.
+/// Sent by the user to change the profile. The reply is the `view` of the account.
 struct edit {
   edit_body body;
 };
@@ -190,21 +192,24 @@ struct change_password {
   std::string password_hash;
   std::uint64_t session;
 };
-/// Sent by the user. The reply is the `address_view` as JSON. Refused with limit_exceeded if the
-/// account has `addresses_max` others.
+/// Sent by the user to add or replace a postal address. The reply is the `address_view` as JSON.
+/// Refused with limit_exceeded if the account has `addresses_max` other addresses.
 struct save_address {
   std::string id;
   user::address address;
 };
-/// Sent by the user. The reply is empty. Refused with not_found if there is no such address.
+/// Sent by the user to delete a postal address. The reply is empty. Refused with not_found if there
+/// is no such address.
 struct remove_address {
   std::string id;
 };
-struct open_seller {};  ///< Sent by the user. The reply is the `seller_view` as JSON.
-/// Sent by the user. The reply is an encoded `cart_pointer`; the gateway then sends `cart::open`.
+/// Sent by the user to become a seller. The reply is the `seller_view` as JSON.
+struct open_seller {};
+/// Sent by the user to get the id of the open cart, or of a new one. The reply is an encoded
+/// `cart_pointer`; the gateway then sends `cart::open`.
 struct open_cart {};
 
-// -- commands of other entities: an empty reply ---------------------------------------------------
+// -- commands of other entities: the reply is empty -----------------------------------------------
 
 /// Sent by the checkout that has bought everything in the cart. The reply is empty.
 struct close_cart {
@@ -263,7 +268,7 @@ struct edited {
 };
 struct password_changed {
   std::string password_hash;
-  std::uint64_t session;  ///< the only session that continues
+  std::uint64_t session;  ///< the session that changed the password; all other sessions end
 };
 struct address_saved {
   std::string id;
@@ -305,7 +310,7 @@ RESALEHUB_DESCRIBE(sale_recorded, order_id)
 struct read {};  ///< Sent by the user. The reply is the `view` of the account.
 /// Sent by the gateway. The reply is an encoded `credentials`.
 struct read_credentials {
-  std::uint64_t device = 0;  ///< where the client that wants to sign in is
+  std::uint64_t device = 0;  ///< hash of the network address of the client that signs in
 };
 /// Sent by the gateway or the user. The reply is an encoded `session_state`.
 struct read_session {
@@ -316,7 +321,7 @@ struct read_seller_status {};
 struct read_public_profile {};  ///< Sent by anybody. The reply is the `public_profile` as JSON.
 /// Sent by the user. The reply is the `session_list` as JSON, newest first.
 struct list_sessions {
-  std::uint64_t current;  ///< the session in which the user asks
+  std::uint64_t current;  ///< number of the session that sends this query
 };
 struct list_addresses {};  ///< Sent by the user. The reply is the `address_list` as JSON.
 using query = std::variant<read, read_credentials, read_session, read_seller_status,
@@ -350,7 +355,7 @@ struct public_profile {
 struct session_view {
   std::string id;
   instant created_at;
-  instant last_used_at;  ///< when its tokens were last refreshed
+  instant last_used_at;  ///< when the session's tokens were last refreshed
   std::string user_agent;
   bool current;
 };
@@ -379,7 +384,8 @@ struct credentials {
   resalehub::user_id user_id;
   std::string email;
   std::string password_hash;
-  bool is_known_device = false;  ///< the person has signed in there before
+  /// True if the person has signed in from the client's network address before.
+  bool is_known_device = false;
 };
 struct ended_sessions {
   std::vector<std::uint64_t> sessions;
@@ -388,7 +394,8 @@ struct session_state {
   bool alive;
   std::uint64_t generation;
 };
-struct seller_status {  ///< the gateway sends it to the listing in `listing::create`
+/// Says whether a user may sell. The gateway passes this status on in `listing::create`.
+struct seller_status {
   resalehub::user_id user_id;
   bool is_seller;
 };

@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::size_t id_size_max = 64;
 
-bool is_word(std::string_view text) {
+bool is_valid_category_id_part(std::string_view text) {
   return !text.empty() && std::all_of(text.begin(), text.end(), [](char c) {
     return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
   });
@@ -40,13 +40,14 @@ result<category_tree> category_tree::from_json_text(std::string_view json) {
     return why;
   }
   category_tree tree;
-  if (auto added = tree.add(list->data, {}); !added) return std::move(added).problem();
+  if (auto added = tree.add_categories(list->data, {}); !added) return std::move(added).problem();
   if (tree.ids_.empty()) return problem{code::validation_failed, "there is no category"};
   tree.json_ = to_json(*list);
   return tree;
 }
 
-result<done> category_tree::add(const std::vector<category>& siblings, std::string_view parent) {
+result<done> category_tree::add_categories(const std::vector<category>& siblings,
+                                           std::string_view parent) {
   for (const auto& one : siblings) {
     const std::string_view id = one.id;
     const bool is_below_parent =
@@ -54,13 +55,14 @@ result<done> category_tree::add(const std::vector<category>& siblings, std::stri
         (id.size() > parent.size() && id.starts_with(parent) && id[parent.size()] == '.');
     if (!is_below_parent)
       return invalid_category(one, "must begin with \"" + std::string{parent} + ".\"");
-    if (id.size() > id_size_max || !is_word(id.substr(parent.empty() ? 0 : parent.size() + 1)))
+    if (id.size() > id_size_max ||
+        !is_valid_category_id_part(id.substr(parent.empty() ? 0 : parent.size() + 1)))
       return invalid_category(one, "needs an id of lower-case letters, digits and hyphens");
     const auto name = one.names.find("en");
     if (name == one.names.end() || name->second.empty())
       return invalid_category(one, "needs a name in English (en)");
     if (!ids_.insert(one.id).second) return invalid_category(one, "appears twice");
-    if (auto added = add(one.children, id); !added) return added;
+    if (auto added = add_categories(one.children, id); !added) return added;
   }
   return done{};
 }

@@ -17,7 +17,8 @@ namespace resalehub {
 
 struct category {
   std::string id;
-  std::map<std::string, std::string> names;  ///< by language; English always exists
+  /// The category's name by language code. An English name always exists.
+  std::map<std::string, std::string> names;
   std::vector<category> children;
 };
 struct category_list {
@@ -34,10 +35,11 @@ class category_tree {
   static result<category_tree> from_json_text(std::string_view json);
 
   bool contains(std::string_view id) const { return ids_.contains(id); }
-  const std::string& json() const { return json_; }  ///< a `category_list`
+  /// Returns all categories as the JSON of a `category_list`.
+  const std::string& json() const { return json_; }
 
  private:
-  result<done> add(const std::vector<category>& siblings, std::string_view parent);
+  result<done> add_categories(const std::vector<category>& siblings, std::string_view parent);
 
   std::set<std::string, std::less<>> ids_;
   std::string json_;

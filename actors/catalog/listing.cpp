@@ -56,7 +56,7 @@ using decision_result = result<decision<event>>;
 
 /// Adds the event that a listing has sold out or is on sale again, if the phase `after` does not
 /// fit the remaining stock.
-void add_stock_events(phase after, std::int64_t stock, std::vector<event>& events) {
+void add_sold_out_or_restocked_event(phase after, std::int64_t stock, std::vector<event>& events) {
   if (after == phase::published && stock == 0) events.push_back(stock_ran_out{});
   if (after == phase::sold_out && stock > 0) events.push_back(restocked{});
 }
@@ -95,7 +95,7 @@ decision_result change_phase(const state& s, const Command& c, phase target, Eve
   if (is_there) return decision<event>{};
   if (auto to = table.next(s.phase, c, role::seller); !to) return to.problem();
   decision<event> d{.events = {std::move(e)}};
-  add_stock_events(target, s.stock(), d.events);
+  add_sold_out_or_restocked_event(target, s.stock(), d.events);
   return d;
 }
 
@@ -130,13 +130,13 @@ decision_result handle(const state& s, const adjust_stock& c, const context& ctx
   decision<event> d{.events = {stock_adjusted{.delta = delta,
                                               .reason = c.body.reason ? c.body.reason->value : "",
                                               .at = ctx.now}}};
-  add_stock_events(*to, s.stock() + delta, d.events);
+  add_sold_out_or_restocked_event(*to, s.stock() + delta, d.events);
   return d;
 }
 
 // -- decide: commands of a checkout ---------------------------------------------------------------
 
-decision_result reply_available(std::int64_t available, std::vector<event> events = {}) {
+decision_result reply_with_availability(std::int64_t available, std::vector<event> events = {}) {
   return decision<event>{.events = std::move(events),
                          .reply = {.content = reply_bytes{packed(availability{available})}}};
 }
@@ -148,7 +148,7 @@ auto find_reservation(const state& s, const entity_id& checkout, std::uint32_t r
 }
 
 /// Returns how many items the checkouts of this buyer have reserved.
-std::int64_t count_held_by(const state& s, const entity_id& buyer) {
+std::int64_t quantity_reserved_by_buyer(const state& s, const entity_id& buyer) {
   std::int64_t count = 0;
   for (const auto& [checkout, reservation] : s.holds)
     if (reservation.buyer == buyer) count += reservation.quantity;
@@ -175,7 +175,7 @@ decision_result handle(const state& s, const hold& c, const context& ctx) {
   const checkout_id checkout{ctx.caller};
   const auto earlier = s.holds.find(checkout);
   const bool replaces = earlier != s.holds.end();
-  if (replaces && earlier->second.round >= c.round) return reply_available(s.available());
+  if (replaces && earlier->second.round >= c.round) return reply_with_availability(s.available());
   if (s.phase == phase::draft || s.phase == phase::removed) return entity_not_found();
   if (c.buyer == s.seller) return problem{code::forbidden, "sellers cannot buy their own listings"};
   if (s.phase == phase::sold_out) return not_enough_stock(0);
@@ -184,7 +184,7 @@ decision_result handle(const state& s, const hold& c, const context& ctx) {
         "from", std::string{name_of(s.phase)});
   if (c.quantity < 1) return problem{code::out_of_range, "the quantity must be at least 1"};
   const auto& price = s.details.price.value;
-  if (c.unit_price != price) return price_has_changed(c.unit_price, price);
+  if (c.unit_price != price) return price_changed_problem(c.unit_price, price);
   // An earlier round may still have a reservation, made by a late retry. The new reservation
   // replaces it.
   const auto available = s.available() + (replaces ? earlier->second.quantity : 0);
@@ -195,14 +195,14 @@ decision_result handle(const state& s, const hold& c, const context& ctx) {
                                   .round = c.round,
                                   .quantity = c.quantity,
                                   .buyer = c.buyer});
-  return reply_available(available - c.quantity, std::move(events));
+  return reply_with_availability(available - c.quantity, std::move(events));
 }
 
 decision_result handle(const state& s, const release& c, const context& ctx) {
   const auto found = find_reservation(s, ctx.caller, c.round);
-  if (found == s.holds.end()) return reply_available(s.available());
+  if (found == s.holds.end()) return reply_with_availability(s.available());
   if (auto to = table.next(s.phase, c, role::saga); !to) return to.problem();
-  return reply_available(s.available() + found->second.quantity,
+  return reply_with_availability(s.available() + found->second.quantity,
                          {reservation_released{found->first}});
 }
 
@@ -213,8 +213,8 @@ decision_result handle(const state& s, const convert& c, const context& ctx) {
   const auto to = table.next(s.phase, c, role::saga);
   if (!to) return to.problem();
   std::vector<event> events{reservation_converted{found->first}};
-  add_stock_events(*to, s.stock() - found->second.quantity, events);
-  return reply_available(s.available(), std::move(events));
+  add_sold_out_or_restocked_event(*to, s.stock() - found->second.quantity, events);
+  return reply_with_availability(s.available(), std::move(events));
 }
 
 template <class Command>
@@ -332,7 +332,7 @@ std::string view_json(const state& s, const entity_id& viewer) {
       .updated_at = s.updated_at,
       .published_at = s.published_at,
       .allowed_actions =
-          is_seller ? table.allowed(s.phase, role::seller) : std::vector<std::string>{},
+          is_seller ? table.allowed_actions(s.phase, role::seller) : std::vector<std::string>{},
   });
 }
 
@@ -358,7 +358,7 @@ result<answer> answer_query(const state& s, const read_quote&, const context& ct
                 .seller_id = s.seller,
                 .title = s.details.title.value,
                 .unit_price = s.details.price.value,
-                .available = s.available() + count_held_by(s, ctx.caller),
+                .available = s.available() + quantity_reserved_by_buyer(s, ctx.caller),
                 .sale_status = sale_status_of(s.phase),
                 .version = s.version};
   return answer{.bytes = packed(q), .version = s.version};
@@ -372,13 +372,15 @@ result<answer> ask(const state& s, const query& q, const context& ctx) {
 
 // -- index ----------------------------------------------------------------------------------------
 
-std::string listings_in_category(std::string_view category) {
+std::string category_index_group(std::string_view category) {
   return "category/" + std::string{category};
 }
-std::string listings_of_seller(const user_id& seller) { return "seller/" + to_text(seller); }
+std::string seller_index_group(const user_id& seller) { return "seller/" + to_text(seller); }
 
-std::string published_index(std::string_view group) { return std::string{group} + "/published"; }
-std::string created_index(std::string_view group) { return std::string{group} + "/created"; }
+std::string publication_time_index(std::string_view group) {
+  return std::string{group} + "/published";
+}
+std::string creation_time_index(std::string_view group) { return std::string{group} + "/created"; }
 std::string price_index(std::string_view group, const currency& of) {
   return std::string{group} + "/price/" + of.text();
 }
@@ -398,19 +400,19 @@ void add_index_rows(const state& s, std::vector<index_row>& rows) {
     rows.push_back({.index = std::move(index), .key = key, .value = value});
   };
   const auto add_group = [&](std::string_view group) {
-    add(published_index(group), published);
+    add(publication_time_index(group), published);
     add(price_index(group, price.currency), lowest_first);
   };
-  const auto own = listings_of_seller(s.seller);
+  const auto own = seller_index_group(s.seller);
   add_group(own);
-  add(created_index(own), created);
+  add(creation_time_index(own), created);
   if (s.phase != phase::published) return;
   add_group(published_listings);
-  add(created_index(published_listings), created);
+  add(creation_time_index(published_listings), created);
   // The id of a subcategory begins with the id of its parent: bikes.city.
   std::string_view category = s.details.category.value;
   while (true) {
-    add_group(listings_in_category(category));
+    add_group(category_index_group(category));
     const auto dot = category.rfind('.');
     if (dot == std::string_view::npos) break;
     category = category.substr(0, dot);

@@ -251,7 +251,8 @@ struct quote {
   user_id seller_id;
   std::string title;
   money unit_price;
-  std::int64_t available;  ///< includes what the caller's own checkouts have reserved
+  /// The quantity that the caller can buy, including items reserved by the caller's checkouts.
+  std::int64_t available;
   listing::sale_status sale_status;
   std::uint64_t version;
 };
@@ -266,17 +267,18 @@ RESALEHUB_DESCRIBE(availability, available)
 
 /// Listings are indexed in groups: all published ones, the published ones of a category (with those
 /// of its subcategories), and all of a seller except removed ones. Each group has an index for each
-/// of its orders.
+/// of its sort orders.
 inline constexpr std::string_view published_listings = "listings";
-std::string listings_in_category(std::string_view category);
-std::string listings_of_seller(const user_id& seller);
+std::string category_index_group(std::string_view category);
+std::string seller_index_group(const user_id& seller);
 
-/// Newest first. In a seller's group, a listing that was never published counts with the time of
-/// its creation.
-std::string published_index(std::string_view group);
-/// Newest first. Groups of categories do not have this index.
-std::string created_index(std::string_view group);
-/// Lowest first: the listings with a price in this currency.
+/// Returns the name of the index that sorts a group's listings by publication time, newest first.
+/// In a seller's group, a listing that was never published counts with the time of its creation.
+std::string publication_time_index(std::string_view group);
+/// Returns the name of the index that sorts a group's listings by creation time, newest first.
+/// Groups of categories do not have this index.
+std::string creation_time_index(std::string_view group);
+/// Returns the name of the index of a group's listings in this currency, cheapest first.
 std::string price_index(std::string_view group, const currency& of);
 
 /// The value of each index row: the fields by which clients can filter.

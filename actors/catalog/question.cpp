@@ -101,7 +101,7 @@ std::string view_json(const state& s, const entity_id& viewer) {
            .status = s.phase,
            .answer = s.answer,
            .version = s.version,
-           .allowed_actions = table.allowed(s.phase, sells ? role::seller : role::anyone)});
+           .allowed_actions = table.allowed_actions(s.phase, sells ? role::seller : role::anyone)});
 }
 
 result<answer> ask(const state& s, const query&, const context& ctx) {

@@ -15,7 +15,8 @@
 
 namespace resalehub::question {
 
-using question_id = id<kind_prefix{"qst"}.packed>;  ///< contains the slot of the listing
+/// A question's id has the slot of its listing, so both are stored in the same partition.
+using question_id = id<kind_prefix{"qst"}.packed>;
 
 /// Returns the name of the index that lists the questions about a listing, newest first, in all
 /// phases. The rows have no value.

@@ -21,22 +21,25 @@ constexpr auto table = make_state_machine<phase>({
     {phase::active, action<check>, role::saga, phase::active},
 });
 
-char lower(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
+char lower_case_letter(char c) {
+  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+}
 
-/// Returns true for ASCII letters and for all bytes of non-ASCII characters.
-bool is_letter(char c) {
-  return (lower(c) >= 'a' && lower(c) <= 'z') || (c >= '0' && c <= '9') ||
+/// Returns true for ASCII letters, digits and all bytes of non-ASCII characters.
+bool is_word_character(char c) {
+  return (lower_case_letter(c) >= 'a' && lower_case_letter(c) <= 'z') || (c >= '0' && c <= '9') ||
          static_cast<unsigned char>(c) >= 0x80;
 }
 
 /// Returns true if the text contains the whole word. ASCII letters match in either case.
 bool contains_word(std::string_view text, std::string_view word) {
-  const auto same = [](char a, char b) { return lower(a) == lower(b); };
+  const auto same = [](char a, char b) { return lower_case_letter(a) == lower_case_letter(b); };
   for (auto at = text.begin(); !word.empty(); ++at) {
     at = std::search(at, text.end(), word.begin(), word.end(), same);
     if (at == text.end()) return false;
     const auto after = at + static_cast<std::ptrdiff_t>(word.size());
-    if ((at == text.begin() || !is_letter(at[-1])) && (after == text.end() || !is_letter(*after)))
+    if ((at == text.begin() || !is_word_character(at[-1])) &&
+        (after == text.end() || !is_word_character(*after)))
       return true;
   }
   return false;

@@ -16,7 +16,8 @@ entity_id derive_id(slot_number slot);
 
 struct check {  ///< Sent by a question. The reply is an encoded `verdict`.
   std::string text;
-  std::vector<std::string> blocked_words;  ///< from the option questions.blocked_words
+  /// Words that a question must not contain (option questions.blocked_words).
+  std::vector<std::string> blocked_words;
 };
 using command = std::variant<check>;
 RESALEHUB_DESCRIBE(check, text, blocked_words)
@@ -42,7 +43,8 @@ struct checked {
 using event = std::variant<checked>;
 RESALEHUB_DESCRIBE(checked, accepted)
 
-struct read {};  ///< Always refused with not_found. Operators inspect the state instead.
+/// This query is always refused with not_found. Operators inspect the state instead.
+struct read {};
 using query = std::variant<read>;
 RESALEHUB_DESCRIBE(read)
 

@@ -20,7 +20,7 @@ std::string messages_index(const room_id& room) { return "messages/" + to_text(r
 
 std::string channel(const room_id& room) { return "room:" + to_text(room); }
 
-std::optional<problem> shape_refusal(const open_body& body) {
+std::optional<problem> check_field_combination(const open_body& body) {
   if (body.listing_id.has_value() != body.order_id.has_value()) return std::nullopt;
   return invalid_field("", code::validation_failed, "either listing_id or order_id");
 }
@@ -50,7 +50,7 @@ bool is_member(const state& s, const entity_id& who) {
   return s.phase != phase::absent && (who == s.subject.buyer || who == s.subject.seller);
 }
 
-const reading_position& position_of(const state& s, const entity_id& member) {
+const reading_position& reading_position_of(const state& s, const entity_id& member) {
   return member == s.subject.buyer ? s.buyer_position : s.seller_position;
 }
 
@@ -60,26 +60,28 @@ instant updated_at(const state& s) {
 
 std::vector<user_id> members_of(const state& s) { return {s.subject.buyer, s.subject.seller}; }
 
-/// Sends these members the room as each of them sees it after the decision.
-void push_room(const std::vector<user_id>& members, std::vector<effect>& effects) {
+/// Pushes `room.updated` to each of the members, with that member's view of the room.
+void push_room_to_members(const std::vector<user_id>& members, std::vector<effect>& effects) {
   for (const auto& member : members)
     effects.push_back(push{.channel = user_channel(member), .type = "room.updated", .body = {}});
 }
 
-/// Reports to the lists of rooms of these members. `after` is the state after the decision.
-void report_to(const std::vector<user_id>& members, const state& after,
+/// Sends each member's room list the room's unread count and the time of its last message. `after`
+/// is the state after the decision.
+void report_to_room_lists(const std::vector<user_id>& members, const state& after,
                std::vector<effect>& effects) {
   for (const auto& member : members)
     effects.push_back(send_to<room_list::command>(
         room_list::derive_id(member),
         room_list::update_room{{.updated_at = updated_at(after),
-                                .unread = position_of(after, member).count_unread(),
+                                .unread = reading_position_of(after, member).count_unread(),
                                 .room_version = after.version}}));
 }
 
 /// Completes a decision that changes what these members see in their lists of rooms: pushes the
 /// room to them, and reports to their lists now, or later if the last report is recent.
-decision<event> with_news(const state& s, decision<event> d, const std::vector<user_id>& members,
+decision<event> with_member_notifications(const state& s, decision<event> d,
+                                          const std::vector<user_id>& members,
                           instant now) {
   const bool is_recent = now >= s.reported_at && now - s.reported_at < report_interval;
   const bool reports_now = !is_recent && !s.report_scheduled;
@@ -89,11 +91,11 @@ decision<event> with_news(const state& s, decision<event> d, const std::vector<u
     d.events.push_back(report_scheduled{});
     d.effects.push_back(set_timer_at<command>("report", s.reported_at + report_interval, report{}));
   }
-  push_room(members, d.effects);
+  push_room_to_members(members, d.effects);
   if (!reports_now) return d;
   state after = s;
   for (const auto& e : d.events) room::apply(after, e);
-  report_to(members, after, d.effects);
+  report_to_room_lists(members, after, d.effects);
   return d;
 }
 
@@ -113,11 +115,12 @@ decision_result handle(const state& s, const open& c, const context& ctx) {
   decision<event> d{
       .events = {opened{.id = room_id{ctx.self}, .subject = c.subject, .at = ctx.now}},
       .reply = {.created = true}};
-  // This report does not count for `report_interval`: the first message is reported at once, too.
+  // Reporting a new room to the members' room lists does not start `report_interval`, so the first
+  // message is also reported at once.
   state after = s;
   room::apply(after, d.events.front());
-  push_room(members_of(after), d.effects);
-  report_to(members_of(after), after, d.effects);
+  push_room_to_members(members_of(after), d.effects);
+  report_to_room_lists(members_of(after), after, d.effects);
   return d;
 }
 
@@ -145,7 +148,7 @@ decision_result handle(const state& s, const post& c, const context& ctx) {
                                      .sequence = made.seq,
                                      .type = "chat.message",
                                      .body = json}}};
-  return with_news(s, std::move(d), members_of(s), ctx.now);
+  return with_member_notifications(s, std::move(d), members_of(s), ctx.now);
 }
 
 decision_result handle(const state& s, const mark_read& c, const context& ctx) {
@@ -153,7 +156,7 @@ decision_result handle(const state& s, const mark_read& c, const context& ctx) {
   if (c.seq > s.last_seq)
     return problem{code::invalid_sequence, "this room has no message with this number"}.with(
         "last_seq", static_cast<std::int64_t>(s.last_seq));
-  if (c.seq <= position_of(s, ctx.caller).read_seq) return decision<event>{};
+  if (c.seq <= reading_position_of(s, ctx.caller).read_seq) return decision<event>{};
   const user_id reader{ctx.caller};
   decision<event> d{
       .events = {read_marked{.member = reader, .seq = c.seq}},
@@ -161,7 +164,7 @@ decision_result handle(const state& s, const mark_read& c, const context& ctx) {
           push{.channel = channel(s.id),
                .type = "chat.read",
                .body = to_json(read_receipt{.room_id = s.id, .reader_id = reader, .seq = c.seq})}}};
-  return with_news(s, std::move(d), {reader}, ctx.now);
+  return with_member_notifications(s, std::move(d), {reader}, ctx.now);
 }
 
 decision_result handle(const state& s, const report& c, const context& ctx) {
@@ -171,12 +174,12 @@ decision_result handle(const state& s, const report& c, const context& ctx) {
   d.events = {reported{ctx.now}};
   state after = s;
   room::apply(after, d.events.front());
-  report_to(members_of(after), after, d.effects);
+  report_to_room_lists(members_of(after), after, d.effects);
   return d;
 }
 
 template <class Command>
-bool may_send(const state& s, const context& ctx) {
+bool may_send_room_command(const state& s, const context& ctx) {
   if constexpr (std::is_same_v<Command, open>) return true;
   else if constexpr (std::is_same_v<Command, report>) return ctx.caller == ctx.self;
   else return is_member(s, ctx.caller);
@@ -187,7 +190,7 @@ bool may_send(const state& s, const context& ctx) {
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   return std::visit(
       [&]<class Command>(const Command& one) -> decision_result {
-        if (!may_send<Command>(s, ctx)) return entity_not_found();
+        if (!may_send_room_command<Command>(s, ctx)) return entity_not_found();
         return handle(s, one, ctx);
       },
       c);
@@ -197,11 +200,12 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
 
 namespace {
 
-/// Limit of the runs that are kept for a member who never marks messages as read. Beyond it, the
-/// oldest ones are joined, and marking a part of them as read may count some messages as read.
+/// Maximum number of ranges of unread messages that are kept for a member who never marks messages
+/// as read. Beyond it, the oldest ones are joined, and marking a part of them as read may count
+/// some messages as read.
 constexpr std::size_t unread_runs_max = 64;
 
-reading_position& position_of(state& s, const user_id& member) {
+reading_position& reading_position_of(state& s, const user_id& member) {
   return member == s.subject.buyer ? s.buyer_position : s.seller_position;
 }
 
@@ -224,9 +228,10 @@ void apply_event(state& s, const opened& e) {
 }
 void apply_event(state& s, const posted& e) {
   const auto& receiver = e.sender == s.subject.buyer ? s.subject.seller : s.subject.buyer;
-  add_unread(position_of(s, receiver).unread, e.seq);
+  add_unread(reading_position_of(s, receiver).unread, e.seq);
   // The sender has read everything, unless there are unread messages before this one.
-  if (auto& sender = position_of(s, e.sender); sender.unread.empty()) sender.read_seq = e.seq;
+  if (auto& sender = reading_position_of(s, e.sender); sender.unread.empty())
+    sender.read_seq = e.seq;
   s.last_seq = e.seq;
   s.last_message = message{.id = e.id,
                            .room_id = s.id,
@@ -237,7 +242,7 @@ void apply_event(state& s, const posted& e) {
                            .created_at = e.at};
 }
 void apply_event(state& s, const read_marked& e) {
-  auto& [read_seq, unread] = position_of(s, e.member);
+  auto& [read_seq, unread] = reading_position_of(s, e.member);
   read_seq = e.seq;
   std::erase_if(unread, [&](const unread_run& run) { return run.last <= e.seq; });
   if (!unread.empty()) unread[0].count = std::min(unread[0].count, unread[0].last - e.seq);
@@ -258,7 +263,7 @@ void apply(state& s, const event& e) {
 // -- ask, show ------------------------------------------------------------------------------------
 
 std::string view_json(const state& s, const entity_id& viewer) {
-  const auto& position = position_of(s, viewer);
+  const auto& position = reading_position_of(s, viewer);
   return to_json(view{.id = s.id,
                       .participants = {s.subject.buyer, s.subject.seller},
                       .people = {{.id = s.subject.buyer}, {.id = s.subject.seller}},

@@ -18,7 +18,7 @@
 
 namespace resalehub::room {
 
-/// A room reports to the lists of its members at most once in this time.
+/// Minimum time between two updates that a room sends to its members' room lists.
 inline constexpr milliseconds report_interval{30'000};
 
 /// Returns the id of the room for this buyer and this listing or order. There is one room for each
@@ -42,7 +42,7 @@ RESALEHUB_DESCRIBE_GROUP(subject, listing, order, buyer, seller)
 
 // -- request bodies -------------------------------------------------------------------------------
 
-/// The body names either a listing or an order. `shape_refusal` checks that.
+/// The body names either a listing or an order. `check_field_combination` checks that.
 struct open_body {
   std::optional<id_text> listing_id = {};
   std::optional<id_text> order_id = {};
@@ -59,7 +59,7 @@ RESALEHUB_DESCRIBE(post_body, client_msg_id, text)
 RESALEHUB_DESCRIBE(mark_read_body, seq)
 
 /// Returns a problem unless the body names either a listing or an order.
-std::optional<problem> shape_refusal(const open_body& body);
+std::optional<problem> check_field_combination(const open_body& body);
 
 // -- state ----------------------------------------------------------------------------------------
 
@@ -79,7 +79,7 @@ RESALEHUB_DESCRIBE(message, id, room_id, seq, sender_id, client_msg_id, text, cr
 
 /// Consecutive messages that a member has not read.
 struct unread_run {
-  std::uint64_t last;  ///< number of the last one
+  std::uint64_t last;  ///< sequence number of the last unread message in the range
   std::uint64_t count;
 };
 RESALEHUB_DESCRIBE(unread_run, last, count)
@@ -87,7 +87,7 @@ RESALEHUB_DESCRIBE(unread_run, last, count)
 /// What a member has read. One's own messages are never unread.
 struct reading_position {
   std::uint64_t read_seq = 0;
-  std::vector<unread_run> unread = {};  ///< in order; see `unread_runs_max` in room.cpp
+  std::vector<unread_run> unread = {};  ///< ranges of unread messages, oldest first
 
   std::uint64_t count_unread() const;
 };
@@ -102,8 +102,8 @@ struct state {
   reading_position buyer_position;
   reading_position seller_position;
   instant opened_at;
-  instant reported_at;            ///< when the room last reported to the lists of its members
-  bool report_scheduled = false;  ///< a timer will report the latest changes
+  instant reported_at;            ///< when the room last updated its members' room lists
+  bool report_scheduled = false;  ///< a timer is set to update the members' room lists
   std::uint64_t version = 0;
 };
 RESALEHUB_DESCRIBE(state, id, phase, subject, last_seq, last_message, buyer_position,
@@ -127,7 +127,7 @@ struct post {
 struct mark_read {
   std::uint64_t seq;
 };
-/// Sent by the room's own timer: reports the latest changes to the lists of the members.
+/// Sent by the room's own timer: reports the latest changes to the members' room lists.
 struct report {};
 using command = std::variant<open, post, mark_read, report>;
 RESALEHUB_DESCRIBE(open, subject)
@@ -154,10 +154,11 @@ struct read_marked {
   user_id member;
   std::uint64_t seq;
 };
-struct reported {  ///< the room has reported to the lists of its members
+struct reported {  ///< The room has sent its changes to its members' room lists.
   instant at;
 };
-struct report_scheduled {};  ///< a timer will report, because the last report is recent
+/// The members' room lists were updated recently, so a timer was set for the next update.
+struct report_scheduled {};
 using event = std::variant<opened, posted, read_marked, reported, report_scheduled>;
 RESALEHUB_DESCRIBE(opened, id, subject, at)
 RESALEHUB_DESCRIBE(posted, id, seq, sender, client_msg_id, text, at)
@@ -176,7 +177,7 @@ RESALEHUB_DESCRIBE(read_membership)
 
 // -- answers --------------------------------------------------------------------------------------
 
-struct context_view {  ///< one of the two
+struct context_view {  ///< The listing or the order that the room is about; only one is set.
   std::optional<resalehub::listing_id> listing_id;
   std::optional<resalehub::order_id> order_id;
 };
@@ -189,10 +190,11 @@ struct view {
   std::uint64_t last_seq;
   std::uint64_t read_seq;  ///< number of the last message that the viewer has read
   std::uint64_t unread;
-  instant updated_at;  ///< time of the last message, or of the opening
+  instant updated_at;  ///< time of the last message, or else of the room's creation
   std::uint64_t version;
 };
-struct read_receipt {  ///< pushed to the members with the type "chat.read"
+/// Body of the live message "chat.read", which says how far a member has read.
+struct read_receipt {
   resalehub::room_id room_id;
   user_id reader_id;
   std::uint64_t seq;

@@ -12,7 +12,7 @@ namespace resalehub::room_list {
 
 room_list_id derive_id(const user_id& user) { return {user.slot, user.unique}; }
 
-std::string position_of(const entry& one) {
+std::string sort_key_of(const entry& one) {
   return row_key::newest_first(one.summary.updated_at, one.room_id);
 }
 
@@ -62,10 +62,10 @@ void apply(state& s, const event& e) {
   };
   if (const auto before = find_room(s, now.room_id); before != s.entries.end()) remove(before);
   const auto is_before = [](const entry& one, const std::string& position) {
-    return position_of(one) < position;
+    return sort_key_of(one) < position;
   };
   s.entries.insert(
-      std::lower_bound(s.entries.begin(), s.entries.end(), position_of(now), is_before), now);
+      std::lower_bound(s.entries.begin(), s.entries.end(), sort_key_of(now), is_before), now);
   s.unread_total += now.summary.unread;
   if (s.entries.size() > rooms_max) remove(s.entries.end() - 1);
   ++s.version;
@@ -77,7 +77,7 @@ result<answer> ask(const state& s, const query& q, const context& ctx) {
   if (ctx.caller != owner_of(ctx.self)) return entity_not_found();
   const auto& wanted = std::get<read_page>(q);
   const auto is_after = [](const std::string& position, const entry& one) {
-    return position < position_of(one);
+    return position < sort_key_of(one);
   };
   const auto first = std::upper_bound(s.entries.begin(), s.entries.end(), wanted.after, is_after);
   const auto left = static_cast<std::uint64_t>(s.entries.end() - first);

@@ -19,12 +19,13 @@ namespace resalehub::room_list {
 using room_list_id = id<kind_prefix{"rls"}.packed>;
 room_list_id derive_id(const user_id& user);
 
-/// Limit for one user; the room with the oldest message leaves the list. It still exists.
+/// Maximum number of rooms in a user's list. Beyond it, the least recently active room is dropped
+/// from the list, but not deleted.
 inline constexpr std::size_t rooms_max = 5'000;
 
-/// What a room reports.
+/// The facts that a chat room sends to the room list of each member.
 struct room_summary {
-  instant updated_at;    ///< time of the last message, or of the opening
+  instant updated_at;    ///< time of the last message, or else of the room's creation
   std::uint64_t unread;  ///< number of messages that the user of this list has not read
   std::uint64_t room_version;
 };
@@ -36,8 +37,8 @@ struct entry {
 };
 RESALEHUB_DESCRIBE(entry, room_id, summary)
 
-/// Returns the position of an entry; the list is sorted by it.
-std::string position_of(const entry& one);
+/// Returns the key by which the list sorts its entries: the latest message comes first.
+std::string sort_key_of(const entry& one);
 
 // -- state ----------------------------------------------------------------------------------------
 
@@ -83,9 +84,10 @@ RESALEHUB_DESCRIBE(read_page, after, limit)
 struct page {
   std::vector<entry> entries;
   bool has_more;
-  std::uint64_t unread_total;  ///< of all rooms
+  std::uint64_t unread_total;  ///< number of unread messages in all rooms of the user
 };
-struct unread_view {  ///< pushed to the user with the type "unread.updated"
+/// Body of the live message "unread.updated", which reports a user's new unread counts.
+struct unread_view {
   resalehub::room_id room_id;
   std::uint64_t unread;
   std::uint64_t total;

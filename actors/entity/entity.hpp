@@ -73,7 +73,7 @@ struct reply_deferred {};
 
 struct reply {
   std::variant<reply_view, reply_bytes, reply_stored_row, reply_deferred> content = reply_view{};
-  bool created = false;  ///< HTTP status 201 instead of 200
+  bool created = false;  ///< true makes the gateway respond with HTTP status 201, not 200
 };
 
 /// The reply to an earlier request, whose own decision returned `reply_deferred`.
@@ -116,10 +116,11 @@ struct call_port {
 /// Pushes a message to the clients that watch a channel, on all nodes. Clients that are not
 /// connected at that time never receive it.
 struct push {
-  std::string channel;         ///< for example "room:room_..."
+  std::string channel;         ///< name of the channel, such as "room:room_..."
   std::uint64_t sequence = 0;  ///< position in the channel; 0 for messages that are not numbered
-  std::string type;            ///< for example "chat.message"
-  std::string body;            ///< JSON
+  std::string type;            ///< type of the message, such as "chat.message"
+  /// The message as JSON. If it is empty, the entity's view is pushed.
+  std::string body;
 };
 /// Stores a row that cannot be derived from the state, such as a chat message.
 struct store_row {
@@ -162,7 +163,7 @@ struct index_row {
 /// the effect has a tag.
 struct receive_answer {
   std::string tag;
-  std::string value;  ///< empty when refused
+  std::string value;  ///< the receiver's encoded reply; empty if the request was refused
   /// A final refusal; the runtime itself retries after temporary failures.
   std::optional<problem> refused = {};
 };

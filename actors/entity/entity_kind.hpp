@@ -17,12 +17,15 @@ namespace resalehub {
 /// A `decision` whose events and replies are encoded as bytes, with the resulting changes of index
 /// rows.
 struct packed_decision {
-  std::vector<std::string> events = {};  ///< already applied to the state
-  resalehub::reply reply = {};           ///< always `reply_bytes` or `reply_deferred`
+  /// The encoded events, which are already applied to the entity's state.
+  std::vector<std::string> events = {};
+  /// The content of the reply is always `reply_bytes` or `reply_deferred`.
+  resalehub::reply reply = {};
   /// The row that contains the reply's bytes, if they are stored in one.
   std::optional<row_location> reply_row = {};
   std::vector<effect> effects = {};
-  std::vector<deferred_reply> deferred_replies = {};  ///< each contains `reply_bytes` or a problem
+  /// Replies to earlier requests. Each contains `reply_bytes` or a problem.
+  std::vector<deferred_reply> deferred_replies = {};
   std::vector<index_row> rows_put = {};
   std::vector<index_row> rows_erased = {};
 };
@@ -45,7 +48,7 @@ class loaded_entity {
 
 struct entity_kind {
   kind_prefix prefix;     ///< prefix of the ids of this kind
-  std::string_view name;  ///< for example "listing"; used in metrics and documentation
+  std::string_view name;  ///< the kind's name in metrics and documentation, such as "listing"
   std::unique_ptr<loaded_entity> (*make_entity)();  ///< makes an entity that has no events yet
   transition_descriptions transitions = {};
   /// Secret members of state and events, which operators do not see.

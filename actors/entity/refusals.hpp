@@ -17,7 +17,7 @@ inline problem not_enough_stock(std::int64_t available) {
                                                                                       available);
 }
 
-inline problem price_has_changed(const money& before, const money& after) {
+inline problem price_changed_problem(const money& before, const money& after) {
   return problem{code::price_changed, "the price has changed since it was shown"}
       .with("old", before)
       .with("new", after);

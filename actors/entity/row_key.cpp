@@ -7,7 +7,7 @@ namespace resalehub::row_key {
 
 namespace {
 
-std::uint64_t as_unsigned(std::int64_t value) {
+std::uint64_t clamp_to_unsigned(std::int64_t value) {
   return static_cast<std::uint64_t>(std::max<std::int64_t>(value, 0));
 }
 
@@ -26,7 +26,7 @@ std::string ascending(std::uint64_t number) {
 }
 
 std::string newest_first(instant at) {
-  return ascending(std::numeric_limits<std::uint64_t>::max() - as_unsigned(at.unix_ms));
+  return ascending(std::numeric_limits<std::uint64_t>::max() - clamp_to_unsigned(at.unix_ms));
 }
 
 std::string newest_first(instant at, const entity_id& own) {
@@ -36,7 +36,7 @@ std::string newest_first(instant at, const entity_id& own) {
 }
 
 std::string lowest_first(std::int64_t amount, const entity_id& own) {
-  auto key = ascending(as_unsigned(amount));
+  auto key = ascending(clamp_to_unsigned(amount));
   append_id(key, own);
   return key;
 }

@@ -16,9 +16,10 @@ namespace resalehub::row_key {
 inline constexpr std::size_t id_bytes = 18;
 
 std::string ascending(std::uint64_t number);  ///< returns 8 bytes that sort like the number
-std::string newest_first(instant at);         ///< returns 8 bytes; a later time sorts first
+/// Returns a key of 8 bytes with which a later time sorts first.
+std::string newest_first(instant at);
 std::string newest_first(instant at, const entity_id& own);
-/// A negative amount counts as 0.
+/// Returns a key that sorts rows by ascending amount. A negative amount counts as 0.
 std::string lowest_first(std::int64_t amount, const entity_id& own);
 
 /// Returns the number in the first 8 bytes of a key, or nothing if the key is shorter.

@@ -22,8 +22,8 @@ enum class role {
   seller,
   buyer,
   member,
-  saga,    ///< another entity, as a step of a process over several entities
-  system,  ///< the entity itself: a timer, an answer, or a consequence of its state
+  saga,    ///< the caller is another entity that carries out a step of a saga
+  system,  ///< the entity acts by itself: on a timer, on an answer, or because of its state
 };
 BOOST_DESCRIBE_ENUM(role, anyone, owner, seller, buyer, member, saga, system)
 
@@ -67,7 +67,7 @@ struct state_machine {
 
   /// Returns the names of the actions that this role can take in this phase, in the order of the
   /// table.
-  std::vector<std::string> allowed(Phase from, role who) const {
+  std::vector<std::string> allowed_actions(Phase from, role who) const {
     std::vector<std::string> names;
     for (const auto& row : rows)
       if (row.from == from && row.who == who) names.emplace_back(row.action);
@@ -93,7 +93,7 @@ struct state_machine {
       is_theirs = true;
     }
     if (!is_theirs) return problem{code::not_found, "this action is not available to you"};
-    return transition_refused(action, name_of(from), allowed(from, who));
+    return transition_refused(action, name_of(from), allowed_actions(from, who));
   }
 };
 

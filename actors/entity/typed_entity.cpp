@@ -7,7 +7,7 @@ namespace resalehub::typed_entity_detail {
 
 namespace {
 
-bool is_at_lower_location(const index_row& a, const index_row& b) {
+bool is_less_by_index_and_key(const index_row& a, const index_row& b) {
   return std::tie(a.index, a.key) < std::tie(b.index, b.key);
 }
 
@@ -46,10 +46,11 @@ void find_changed_rows(std::vector<index_row> before, std::vector<index_row> aft
   // Compares locations only: a row with a new value at the same location is overwritten, not
   // erased.
   std::set_difference(before.begin(), before.end(), after.begin(), after.end(),
-                      std::back_inserter(out.rows_erased), is_at_lower_location);
+                      std::back_inserter(out.rows_erased), is_less_by_index_and_key);
 }
 
-void fill_replies(const loaded_entity& entity, const entity_id& caller, packed_decision& out) {
+void render_replies_and_pushes(const loaded_entity& entity, const entity_id& caller,
+                               packed_decision& out) {
   if (std::holds_alternative<reply_view>(out.reply.content)) {
     out.reply.content = reply_bytes{entity.view_json(caller)};
   } else if (std::holds_alternative<reply_stored_row>(out.reply.content)) {

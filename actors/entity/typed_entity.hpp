@@ -64,7 +64,8 @@ std::uint64_t version_for_clients(const State& state, const context& ctx) {
 }
 /// Replaces each `reply_view` and `reply_stored_row` in `out` by `reply_bytes`, and the empty body
 /// of a push by the view of the entity.
-void fill_replies(const loaded_entity& entity, const entity_id& caller, packed_decision& out);
+void render_replies_and_pushes(const loaded_entity& entity, const entity_id& caller,
+                               packed_decision& out);
 
 }  // namespace typed_entity_detail
 
@@ -80,7 +81,7 @@ class typed_entity final : public loaded_entity {
     auto decided = call_decide(std::as_const(state_), command, ctx);
     auto seen = ctx;
     seen.version = typed_entity_detail::version_for_clients(state_, ctx);
-    if (seen.has_version_conflict() && !(decided && joins_request_in_progress(*decided))) {
+    if (seen.has_version_conflict() && !(decided && is_retry_of_deferred_request(*decided))) {
       if (!decided && typed_entity_detail::hides_existence(decided.problem()))
         return std::move(decided).problem();
       return version_conflict(seen.version);
@@ -90,7 +91,7 @@ class typed_entity final : public loaded_entity {
                         .effects = std::move(decided->effects),
                         .deferred_replies = std::move(decided->deferred_replies)};
     apply_events(decided->events, out);
-    typed_entity_detail::fill_replies(*this, ctx.caller, out);
+    typed_entity_detail::render_replies_and_pushes(*this, ctx.caller, out);
     return out;
   }
 
@@ -134,7 +135,7 @@ class typed_entity final : public loaded_entity {
 
   /// Returns true if the command was a retry of a request that is still in progress. Its If-Match
   /// header was checked on the first attempt, so the version is not compared again.
-  static bool joins_request_in_progress(const decision<Event>& made) {
+  static bool is_retry_of_deferred_request(const decision<Event>& made) {
     return std::holds_alternative<reply_deferred>(made.reply.content) && made.events.empty() &&
            made.effects.empty() && made.deferred_replies.empty();
   }

@@ -18,7 +18,7 @@ bool contains_card_number(std::string_view method) {
 
 }  // namespace
 
-std::optional<problem> refusal_of_method(std::string_view method) {
+std::optional<problem> check_payment_method(std::string_view method) {
   const bool token = method.size() > 3 && method.size() <= 200 && method.starts_with("pm_") &&
                      std::all_of(method.begin(), method.end(), [](char c) {
                        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||

@@ -21,7 +21,7 @@ inline constexpr std::string_view port = "payment";
 /// Returns nothing if the payment method is a token of a provider: "pm_" and letters, digits and
 /// underscores. Other methods are refused with validation_failed, so that no card number is ever
 /// stored.
-std::optional<problem> refusal_of_method(std::string_view method);
+std::optional<problem> check_payment_method(std::string_view method);
 
 struct charge {
   money amount;

@@ -9,8 +9,8 @@
 namespace resalehub {
 namespace {
 
-/// This bit is set in the number of a delivery whose decision has no events. So the number never
-/// equals one that starts from a version.
+/// This bit is set in the number of a delivery whose decision has no events. So that number never
+/// collides with the delivery numbers that are derived from an entity's version.
 constexpr std::uint64_t no_events_bit = 1ull << 63;
 
 /// Visits the effects of one decision and writes their rows.
@@ -21,19 +21,19 @@ class decision_writer {
       : partition_(partition), entity_(entity), slot_(slot), rows_(rows), effects_(effects) {}
 
   void operator()(send& effect) {
-    deliver(queued_send{.to = effect.to,
+    add_to_outbox(queued_send{.to = effect.to,
                         .command = std::move(effect.command),
                         .tag = std::move(effect.tag)});
   }
   void operator()(call_port& effect) {
-    deliver(queued_call{.port = std::move(effect.port),
+    add_to_outbox(queued_call{.port = std::move(effect.port),
                         .key = std::move(effect.key),
                         .request = std::move(effect.request),
                         .tag = std::move(effect.tag)});
   }
   void operator()(push& effect) { effects_.pushes.push_back(std::move(effect)); }
   void operator()(store_row& effect) {
-    rows_.put(family::rows, keys::row(partition_, effect.index, effect.key), effect.value);
+    rows_.put(family::rows, keys::row_key(partition_, effect.index, effect.key), effect.value);
   }
   void operator()(set_timer& effect) {
     erase_timer(effect.timer);
@@ -52,7 +52,7 @@ class decision_writer {
 
  private:
   std::string timer_key(const std::string& name, instant due) const {
-    return keys::timer(partition_, due, entity_, name);
+    return keys::timer_key(partition_, due, entity_, name);
   }
   void erase_timer(const std::string& name) {
     std::erase_if(slot_.timers, [&](const stored_timer& timer) {
@@ -61,8 +61,8 @@ class decision_writer {
       return true;
     });
   }
-  void deliver(queued_effect effect) {
-    auto key = keys::outbox(partition_, entity_, next_number++);
+  void add_to_outbox(queued_effect effect) {
+    auto key = keys::outbox_key(partition_, entity_, next_number++);
     rows_.put(family::queue, key, encoded(effect));
     effects_.deliveries.emplace_back(std::move(key), std::move(effect));
   }
@@ -92,18 +92,18 @@ void write_decision(const commit_context& context, entity_response& response, ca
   for (auto& effect : decision.effects) std::visit(writer, effect);
   if (has_bug(bug::index_row_not_deleted)) decision.rows_erased.clear();
   for (const auto& row : decision.rows_erased)
-    rows.erase(family::rows, keys::row(partition, row.index, row.key));
+    rows.erase(family::rows, keys::row_key(partition, row.index, row.key));
   for (const auto& row : decision.rows_put)
-    rows.put(family::rows, keys::row(partition, row.index, row.key), row.value);
+    rows.put(family::rows, keys::row_key(partition, row.index, row.key), row.value);
   if (!decision.events.empty()) {
     writer.commit.at = response.at;
     writer.commit.by = context.by;
     writer.commit.events = std::move(decision.events);
-    rows.put(family::events, keys::event(partition, entity, response.version),
+    rows.put(family::events, keys::event_key(partition, entity, response.version),
              encoded(writer.commit));
   }
   if (!response.snapshot.empty())
-    rows.put(family::records, keys::record(partition, entity),
+    rows.put(family::records, keys::record_key(partition, entity),
              encoded(stored_record{.version = response.version,
                                    .state = std::move(response.snapshot),
                                    .timers = slot.timers}));
@@ -113,18 +113,19 @@ void write_idempotency_record(keys::partition_number partition, instant now,
                               const request_id& request, idempotency_record record,
                               write_list& rows) {
   if (record.row) record.given.bytes.clear();
-  rows.put(family::requests, keys::request(partition, request_day(now), request), encoded(record));
+  rows.put(family::requests, keys::request_key(partition, idempotency_day_of(now), request),
+           encoded(record));
 }
 
 std::optional<idempotency_record> read_idempotency_record(const state_store& store,
                                                           keys::partition_number partition,
                                                           std::uint32_t day,
                                                           const request_id& request) {
-  const auto bytes = store.get(family::requests, keys::request(partition, day, request));
+  const auto bytes = store.get(family::requests, keys::request_key(partition, day, request));
   if (!bytes) return std::nullopt;
   auto record = decode_idempotency_record(*bytes);
   if (!record.row) return record;
-  auto row = store.get(family::rows, keys::row(partition, record.row->index, record.row->key));
+  auto row = store.get(family::rows, keys::row_key(partition, record.row->index, record.row->key));
   check(row.has_value(), "the row that contains a stored response exists");
   record.given.bytes = *std::move(row);
   return record;

@@ -19,7 +19,8 @@ namespace resalehub {
 /// The deliveries, timers and pushes that the entity host starts when a batch of decisions is
 /// committed.
 struct commit_effects {
-  std::vector<std::pair<std::string, queued_effect>> deliveries;  ///< each with the key of its row
+  /// Each delivery is paired with the key of its outbox row.
+  std::vector<std::pair<std::string, queued_effect>> deliveries;
   std::vector<push> pushes;
   instant earliest_timer{INT64_MAX};
 };

@@ -54,13 +54,13 @@ entity_response entity_actor::process(const entity_request& request) {
   return response;
 }
 
-bool entity_actor::is_answered(const request_id& request) const {
+bool entity_actor::has_deferred_reply_for(const request_id& request) const {
   return std::any_of(answered_requests_.begin(), answered_requests_.end(),
                      [&](const answered_request& one) { return one.request == request; });
 }
 
 void entity_actor::decide(const entity_request& request, entity_response& response) {
-  if (is_answered(request.ctx.request)) {
+  if (has_deferred_reply_for(request.ctx.request)) {
     response.content = already_answered{};
     return;
   }

@@ -23,7 +23,8 @@ struct entity_request {
   std::uint64_t request_number = 0;  ///< number of the request in the host's request_table
   request_mode mode = request_mode::command;
   std::string body;
-  context ctx;  ///< complete except for `version`, which the entity actor sets
+  /// The host fills in the context for the rules, except `version`, which the entity actor sets.
+  context ctx;
   std::uint64_t responses_received =
       0;  ///< how many of this actor's responses the host has processed
 };
@@ -46,7 +47,7 @@ struct entity_response {
 /// The encoded size of an entity, for the memory budget and for `snapshot_is_due`.
 struct entity_size {
   std::size_t record_bytes = 0;  ///< size of the stored snapshot
-  std::size_t event_bytes = 0;   ///< size of the events after that snapshot
+  std::size_t event_bytes = 0;   ///< size of the events after the stored snapshot
 };
 
 struct entity_setup {
@@ -69,7 +70,7 @@ class entity_actor : public caf::event_based_actor {
   void read(const entity_request& request, entity_response& response) const;
   void inspect(entity_response& response) const;
   bool snapshot_is_due() const;
-  bool is_answered(const request_id& request) const;
+  bool has_deferred_reply_for(const request_id& request) const;
 
   /// A request that got a deferred reply. The reply was sent to the host in response number
   /// `response`.
@@ -80,7 +81,7 @@ class entity_actor : public caf::event_based_actor {
 
   entity_setup setup_;
   std::uint64_t responses_sent_ = 0;
-  /// The host may not have processed their replies yet.
+  /// The requests whose deferred replies the entity host may not have processed yet.
   std::deque<answered_request> answered_requests_;
 };
 

@@ -59,7 +59,7 @@ void entity_cache::spawn_from_store(const entity_id& id, cached_entity& slot) {
   slot.version = 0;
   slot.responses_received = 0;
   slot.timers.clear();
-  if (auto bytes = ports_.store->get(family::records, keys::record(number_, id))) {
+  if (auto bytes = ports_.store->get(family::records, keys::record_key(number_, id))) {
     auto record = decode_record(*bytes);
     entity->restore(record.state);
     slot.version = record.version;
@@ -68,7 +68,8 @@ void entity_cache::spawn_from_store(const entity_id& id, cached_entity& slot) {
   }
   const auto next = slot.version + (has_bug(bug::event_applied_twice) ? 0 : 1);
   ports_.store->scan(
-      {family::events, keys::event(number_, id, next), keys::event(number_, id, UINT64_MAX)},
+      {family::events, keys::event_key(number_, id, next),
+       keys::event_key(number_, id, UINT64_MAX)},
       [&](std::string_view, std::string_view row) {
         const auto commit = decode_commit(row);
         for (const auto& event : commit.events) {
@@ -100,7 +101,7 @@ cached_entity* entity_cache::find(const entity_id& id) {
 }
 
 void entity_cache::set_memory_bytes(cached_entity& slot, std::size_t bytes) {
-  // A negative change wraps around, and so does the addition: the sum is right.
+  // If the entity shrinks, the unsigned difference wraps around, but the total is still right.
   const auto change = bytes - slot.bytes;
   bytes_ += change;
   count(ports_.metrics, &runtime_metrics::entities_loaded_bytes, change);

@@ -20,13 +20,14 @@
 namespace resalehub {
 
 struct cached_entity {
-  caf::actor actor;  ///< null after the actor has failed, until the entity can be loaded again
+  /// The entity's actor; null after it has failed, until the entity can be loaded again.
+  caf::actor actor;
   std::uint64_t version = 0;      ///< version of the entity after its latest decision
   std::uint64_t last_batch = 0;   ///< number of the latest batch with a decision of this entity
   std::uint32_t outstanding = 0;  ///< requests that the actor has not answered yet
   std::uint64_t responses_received = 0;  ///< number of responses that the host got from this actor
   std::size_t bytes = 0;                 ///< estimated memory of the entity
-  std::vector<stored_timer> timers;      ///< armed timers
+  std::vector<stored_timer> timers;      ///< the entity's timers that have not fired yet
   /// Numbers of requests to send when the entity is loaded again.
   std::vector<std::uint64_t> queued_requests;
   std::list<entity_id>::iterator lru_position;
@@ -71,7 +72,7 @@ class entity_cache {
   std::size_t memory_bytes_;
   std::size_t bytes_ = 0;
   slots slots_;
-  std::list<entity_id> recent_;  ///< most recently used first
+  std::list<entity_id> recent_;  ///< the loaded entities, most recently used first
   std::vector<entity_id> failed_;
   std::unordered_map<caf::actor_addr, entity_id> by_address_;
 };

@@ -15,12 +15,13 @@
 namespace resalehub {
 namespace {
 
-constexpr steady_instant never{INT64_MAX};
+constexpr steady_instant no_request_deadline{INT64_MAX};
 
 /// Stands for the log index of a batch that is closed but not proposed yet.
 constexpr std::uint64_t unproposed = UINT64_MAX;
 
-/// Deferred requests without a waiter may exceed `pending_requests_max` by this factor.
+/// The number of deferred requests for which no client waits any more may exceed
+/// `pending_requests_max` by this factor.
 constexpr std::size_t abandoned_factor = 4;
 
 bool is_command(const request_envelope& request) {
@@ -35,7 +36,7 @@ bool adds_data(const request_envelope& request, const entity_kind& kind) {
   return is_command(request) && !completes && !kind.writes_on_full_disk;
 }
 
-problem reused_key() {
+problem key_reused_problem() {
   return {code::idempotency_key_reused, "this key was used for a request with another body"};
 }
 
@@ -84,10 +85,10 @@ void entity_host::accept_request(request_envelope request) {
     if (request.sink) requests_.respond(make_waiter(request), std::move(why));
   };
   if (!leading_) return refuse({code::shard_unavailable, "this node does not lead the partition"});
-  if (request.deadline <= ports_.clock->steady())
+  if (request.deadline <= ports_.clock->steady_now())
     return refuse(
         {code::deadline_exceeded, "the deadline passed before the request was processed"});
-  if (is_full(request))
+  if (is_too_busy_for(request))
     return refuse({code::overloaded, "too many requests wait for this partition"});
   const auto* kind = ports_.kinds(request.to.kind);
   if (kind == nullptr) return refuse({code::not_found, "there is no entity of this kind"});
@@ -106,9 +107,10 @@ void entity_host::accept_request(request_envelope request) {
 /// Returns true if the request must be refused because too many are pending. A deferred request may
 /// wait for an external service long after its client has gone, so it does not count. But if there
 /// are too many of those, commands are refused, because they could add more.
-bool entity_host::is_full(const request_envelope& request) const {
+bool entity_host::is_too_busy_for(const request_envelope& request) const {
   if (!request.trigger_key.empty() || requests_.size() < limits_.pending_requests_max) return false;
-  if (requests_.size() - requests_.abandoned_count() >= limits_.pending_requests_max) return true;
+  if (requests_.size() - requests_.abandoned_request_count() >= limits_.pending_requests_max)
+    return true;
   return is_command(request) && requests_.size() >= abandoned_factor * limits_.pending_requests_max;
 }
 
@@ -121,13 +123,13 @@ bool entity_host::handle_retry(const request_envelope& request) {
   };
   if (auto [number, first] = requests_.find(request.id); first != nullptr) {
     if (first->envelope.fingerprint != 0 && first->envelope.fingerprint != request.fingerprint) {
-      respond(reused_key());
+      respond(key_reused_problem());
     } else if (first->phase == request_phase::answered) {
       count(ports_.metrics, &runtime_metrics::replays);
       respond(mark_as_replay(*first->outcome));
     } else if (sender.sink) {
       sender.is_retry = true;
-      const auto join_deadline = ports_.clock->steady() + limits_.retry_join_wait;
+      const auto join_deadline = ports_.clock->steady_now() + limits_.retry_join_wait;
       if (join_deadline < sender.deadline) {
         sender.deadline = join_deadline;
         sender.timeout_code = code::idempotency_in_progress;
@@ -142,7 +144,7 @@ bool entity_host::handle_retry(const request_envelope& request) {
     if (!record) continue;
     count(ports_.metrics, &runtime_metrics::replays);
     if (record->fingerprint != 0 && record->fingerprint != request.fingerprint)
-      respond(reused_key());
+      respond(key_reused_problem());
     else if (record->refused) respond(mark_as_replay(std::move(*record->refused)));
     else respond(mark_as_replay(std::move(record->given)));
     return true;
@@ -194,7 +196,7 @@ void entity_host::on_entity_response(entity_response response) {
     if (entry->envelope.mode == request_mode::inspect)
       found->bytes = with_timers(found->bytes, slot.timers);
     else count(ports_.metrics, &runtime_metrics::reads);
-    await_confirmation(number, *entry, std::move(*found));
+    respond_after_leadership_proof(number, *entry, std::move(*found));
   } else {
     on_decision(response, *entry);
   }
@@ -205,10 +207,10 @@ void entity_host::on_entity_response(entity_response response) {
 void entity_host::on_refusal(const entity_response& response, pending_request& entry,
                              const problem& why) {
   if (entry.envelope.record_refusal && !outbox::is_retryable(why))
-    return answer_deferred(response,
+    return answer_deferred_request(response,
                            {.request = entry.envelope.id, .by = entry.envelope.by, .content = why});
-  erase_trigger(entry);
-  await_confirmation(response.request_number, entry, why);
+  erase_triggering_row(entry);
+  respond_after_leadership_proof(response.request_number, entry, why);
 }
 
 void entity_host::on_decision(entity_response& response, pending_request& entry) {
@@ -227,7 +229,7 @@ void entity_host::on_decision(entity_response& response, pending_request& entry)
   const bool writes = stores_response || !decision.events.empty() || !decision.effects.empty() ||
                       !decision.deferred_replies.empty() || !entry.envelope.trigger_key.empty();
   if (writes) add_to_batch(response, entry, std::move(reply));
-  else if (reply) await_confirmation(number, entry, std::move(*reply));
+  else if (reply) respond_after_leadership_proof(number, entry, std::move(*reply));
 }
 
 void entity_host::add_to_batch(entity_response& response, pending_request& entry,
@@ -240,7 +242,7 @@ void entity_host::add_to_batch(entity_response& response, pending_request& entry
   for (const auto& event : decision.events) event_bytes += event.size();
   entities_.set_memory_bytes(slot, slot.bytes + 2 * event_bytes);
 
-  erase_trigger(entry);
+  erase_triggering_row(entry);
   if (reply) {
     if (entry.envelope.mode == request_mode::keyed)
       store_response(entry,
@@ -250,9 +252,10 @@ void entity_host::add_to_batch(entity_response& response, pending_request& entry
                       .refused = {},
                       .row = decision.reply_row},
                      response.at);
-    await_batch(response.request_number, entry, std::move(*reply));
+    respond_after_commit(response.request_number, entry, std::move(*reply));
   }
-  for (const auto& deferred : decision.deferred_replies) answer_deferred(response, deferred);
+  for (const auto& deferred : decision.deferred_replies)
+    answer_deferred_request(response, deferred);
   const auto& trigger = entry.envelope.trigger_key;
   write_decision(
       {.partition = number_,
@@ -265,7 +268,7 @@ void entity_host::add_to_batch(entity_response& response, pending_request& entry
 }
 
 /// Erases the timer or outbox row that caused this request, in the same log entry as its decision.
-void entity_host::erase_trigger(pending_request& entry) {
+void entity_host::erase_triggering_row(pending_request& entry) {
   const auto& key = entry.envelope.trigger_key;
   if (key.empty()) return;
   open_batch_.rows.erase(family::queue, key);
@@ -281,7 +284,8 @@ void entity_host::erase_trigger(pending_request& entry) {
 
 /// Answers an earlier, deferred request with the reply that this decision contains. Reply and
 /// decision are stored in the same log entry.
-void entity_host::answer_deferred(const entity_response& response, const deferred_reply& reply) {
+void entity_host::answer_deferred_request(const entity_response& response,
+                                          const deferred_reply& reply) {
   auto [number, entry] = requests_.find(reply.request);
   if (entry == nullptr) {
     // A previous leader received this request, so it is not in the table. Add it: a retry may
@@ -300,24 +304,24 @@ void entity_host::answer_deferred(const entity_response& response, const deferre
                             .row = {}};
   if (const auto* why = std::get_if<problem>(&reply.content)) {
     record.refused = *why;
-    await_batch(number, *entry, *why);
+    respond_after_commit(number, *entry, *why);
   } else {
     record.given = {.bytes = std::get<reply_bytes>(reply.content).bytes,
                     .created = reply.created,
                     .version = response.version};
-    await_batch(number, *entry, record.given);
+    respond_after_commit(number, *entry, record.given);
   }
   store_response(*entry, std::move(record), response.at);
 }
 
 void entity_host::store_response(pending_request& entry, idempotency_record record, instant now) {
   write_idempotency_record(number_, now, entry.envelope.id, std::move(record), open_batch_.rows);
-  idempotency_days_.add_day(request_day(now));
+  idempotency_days_.add_day(idempotency_day_of(now));
   entry.recorded = true;
 }
 
 /// Sets the outcome of a request. It is sent when the open batch is committed.
-void entity_host::await_batch(std::uint64_t number, pending_request& entry,
+void entity_host::respond_after_commit(std::uint64_t number, pending_request& entry,
                               result<answer> outcome) {
   entry.outcome = std::move(outcome);
   entry.phase = request_phase::confirming;
@@ -328,7 +332,7 @@ void entity_host::await_batch(std::uint64_t number, pending_request& entry,
 
 /// Sets the outcome of a request that stores nothing. It is sent when all earlier decisions of the
 /// entity are committed and it is proved that this node still leads the partition.
-void entity_host::await_confirmation(std::uint64_t number, pending_request& entry,
+void entity_host::respond_after_leadership_proof(std::uint64_t number, pending_request& entry,
                                      result<answer> outcome) {
   entry.outcome = std::move(outcome);
   entry.phase = request_phase::confirming;
@@ -337,7 +341,7 @@ void entity_host::await_confirmation(std::uint64_t number, pending_request& entr
   unconfirmed_.push_back(number);
   if (entry.after_batch == open_batch_.number) {
     open_batch_.requests.push_back(number);
-  } else if (entry.after_batch > completed_batch_for(entry)) {
+  } else if (entry.after_batch > last_completed_batch_for(entry)) {
     for (auto& batch : batches_in_flight_)
       if (batch.number == entry.after_batch) batch.requests.push_back(number);
   }
@@ -375,18 +379,18 @@ void entity_host::on_committed(std::uint64_t index) {
       ports_.pushes->publish(std::move(batch.effects.pushes));
     for (auto number : batch.requests) respond_if_ready(number);
   }
-  if (!draining_) outbox_.start_deliveries(ports_.clock->steady());
+  if (!draining_) outbox_.start_deliveries(ports_.clock->steady_now());
 }
 
-std::vector<std::uint64_t> entity_host::take_unconfirmed() {
+std::vector<std::uint64_t> entity_host::take_requests_awaiting_proof() {
   return std::exchange(unconfirmed_, {});
 }
 
-void entity_host::retry_confirmation(std::vector<std::uint64_t> numbers) {
+void entity_host::retry_leadership_proof(std::vector<std::uint64_t> numbers) {
   unconfirmed_.insert(unconfirmed_.end(), numbers.begin(), numbers.end());
 }
 
-void entity_host::on_confirmed(const std::vector<std::uint64_t>& numbers) {
+void entity_host::on_leadership_proved(const std::vector<std::uint64_t>& numbers) {
   for (auto number : numbers) {
     scans_.confirm(number);
     auto* entry = requests_.find(number);
@@ -394,13 +398,13 @@ void entity_host::on_confirmed(const std::vector<std::uint64_t>& numbers) {
     entry->leadership_confirmed = true;
     respond_if_ready(number);
   }
-  scans_.serve_ready(applied_index_);
+  scans_.serve_ready_scans(applied_index_);
 }
 
 void entity_host::respond_if_ready(std::uint64_t number) {
   auto* entry = requests_.find(number);
   if (entry == nullptr || entry->phase != request_phase::confirming) return;
-  if (!entry->leadership_confirmed || entry->after_batch > completed_batch_for(*entry)) return;
+  if (!entry->leadership_confirmed || entry->after_batch > last_completed_batch_for(*entry)) return;
   const auto& envelope = entry->envelope;
   if (envelope.mode == request_mode::inspect && entry->outcome->ok()) {
     const auto& found = **entry->outcome;
@@ -441,7 +445,7 @@ void entity_host::on_applied(std::uint64_t index) {
       else respond_if_ready(number);
     }
   }
-  scans_.serve_ready(applied_index_);
+  scans_.serve_ready_scans(applied_index_);
   reload_failed_entities();
   entities_.evict_over_budget(applied_batch_);
 }
@@ -460,7 +464,7 @@ void entity_host::list(scan request) {
 // -- deliveries -----------------------------------------------------------------------------------
 
 void entity_host::on_delivery_results(std::vector<response_envelope> responses) {
-  const auto now = ports_.clock->steady();
+  const auto now = ports_.clock->steady_now();
   for (auto& [ticket, outcome] : responses) {
     if (outcome) outbox_.on_delivery_result(ticket, std::move(outcome->bytes), now);
     else outbox_.on_delivery_result(ticket, std::move(outcome).problem(), now);
@@ -469,7 +473,7 @@ void entity_host::on_delivery_results(std::vector<response_envelope> responses) 
 }
 
 void entity_host::on_delivery_results(external_response response) {
-  const auto now = ports_.clock->steady();
+  const auto now = ports_.clock->steady_now();
   outbox_.on_delivery_result(response.ticket, std::move(response.outcome), now);
   if (!draining_) outbox_.start_deliveries(now);
 }
@@ -491,7 +495,7 @@ void entity_host::on_delivered(const std::string& key, const std::string& tag,
   request.to = request.by = keys::parse_outbox(key).entity;
   request.id = derive_request_id("answered", key);
   request.body = encoded(command);
-  request.deadline = never;
+  request.deadline = no_request_deadline;
   request.trigger_key = key;
   accept_request(std::move(request));
 }
@@ -499,13 +503,13 @@ void entity_host::on_delivered(const std::string& key, const std::string& tag,
 // -- time -----------------------------------------------------------------------------------------
 
 void entity_host::tick() {
-  requests_.expire(ports_.clock->steady());
+  requests_.time_out_waiters(ports_.clock->steady_now());
   if (!leading_ || draining_) return;
   const auto now = ports_.clock->now();
   timers_.fire_due(now, [this](std::string key, std::string command) {
     fire_timer(std::move(key), std::move(command));
   });
-  outbox_.start_deliveries(ports_.clock->steady());
+  outbox_.start_deliveries(ports_.clock->steady_now());
   erase_old_idempotency_records(now);
 }
 
@@ -524,7 +528,7 @@ void entity_host::fire_timer(std::string key, std::string command) {
   request.to = request.by = timer.entity;
   request.id = derive_request_id("timer", key);
   request.body = std::move(command);
-  request.deadline = never;
+  request.deadline = no_request_deadline;
   request.trigger_key = std::move(key);
   accept_request(std::move(request));
 }
@@ -533,7 +537,7 @@ void entity_host::fire_timer(std::string key, std::string command) {
 /// least a day. A batch erases a limited number of records; the next batch follows when it is
 /// applied.
 void entity_host::erase_old_idempotency_records(instant now) {
-  const auto today = request_day(now);
+  const auto today = idempotency_day_of(now);
   if (today == cleaned_day_ || cleanup_batch_ > applied_batch_) return;
   idempotency_days_.drop_before(today - 1);
   const auto from = keys::request_day_prefix(number_, 0);
@@ -559,7 +563,7 @@ void entity_host::on_actor_down(const caf::actor_addr& actor) {
   const auto id = entities_.on_actor_down(actor);
   if (!id) return;
   log_event(log_level::error, "entity_failed", {{"entity", to_text(*id)}});
-  const auto now = ports_.clock->steady();
+  const auto now = ports_.clock->steady_now();
   for (auto number : requests_.request_numbers_awaiting(*id)) {
     auto* entry = requests_.find(number);
     entry->awaiting_entity = false;
@@ -591,7 +595,7 @@ void entity_host::start_leading() {
   timers_.clear();
   idempotency_days_.load(*ports_.store, number_);
   if (!has_bug(bug::outbox_not_loaded)) outbox_.load(number_);
-  outbox_.start_deliveries(ports_.clock->steady());
+  outbox_.start_deliveries(ports_.clock->steady_now());
 }
 
 void entity_host::stop_leading(const problem& why) {
@@ -614,7 +618,7 @@ void entity_host::stop_leading(const problem& why) {
 /// Returns true when no request is being processed. Deferred requests do not count: the next leader
 /// finds them in the states of the entities and answers their retries.
 bool entity_host::is_drained() const {
-  return draining_ && open_batch_.rows.empty() && !requests_.has_active() &&
+  return draining_ && open_batch_.rows.empty() && !requests_.has_active_requests() &&
          (batches_in_flight_.empty() || batches_in_flight_.back().number <= committed_batch_);
 }
 

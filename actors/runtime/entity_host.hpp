@@ -10,12 +10,12 @@
 ///      the entity decides (entity_actor.hpp).
 ///   3. `on_entity_response` receives the decision, and `add_to_batch` writes its events, rows,
 ///      timers and deliveries to the open batch. Queries and refusals write nothing
-///      (`await_confirmation`).
+///      (`respond_after_leadership_proof`).
 ///   4. `take_batch` closes the batch, the partition proposes it as one log entry, and
 ///      `on_proposed` receives the entry's index.
 ///   5. `on_committed` starts the deliveries and pushes of the batch and lets its requests finish;
-///      `on_confirmed` does so for requests that wrote nothing, once it is proved that this node
-///      still leads.
+///      `on_leadership_proved` does so for requests that wrote nothing, once Raft confirms that
+///      this node still leads.
 ///   6. `respond_if_ready` responds to everybody who waits for the request, and `deliver_responses`
 ///      sends the responses.
 ///   7. `on_applied` reports that the state store has the rows. From now on retries find the
@@ -68,12 +68,12 @@ class entity_host {
 
   /// Returns true if a request or scan waits for a proof that this node still leads (ReadIndex of
   /// Raft).
-  bool wants_confirmation() const { return !unconfirmed_.empty(); }
-  std::vector<std::uint64_t> take_unconfirmed();
-  void retry_confirmation(std::vector<std::uint64_t> numbers);
-  void on_confirmed(const std::vector<std::uint64_t>& numbers);
+  bool needs_leadership_proof() const { return !unconfirmed_.empty(); }
+  std::vector<std::uint64_t> take_requests_awaiting_proof();
+  void retry_leadership_proof(std::vector<std::uint64_t> numbers);
+  void on_leadership_proved(const std::vector<std::uint64_t>& numbers);
 
-  void deliver_responses() { requests_.deliver(); }
+  void deliver_responses() { requests_.deliver_responses(); }
   void on_applied(std::uint64_t index);
 
   // -- scans, deliveries, timers and failures -----------------------------------------------------
@@ -85,11 +85,12 @@ class entity_host {
   void on_actor_down(const caf::actor_addr& actor);
 
   // -- leadership ---------------------------------------------------------------------------------
-  /// Call this after everything committed by earlier leaders is applied.
+  /// Starts to serve the partition. Call this after everything committed by earlier leaders is
+  /// applied.
   void start_leading();
   /// Evicts all entities and refuses all requests with `why`.
   void stop_leading(const problem& why);
-  bool leading() const { return leading_; }
+  bool is_leading() const { return leading_; }
   /// Prepares a transfer of the leadership: running requests finish, but no new timers fire and no
   /// new deliveries start.
   void start_draining() { draining_ = true; }
@@ -108,22 +109,23 @@ class entity_host {
     std::vector<std::uint64_t> requests;
   };
 
-  bool is_full(const request_envelope& request) const;
+  bool is_too_busy_for(const request_envelope& request) const;
   bool handle_retry(const request_envelope& request);
   void send_to_entity(std::uint64_t number);
 
   void on_refusal(const entity_response& response, pending_request& entry, const problem& why);
   void on_decision(entity_response& response, pending_request& entry);
   void add_to_batch(entity_response& response, pending_request& entry, std::optional<answer> reply);
-  void erase_trigger(pending_request& entry);
-  void answer_deferred(const entity_response& response, const deferred_reply& reply);
+  void erase_triggering_row(pending_request& entry);
+  void answer_deferred_request(const entity_response& response, const deferred_reply& reply);
   void store_response(pending_request& entry, idempotency_record record, instant now);
-  void await_batch(std::uint64_t number, pending_request& entry, result<answer> outcome);
-  void await_confirmation(std::uint64_t number, pending_request& entry, result<answer> outcome);
+  void respond_after_commit(std::uint64_t number, pending_request& entry, result<answer> outcome);
+  void respond_after_leadership_proof(std::uint64_t number, pending_request& entry,
+                                      result<answer> outcome);
 
   /// Returns the latest batch that this request need not wait for. An inspection reads the state
   /// store, so it waits until batches are applied; other requests wait until they are committed.
-  std::uint64_t completed_batch_for(const pending_request& entry) const {
+  std::uint64_t last_completed_batch_for(const pending_request& entry) const {
     return entry.envelope.mode == request_mode::inspect ? applied_batch_ : committed_batch_;
   }
   void respond_if_ready(std::uint64_t number);
@@ -147,7 +149,8 @@ class entity_host {
   bool draining_ = false;
 
   decision_batch open_batch_;                     ///< the decisions since the last `take_batch`
-  std::deque<decision_batch> batches_in_flight_;  ///< closed by `take_batch`, and not applied yet
+  /// The batches that `take_batch` has closed and that are not applied yet.
+  std::deque<decision_batch> batches_in_flight_;
   std::uint64_t committed_batch_ = 0;
   std::uint64_t applied_batch_ = 0;
   std::uint64_t committed_index_ = 0;

@@ -23,11 +23,13 @@ namespace resalehub {
 struct host_limits {
   std::size_t memory_bytes;  ///< estimated memory for the loaded entities
   std::size_t pending_requests_max;
-  /// Concurrent deliveries to entities, and also concurrent calls of external services.
+  /// Limit on concurrent deliveries to entities; the same limit holds for concurrent calls of
+  /// external services.
   std::size_t outbox_in_flight;
   milliseconds retry_join_wait;  ///< a retry waits this long for the running first attempt
-  std::size_t batch_bytes_max = 1u << 20;            ///< size of one log entry
-  std::size_t idempotency_records_erased_max = 512;  ///< expired records erased by one log entry
+  std::size_t batch_bytes_max = 1u << 20;            ///< size limit for one log entry
+  /// One log entry erases at most this many expired idempotency records.
+  std::size_t idempotency_records_erased_max = 512;
   milliseconds delivery_deadline{10000};             ///< time limit for one attempt of a delivery
   milliseconds retry_min{50};                        ///< backoff between two attempts of a delivery
   milliseconds retry_max{30000};
@@ -40,13 +42,13 @@ struct host_ports {
   entropy_port* entropy = nullptr;
   const state_store* store = nullptr;
   entity_router* entities = nullptr;
-  push_sink* pushes = nullptr;  ///< if null, pushes are dropped
+  push_sink* pushes = nullptr;  ///< receives pushes for clients; if null, they are dropped
   /// Returns the kind of entity whose ids have this prefix, or null if it is unknown.
   std::function<const entity_kind*(kind_prefix)> kinds;
-  /// Key: the name of the port in `call_port`.
+  /// The external services, by the port name that a `call_port` effect uses.
   std::map<std::string, external_port*> external_ports;
   runtime_metrics* metrics = nullptr;
-  /// If null, there is always enough space.
+  /// The current level of free disk space. If null, the host assumes that there is enough.
   const std::atomic<disk_space_level>* disk_space = nullptr;
 };
 

@@ -4,14 +4,14 @@
 
 namespace resalehub {
 
-std::uint32_t request_day(instant at) {
+std::uint32_t idempotency_day_of(instant at) {
   return static_cast<std::uint32_t>(at.unix_ms / (24 * 3600 * 1000));
 }
 
 /// Jumps from the first record of each day to the next day, instead of reading all records.
 void idempotency_days::load(const state_store& store, keys::partition_number partition) {
   days_.clear();
-  const auto end = keys::after_prefix(keys::partition_prefix(partition));
+  const auto end = keys::prefix_end_key(keys::partition_prefix(partition));
   std::optional<std::uint32_t> day;
   do {
     const auto from = keys::request_day_prefix(partition, day ? *day + 1 : 0);

@@ -13,7 +13,7 @@
 namespace resalehub {
 
 /// The number of the day under which a record from this time is stored.
-std::uint32_t request_day(instant at);
+std::uint32_t idempotency_day_of(instant at);
 
 class idempotency_days {
  public:

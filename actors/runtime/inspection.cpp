@@ -11,7 +11,7 @@ BOOST_DESCRIBE_STRUCT(inspected_parts, (), (shown, state, timers))
 
 namespace {
 
-inspected_parts parts_from(std::string_view bytes) {
+inspected_parts decode_inspected_parts(std::string_view bytes) {
   inspected_parts parts;
   check(unpack(bytes, parts), "the entity's part of an inspection can be decoded");
   return parts;
@@ -30,15 +30,15 @@ void add_events(const inspection_target& target, const inspection& wanted, const
   const auto limit = std::min(wanted.events_max, inspected_events_max);
   std::size_t bytes = 0;
   auto next = wanted.after + 1;
-  const auto end = keys::event(target.partition, target.entity, target.version + 1);
-  ports.store->scan({family::events, keys::event(target.partition, target.entity, next), end},
+  const auto end = keys::event_key(target.partition, target.entity, target.version + 1);
+  ports.store->scan({family::events, keys::event_key(target.partition, target.entity, next), end},
                     [&](std::string_view key, std::string_view row) {
                       const auto commit = decode_commit(row);
                       auto version = keys::version_of_event(key) - commit.events.size();
                       for (const auto& event : commit.events) {
                         if (++version < next) continue;
                         if (out.events.size() == limit || bytes > inspected_bytes_max) return false;
-                        const auto found = packed_alternative(event);
+                        const auto found = split_packed_variant(event);
                         if (!found) continue;
                         const auto by =
                             commit.by.is_none() ? std::nullopt : std::optional{commit.by};
@@ -60,7 +60,7 @@ void add_events(const inspection_target& target, const inspection& wanted, const
 std::string encoded(const inspected_parts& parts) { return packed(parts); }
 
 std::string with_timers(std::string_view bytes, const std::vector<stored_timer>& timers) {
-  auto parts = parts_from(bytes);
+  auto parts = decode_inspected_parts(bytes);
   parts.timers = timers;
   return encoded(parts);
 }
@@ -71,7 +71,7 @@ result<answer> inspect(const inspection_target& target, std::string_view bytes,
   if (!unpack(body, wanted))
     return problem{code::malformed_request, "the inspection request cannot be decoded"};
   const auto& kind = *ports.kinds(target.entity.kind);
-  auto parts = parts_from(bytes);
+  auto parts = decode_inspected_parts(bytes);
   inspected out{.id = target.entity,
                 .kind = std::string{kind.name},
                 .version = target.version,

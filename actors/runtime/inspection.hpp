@@ -19,12 +19,12 @@ namespace resalehub {
 /// The body of an inspection request, encoded with `packed`.
 struct inspection {
   std::uint64_t after = 0;       ///< return the events after this version
-  std::uint32_t events_max = 0;  ///< 0: return no events
+  std::uint32_t events_max = 0;  ///< limit on the events to return; 0 returns none
 };
 BOOST_DESCRIBE_STRUCT(inspection, (), (after, events_max))
 
 inline constexpr std::uint32_t inspected_events_max = 1000;
-/// Size of the events in one response.
+/// Limit on the total size of the events in one inspection response.
 inline constexpr std::size_t inspected_bytes_max = 256 * 1024;
 
 struct inspected_event {
@@ -43,10 +43,10 @@ struct inspected {
   std::uint64_t version = 0;
   std::uint32_t partition = 0;
   raw_json shown;  ///< what `view_json` returns: the view for clients or other entities
-  raw_json state;  ///< the stored state
+  raw_json state;  ///< the entity's stored state, as JSON
   std::vector<stored_timer> timers;
   std::vector<inspected_event> events;
-  bool more = false;  ///< there are more events after the last one
+  bool more = false;  ///< the entity has later events than those in this response
 };
 BOOST_DESCRIBE_STRUCT(inspected, (),
                       (id, kind, version, partition, shown, state, timers, events, more))

@@ -15,9 +15,9 @@ namespace resalehub {
 namespace {
 
 /// Sends the responses of other entities to the partition's actor.
-class partition_sink final : public response_sink {
+class partition_response_sink final : public response_sink {
  public:
-  explicit partition_sink(caf::actor_addr partition) : partition_(std::move(partition)) {}
+  explicit partition_response_sink(caf::actor_addr partition) : partition_(std::move(partition)) {}
   void deliver(std::vector<response_envelope> batch) override {
     if (auto partition = caf::actor_cast<caf::actor>(partition_))
       caf::anon_send(partition, std::move(batch));
@@ -27,7 +27,7 @@ class partition_sink final : public response_sink {
   caf::actor_addr partition_;
 };
 
-milliseconds backoff(const host_limits& limits, int attempts) {
+milliseconds delivery_retry_delay(const host_limits& limits, int attempts) {
   const auto factor = std::int64_t{1} << std::min(attempts, 20);
   return std::min(limits.retry_max, limits.retry_min * factor);
 }
@@ -40,11 +40,11 @@ outbox::outbox(caf::actor_addr partition, const host_ports& ports, const host_li
       ports_(ports),
       limits_(limits),
       on_delivered_(std::move(on_delivered)),
-      sink_(std::make_shared<partition_sink>(std::move(partition))) {}
+      sink_(std::make_shared<partition_response_sink>(std::move(partition))) {}
 
 void outbox::load(keys::partition_number partition) {
   const auto prefix = keys::outbox_prefix(partition);
-  ports_.store->scan({family::queue, prefix, keys::after_prefix(prefix)},
+  ports_.store->scan({family::queue, prefix, keys::prefix_end_key(prefix)},
                      [this](std::string_view key, std::string_view row) {
                        enqueue(std::string(key), decode_queued_effect(row));
                        return true;
@@ -52,7 +52,7 @@ void outbox::load(keys::partition_number partition) {
 }
 
 void outbox::enqueue(std::string key, queued_effect effect) {
-  auto [at, is_new] = items_.try_emplace(std::move(key), item{std::move(effect)});
+  auto [at, is_new] = items_.try_emplace(std::move(key), pending_delivery{std::move(effect)});
   if (is_new) queue_for(at->second.effect).ready.push_back(at->first);
 }
 
@@ -62,29 +62,30 @@ outbox::delivery_queue& outbox::queue_for(const queued_effect& effect) {
 
 void outbox::start_deliveries(steady_instant now) {
   while (!retries_.empty() && retries_.begin()->first <= now) {
-    make_ready(retries_.begin()->second);
+    mark_ready_to_send(retries_.begin()->second);
     retries_.erase(retries_.begin());
   }
-  start_ready(sends_, now);
-  start_ready(calls_, now);
+  start_ready_deliveries(sends_, now);
+  start_ready_deliveries(calls_, now);
 }
 
-void outbox::make_ready(const std::string& key) {
+void outbox::mark_ready_to_send(const std::string& key) {
   if (const auto found = items_.find(key); found != items_.end())
     queue_for(found->second.effect).ready.push_back(key);
 }
 
-void outbox::start_ready(delivery_queue& queue, steady_instant now) {
+void outbox::start_ready_deliveries(delivery_queue& queue, steady_instant now) {
   while (!queue.ready.empty() && queue.in_flight < limits_.outbox_in_flight) {
     const auto key = std::move(queue.ready.front());
     queue.ready.pop_front();
-    if (auto found = items_.find(key); found != items_.end()) start(key, found->second, now);
+    if (auto found = items_.find(key); found != items_.end())
+      start_attempt(key, found->second, now);
   }
 }
 
 /// Starts one attempt of a delivery. If it has a tag, entity_host::on_delivered passes the answer
 /// to the sender as its command `receive_answer`.
-void outbox::start(const std::string& key, item& entry, steady_instant now) {
+void outbox::start_attempt(const std::string& key, pending_delivery& entry, steady_instant now) {
   const auto ticket = next_ticket_++;
   auto& queue = queue_for(entry.effect);
   ++queue.in_flight;
@@ -142,7 +143,7 @@ bool outbox::is_retryable(const problem& why) {
 void outbox::retry_later(const std::string& key, steady_instant now) {
   auto entry = items_.find(key);
   if (entry == items_.end()) return;
-  retries_.emplace(now + backoff(limits_, entry->second.attempts++), key);
+  retries_.emplace(now + delivery_retry_delay(limits_, entry->second.attempts++), key);
   count(ports_.metrics, &runtime_metrics::retries);
 }
 

@@ -54,7 +54,7 @@ class outbox {
   static bool is_retryable(const problem& why);
 
  private:
-  struct item {
+  struct pending_delivery {
     queued_effect effect;
     int attempts = 0;
   };
@@ -67,22 +67,22 @@ class outbox {
     delivery_queue* queue;
   };
   delivery_queue& queue_for(const queued_effect& effect);
-  void make_ready(const std::string& key);
-  void start_ready(delivery_queue& queue, steady_instant now);
-  void start(const std::string& key, item& entry, steady_instant now);
+  void mark_ready_to_send(const std::string& key);
+  void start_ready_deliveries(delivery_queue& queue, steady_instant now);
+  void start_attempt(const std::string& key, pending_delivery& entry, steady_instant now);
 
   caf::actor_addr partition_;  ///< a weak reference, because the partition owns this outbox
   const host_ports& ports_;
   host_limits limits_;
   delivery_callback on_delivered_;
   std::shared_ptr<response_sink> sink_;
-  /// Key: the key of the row that stores the delivery.
-  std::unordered_map<std::string, item> items_;
+  /// All unfinished deliveries, by the key of the row that stores each.
+  std::unordered_map<std::string, pending_delivery> items_;
   /// Two queues, so that slow external services do not delay deliveries between entities.
   delivery_queue sends_;
   delivery_queue calls_;
   std::multimap<steady_instant, std::string> retries_;
-  /// Key: the ticket of the request or call.
+  /// The deliveries that wait for a response, by the ticket of their request or call.
   std::unordered_map<std::uint64_t, delivery> in_flight_;
   std::uint64_t next_ticket_ = 1;
 };

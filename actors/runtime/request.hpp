@@ -34,7 +34,7 @@ class response_sink {
 /// A row of an index that a scan has found. `key` is the key within the index.
 struct listed_row {
   keys::partition_number partition = 0;
-  std::string key;  ///< within the index
+  std::string key;
   std::string value;
 };
 struct scan_response {
@@ -52,8 +52,8 @@ class scan_sink {
 // -- requests -------------------------------------------------------------------------------------
 
 enum class request_mode : std::uint8_t {
-  command,  ///< the entity decides on it; a retry would be decided again
-  keyed,    ///< the entity decides on it once; the response is stored for retries
+  command,  ///< a command without an idempotency key; a retry is executed again
+  keyed,    ///< a command that is executed once; its response is stored for retries
   query,    ///< a linearizable read
   inspect,  ///< an operator's view of the entity (inspection.hpp)
 };
@@ -77,8 +77,9 @@ struct request_envelope {
   steady_instant deadline;
   std::optional<std::uint64_t> expected_version;  ///< from the If-Match header
   std::string trace;                              ///< traceparent or request id, for logs
-  std::uint64_t ticket = 0;             ///< chosen by the sender, returned in the response
-  std::shared_ptr<response_sink> sink;  ///< if null, nobody waits for the response
+  /// The sender chooses this number to recognise the response, which repeats it.
+  std::uint64_t ticket = 0;
+  std::shared_ptr<response_sink> sink;  ///< receives the response; null if nobody waits for it
   /// The node that forwarded this request, or 0. If this node does not lead the partition either,
   /// it answers with a leader hint instead of forwarding again.
   std::uint32_t from_node = 0;
@@ -98,7 +99,8 @@ struct scan {
   std::uint32_t limit = 100;
   std::optional<slot_number> slot;
   steady_instant deadline;
-  std::uint64_t ticket = 0;  ///< chosen by the sender, returned in the response
+  /// The sender chooses this number to recognise the response, which repeats it.
+  std::uint64_t ticket = 0;
   std::shared_ptr<scan_sink> sink;
   std::uint32_t from_node = 0;  ///< the node that forwarded this scan, or 0
 };

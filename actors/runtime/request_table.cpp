@@ -75,7 +75,7 @@ void request_table::refuse_all(const problem& why) {
   by_request_id_.clear();
 }
 
-void request_table::expire(steady_instant now) {
+void request_table::time_out_waiters(steady_instant now) {
   abandoned_ = 0;
   for (auto& [number, entry] : requests_) {
     std::erase_if(entry.waiters, [&](const waiter& one) {
@@ -88,7 +88,7 @@ void request_table::expire(steady_instant now) {
   }
 }
 
-bool request_table::has_active() const {
+bool request_table::has_active_requests() const {
   return std::any_of(requests_.begin(), requests_.end(), [](const auto& one) {
     return one.second.phase == request_phase::processing ||
            one.second.phase == request_phase::confirming;

@@ -42,9 +42,10 @@ enum class request_phase : std::uint8_t {
 struct pending_request {
   request_envelope envelope;  ///< the body is moved out when the request is sent to the entity
   request_phase phase = request_phase::processing;
-  /// The actor of the entity has not responded yet; possible in every phase.
+  /// True while the entity's actor has not responded to this request, whatever the request's phase.
   bool awaiting_entity = false;
-  /// It was proved that this node still led after the outcome was known.
+  /// True once Raft has confirmed that this node was still the leader after the request's outcome
+  /// was known.
   bool leadership_confirmed = false;
   bool recorded = false;          ///< the batch `after_batch` stores an idempotency record
   std::uint64_t after_batch = 0;  ///< the response may be sent once this batch is committed
@@ -60,13 +61,14 @@ class request_table {
   std::uint64_t add(request_envelope request);
   /// Registers a request under its request id, so that retries find it.
   void index_by_request_id(std::uint64_t number, const request_id& request);
-  pending_request* find(std::uint64_t number);  ///< null if absent
+  pending_request* find(std::uint64_t number);  ///< returns null for an unknown request
+  /// Returns {0, null} if no pending request has this id.
   std::pair<std::uint64_t, pending_request*> find(
-      const request_id& request);  ///< {0, null} if absent
+      const request_id& request);
   /// Returns the numbers of the requests that wait for a response from this entity's actor.
   std::vector<std::uint64_t> request_numbers_awaiting(const entity_id& entity) const;
 
-  /// Responds to one waiting sender. The next call of `deliver` sends the response.
+  /// Responds to one waiting sender. The next call of `deliver_responses` sends the response.
   void respond(const waiter& to, result<answer> outcome);
   /// Responds to all waiters of a request, which stays in the table until `erase`.
   void respond_to_all(pending_request& request, const result<answer>& outcome);
@@ -74,15 +76,15 @@ class request_table {
   /// Responds to all waiters and empties the table.
   void refuse_all(const problem& why);
   /// Responds to the waiting senders whose deadline has passed. Their requests stay in the table.
-  void expire(steady_instant now);
+  void time_out_waiters(steady_instant now);
   /// Sends all collected responses; each sink gets its responses in one batch.
-  void deliver() { responses_.deliver(); }
+  void deliver_responses() { responses_.deliver(); }
 
   /// True if a request is in the phase `processing` or `confirming`.
-  bool has_active() const;
+  bool has_active_requests() const;
   std::size_t size() const { return requests_.size(); }
-  /// The number of deferred requests without a waiter, as of the last `expire`.
-  std::size_t abandoned_count() const { return std::min(abandoned_, requests_.size()); }
+  /// The number of deferred requests without a waiter, as of the last `time_out_waiters`.
+  std::size_t abandoned_request_count() const { return std::min(abandoned_, requests_.size()); }
 
  private:
   runtime_metrics* metrics_;

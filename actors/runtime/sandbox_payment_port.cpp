@@ -8,9 +8,9 @@ namespace resalehub {
 namespace {
 
 /// Passes the response of the sandbox entity to the caller of the payment port.
-class charge_sink final : public response_sink {
+class charge_response_sink final : public response_sink {
  public:
-  explicit charge_sink(external_port::callback done) : done_(std::move(done)) {}
+  explicit charge_response_sink(external_port::callback done) : done_(std::move(done)) {}
   void deliver(std::vector<response_envelope> batch) override {
     for (auto& [ticket, outcome] : batch) {
       if (outcome) done_(std::move(outcome->bytes));
@@ -34,7 +34,7 @@ class sandbox_payment_port final : public external_port {
     charge.id = derive_request_id("sandbox_payment", key, request);
     charge.body = request;
     charge.deadline = deadline;
-    charge.sink = std::make_shared<charge_sink>(std::move(done));
+    charge.sink = std::make_shared<charge_response_sink>(std::move(done));
     entities_.send(std::move(charge));
   }
 

@@ -18,12 +18,12 @@ void scan_queue::confirm(std::uint64_t number) {
     found->second.leadership_confirmed = true;
 }
 
-void scan_queue::serve_ready(std::uint64_t applied_index) {
+void scan_queue::serve_ready_scans(std::uint64_t applied_index) {
   std::erase_if(scans_, [&](const auto& one) {
     const auto& waiting = one.second;
     const bool is_applied = waiting.index <= applied_index || has_bug(bug::listed_before_applied);
     if (!waiting.leadership_confirmed || !is_applied) return false;
-    serve(waiting.request);
+    read_rows_and_respond(waiting.request);
     return true;
   });
 }
@@ -34,13 +34,14 @@ void scan_queue::refuse_all(const problem& why) {
   scans_.clear();
 }
 
-void scan_queue::serve(const scan& request) const {
-  if (request.deadline <= ports_.clock->steady())
+void scan_queue::read_rows_and_respond(const scan& request) const {
+  if (request.deadline <= ports_.clock->steady_now())
     return request.sink->deliver_scan(
         {request.ticket, problem{code::deadline_exceeded, "the scan was not served in time"}});
-  const auto from = keys::row(partition_, request.index, request.from);
-  const auto to = request.to.empty() ? keys::after_prefix(keys::row(partition_, request.index, ""))
-                                     : keys::row(partition_, request.index, request.to);
+  const auto from = keys::row_key(partition_, request.index, request.from);
+  const auto to =
+      request.to.empty() ? keys::prefix_end_key(keys::row_key(partition_, request.index, ""))
+                                     : keys::row_key(partition_, request.index, request.to);
   const auto direction =
       request.descending ? state_store::scan_order::descending : state_store::scan_order::ascending;
   std::vector<listed_row> rows;

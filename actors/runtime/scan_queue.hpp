@@ -18,10 +18,11 @@ class scan_queue {
   /// Adds a scan that waits until the log is applied up to `committed_index`. Returns the number to
   /// pass to `confirm`.
   std::uint64_t add(scan request, std::uint64_t committed_index);
-  /// Call this when the leadership is proved for this number. Numbers of requests are ignored.
+  /// Records that Raft has confirmed this node's leadership for the scan with this number. Ignores
+  /// numbers that belong to no scan.
   void confirm(std::uint64_t number);
   /// Reads the rows of all scans that need not wait any longer, and responds to them.
-  void serve_ready(std::uint64_t applied_index);
+  void serve_ready_scans(std::uint64_t applied_index);
   void refuse_all(const problem& why);
 
  private:
@@ -30,7 +31,7 @@ class scan_queue {
     std::uint64_t index;
     bool leadership_confirmed = false;
   };
-  void serve(const scan& request) const;
+  void read_rows_and_respond(const scan& request) const;
 
   keys::partition_number partition_;
   const host_ports& ports_;

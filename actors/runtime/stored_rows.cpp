@@ -7,7 +7,7 @@ namespace resalehub {
 namespace {
 
 template <class T>
-T read(std::string_view bytes) {
+T decode_stored_row(std::string_view bytes) {
   T value;
   check(unpack(bytes, value), "a stored row can be decoded");
   return value;
@@ -23,11 +23,17 @@ std::string encoded(const receive_answer& value) {
   return packed(std::variant<receive_answer>{value});
 }
 
-stored_record decode_record(std::string_view bytes) { return read<stored_record>(bytes); }
-stored_commit decode_commit(std::string_view bytes) { return read<stored_commit>(bytes); }
-idempotency_record decode_idempotency_record(std::string_view bytes) {
-  return read<idempotency_record>(bytes);
+stored_record decode_record(std::string_view bytes) {
+  return decode_stored_row<stored_record>(bytes);
 }
-queued_effect decode_queued_effect(std::string_view bytes) { return read<queued_effect>(bytes); }
+stored_commit decode_commit(std::string_view bytes) {
+  return decode_stored_row<stored_commit>(bytes);
+}
+idempotency_record decode_idempotency_record(std::string_view bytes) {
+  return decode_stored_row<idempotency_record>(bytes);
+}
+queued_effect decode_queued_effect(std::string_view bytes) {
+  return decode_stored_row<queued_effect>(bytes);
+}
 
 }  // namespace resalehub

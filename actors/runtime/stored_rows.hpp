@@ -47,7 +47,7 @@ struct idempotency_record {
   std::optional<row_location> row;
 };
 
-/// family::queue: a delivery of the outbox.
+/// A command to another entity that waits in the outbox; stored in family::queue.
 struct queued_send {
   entity_id to;
   std::string command;

@@ -10,7 +10,7 @@
 
 namespace resalehub {
 namespace {
-constexpr instant never_due{INT64_MAX};
+constexpr instant no_timer_due{INT64_MAX};
 }
 
 timers::timers(keys::partition_number partition, const host_ports& ports)
@@ -22,8 +22,8 @@ void timers::fire_due(instant now, const std::function<void(std::string, std::st
   if (now < next_due_ && !has_bug(bug::timer_early)) return;
   const auto prefix = keys::timer_prefix(partition_);
   std::vector<std::pair<std::string, std::string>> due;
-  instant following = never_due;
-  ports_.store->scan({family::queue, prefix, keys::after_prefix(prefix)},
+  instant following = no_timer_due;
+  ports_.store->scan({family::queue, prefix, keys::prefix_end_key(prefix)},
                      [&](std::string_view key, std::string_view command) {
                        const auto at = keys::parse_timer(key).due;
                        const milliseconds early{has_bug(bug::timer_early) ? 1000 : 0};

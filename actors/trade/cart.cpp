@@ -18,7 +18,7 @@ std::optional<std::uint32_t> parse_line_number(std::string_view written) {
   return number;
 }
 
-std::optional<problem> shape_refusal(const item_body& body) {
+std::optional<problem> check_field_combination(const item_body& body) {
   if (body.quantity.has_value() != body.unit_price.has_value()) return std::nullopt;
   return invalid_field("", code::validation_failed, "either quantity or unit_price");
 }
@@ -57,7 +57,7 @@ const sale_line* find_line_of_listing(const state& s, const listing_id& listing)
 }
 
 /// Returns the currency of all lines except `ignored`, or nothing if there are no other lines.
-std::optional<currency> currency_of_others(const state& s, const sale_line* ignored) {
+std::optional<currency> currency_of_other_lines(const state& s, const sale_line* ignored) {
   for (const auto& line : s.lines)
     if (&line != ignored) return line.item.unit_price.currency;
   return std::nullopt;
@@ -92,7 +92,8 @@ std::optional<listing::quote> quote_of_line(const sale_line& line, const add_ite
                         .version = 0};
 }
 
-/// Adds the event of `add_item`, and the reply with the prices that the command contains.
+/// Returns the decision for `add_item`: the event, and as reply the cart at the prices quoted in
+/// the command.
 decision_result add_line(const state& s, const add_item& c, event added) {
   state after = s;
   cart::apply(after, added);
@@ -120,7 +121,7 @@ decision_result handle(const state& s, const add_item& c, const context&) {
   if (quote.sale_status == listing::sale_status::sold_out) return not_enough_stock(0);
   if (!is_valid_quantity(c.quantity)) return line_quantity_exceeded();
   const auto* present = find_line_of_listing(s, quote.listing_id);
-  const auto currency = currency_of_others(s, present);
+  const auto currency = currency_of_other_lines(s, present);
   if (currency && *currency != quote.unit_price.currency)
     return problem{code::currency_mismatch, "a cart has one currency"};
   const sale_line line{.number = present ? present->number : s.last_line_number + 1,
@@ -151,8 +152,8 @@ decision_result handle(const state& s, const accept_price& c, const context&) {
   const auto* line = find_line(s, c.line);
   if (!line || line->item.listing_id != c.listing.listing_id) return entity_not_found();
   const auto& now = c.listing.unit_price;
-  if (c.unit_price != now) return price_has_changed(c.unit_price, now);
-  const auto currency = currency_of_others(s, line);
+  if (c.unit_price != now) return price_changed_problem(c.unit_price, now);
+  const auto currency = currency_of_other_lines(s, line);
   if (currency && *currency != now.currency)
     return problem{code::currency_mismatch, "a cart has one currency"};
   if (line->item.unit_price == now) return decision<event>{};
@@ -216,13 +217,13 @@ inline constexpr bool is_checkout_command =
     std::is_same_v<Command, unclaim>;
 
 template <class Command>
-bool may_send(const state& s, const entity_id& caller) {
+bool may_send_cart_command(const state& s, const entity_id& caller) {
   if (s.phase == phase::absent) return std::is_same_v<Command, open>;
   return is_checkout_command<Command> ? checkout_id::matches(caller) : caller == s.owner;
 }
 
 /// Returns whether the owner sees this event in the cart.
-bool is_shown(const event& e) {
+bool is_event_visible_to_owner(const event& e) {
   return !std::holds_alternative<claimed>(e) && !std::holds_alternative<unclaimed>(e);
 }
 
@@ -231,13 +232,13 @@ bool is_shown(const event& e) {
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   auto made = std::visit(
       [&]<class Command>(const Command& one) -> decision_result {
-        if (!may_send<Command>(s, ctx.caller)) return entity_not_found();
+        if (!may_send_cart_command<Command>(s, ctx.caller)) return entity_not_found();
         return handle(s, one, ctx);
       },
       c);
   // Show the change on the owner's other devices.
   if (made && s.phase != phase::absent &&
-      std::any_of(made->events.begin(), made->events.end(), is_shown))
+      std::any_of(made->events.begin(), made->events.end(), is_event_visible_to_owner))
     made->effects.push_back(push{.channel = user_channel(s.owner),
                                  .type = "cart.updated",
                                  .body = to_json(cart_updated{s.id})});
@@ -323,7 +324,7 @@ std::vector<line_problem> reprice_line(sale_line& line, const std::optional<list
 }
 
 /// Returns the lines that can be bought: a line has no problem, or only a new price.
-std::vector<sale_line> lines_for_sale(const contents& cart,
+std::vector<sale_line> purchasable_lines(const contents& cart,
                                       const std::vector<line_problem>& problems) {
   auto lines = cart.lines;
   for (const auto& one : problems)
@@ -337,7 +338,7 @@ std::string to_view_json(const contents& cart, std::vector<line_problem> problem
   // An empty cart has no currency, but clients expect a total with one, so show 0 EUR.
   const auto currency =
       cart.lines.empty() ? *currency::from_text("EUR") : cart.lines[0].item.unit_price.currency;
-  const auto lines = lines_for_sale(cart, problems);
+  const auto lines = purchasable_lines(cart, problems);
   const auto sum = lines.empty() ? money{0, currency} : sum_line_totals(lines);
   check(sum.has_value(), "the lines of a cart are bounded, so their sum does not overflow");
   return to_json(view{.id = cart.id,
@@ -346,7 +347,7 @@ std::string to_view_json(const contents& cart, std::vector<line_problem> problem
                       .problems = std::move(problems),
                       .totals = {.items = *sum},
                       .version = cart.version,
-                      .allowed_actions = table.allowed(cart.phase, role::owner)});
+                      .allowed_actions = table.allowed_actions(cart.phase, role::owner)});
 }
 
 }  // namespace

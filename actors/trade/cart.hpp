@@ -23,8 +23,8 @@ struct add_item_body {
   id_text listing_id;
   bounded_integer<1, line_quantity_max> quantity;
 };
-/// The body has either a new quantity, or the new price that the buyer accepts. `shape_refusal`
-/// checks that.
+/// The body has either a new quantity, or the new price that the buyer accepts.
+/// `check_field_combination` checks that.
 struct item_body {
   std::optional<bounded_integer<1, line_quantity_max>> quantity = {};
   std::optional<price> unit_price = {};
@@ -33,7 +33,7 @@ RESALEHUB_DESCRIBE(add_item_body, listing_id, quantity)
 RESALEHUB_DESCRIBE(item_body, quantity, unit_price)
 
 /// Returns a problem unless the body has either a quantity or a price.
-std::optional<problem> shape_refusal(const item_body& body);
+std::optional<problem> check_field_combination(const item_body& body);
 
 /// Parses the line number in a URL path. Returns nothing if the text is not a line number.
 std::optional<std::uint32_t> parse_line_number(std::string_view written);
@@ -75,7 +75,7 @@ struct line_quote {
 struct add_item {
   listing::quote listing;
   std::int64_t quantity;
-  std::vector<line_quote> others = {};  ///< of the other lines
+  std::vector<line_quote> others = {};  ///< current quotes for the cart's other lines
 };
 struct set_quantity {
   std::uint32_t line;
@@ -205,9 +205,9 @@ struct line_problem {
   problem_meta meta;
 };
 struct totals_view {
-  money items;  ///< without the lines that cannot be bought now
+  money items;  ///< total price of the lines that can be bought now
 };
-struct cart_updated {  ///< pushed to the owner with the type "cart.updated"
+struct cart_updated {  ///< Body of the live message "cart.updated", pushed to the cart's owner.
   resalehub::cart_id cart_id;
 };
 struct view {

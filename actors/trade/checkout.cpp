@@ -10,7 +10,7 @@
 
 namespace resalehub::checkout {
 
-std::optional<problem> shape_refusal(const start_body& body) {
+std::optional<problem> check_field_combination(const start_body& body) {
   if (body.cart_id.has_value() == body.listing_id.has_value())
     return invalid_field("", code::validation_failed, "either cart_id, or listing_id and quantity");
   if (body.cart_id && body.quantity)
@@ -102,7 +102,7 @@ constexpr std::size_t cancelling_max = 8;
 const reply reply_later{.content = reply_deferred{}};
 
 /// Returns true if the request is a retry of one that is still in progress.
-bool is_running(const state& s, const request_id& request) {
+bool is_request_in_progress(const state& s, const request_id& request) {
   return (s.waiting && s.waiting->request == request) ||
          std::any_of(s.cancelling.begin(), s.cancelling.end(),
                      [&](const deferred_request& one) { return one.request == request; });
@@ -111,16 +111,16 @@ bool is_running(const state& s, const request_id& request) {
 /// Returns a problem if the checkout is completed or expired, so that the buyer cannot change it. A
 /// reservation has expired even if its timer is late.
 std::optional<problem> refusal_if_ended(const state& s, const context& ctx) {
-  if (s.phase == phase::completed) return already_completed();
+  if (s.phase == phase::completed) return checkout_completed_problem();
   const bool is_due = s.phase == phase::reserved && ctx.now >= *s.expires_at;
   const bool is_expiring = (s.phase == phase::voiding || s.phase == phase::releasing) &&
                            s.release_target == release_target::expired;
-  if (s.phase == phase::expired || is_expiring || is_due) return reservation_over();
+  if (s.phase == phase::expired || is_expiring || is_due) return reservation_expired_problem();
   return std::nullopt;
 }
 
 decision_result handle(const state& s, const reserve& c, const context& ctx) {
-  if (is_running(s, ctx.request)) return decision<event>{.reply = reply_later};
+  if (is_request_in_progress(s, ctx.request)) return decision<event>{.reply = reply_later};
   if (auto refused = refusal_if_ended(s, ctx)) return *refused;
   if (s.phase == phase::reserved) return decision<event>{};
   if (auto to = table.next(s.phase, c, role::buyer); !to) return to.problem();
@@ -131,12 +131,12 @@ decision_result handle(const state& s, const reserve& c, const context& ctx) {
 }
 
 decision_result handle(const state& s, const complete& c, const context& ctx) {
-  if (is_running(s, ctx.request)) return decision<event>{.reply = reply_later};
+  if (is_request_in_progress(s, ctx.request)) return decision<event>{.reply = reply_later};
   if (auto refused = refusal_if_ended(s, ctx)) return *refused;
   if (!c.payment_method && s.purchase.total.amount > 0)
     return invalid_field("/payment_method", code::validation_failed, "is required");
   const auto method = c.payment_method.value_or("");
-  if (auto refused = payment::refusal_of_method(method); refused && c.payment_method)
+  if (auto refused = payment::check_payment_method(method); refused && c.payment_method)
     return *refused;
   if (auto to = table.next(s.phase, c, role::buyer); !to) return to.problem();
   saga d{s, ctx};
@@ -148,10 +148,11 @@ decision_result handle(const state& s, const complete& c, const context& ctx) {
 }
 
 decision_result handle(const state& s, const cancel& c, const context& ctx) {
-  if (is_running(s, ctx.request)) return decision<event>{.reply = reply_later};
+  if (is_request_in_progress(s, ctx.request)) return decision<event>{.reply = reply_later};
   if (s.phase == phase::cancelled) return decision<event>{};
-  if (s.phase == phase::completing || s.phase == phase::completed) return already_completed();
-  if (s.phase == phase::expired) return reservation_over();
+  if (s.phase == phase::completing || s.phase == phase::completed)
+    return checkout_completed_problem();
+  if (s.phase == phase::expired) return reservation_expired_problem();
   if (auto to = table.next(s.phase, c, role::buyer); !to) return to.problem();
   if (s.phase == phase::open) return decision<event>{.events = {cancelled{}}};
   if (s.cancelling.size() >= cancelling_max)
@@ -165,7 +166,7 @@ decision_result handle(const state& s, const cancel& c, const context& ctx) {
 /// Cancels the checkout like the buyer does. A checkout that has reserved nothing has nothing to
 /// release and stays as it is.
 decision_result handle(const state& s, const give_way& c, const context& ctx) {
-  if (is_running(s, ctx.request)) return decision<event>{.reply = reply_later};
+  if (is_request_in_progress(s, ctx.request)) return decision<event>{.reply = reply_later};
   const auto began = std::pair{s.reserving_since, static_cast<entity_id>(s.id)};
   if (began > std::pair{c.reserving_since, ctx.caller})
     return problem{code::invalid_transition, "a later checkout has reserved this"};
@@ -191,7 +192,7 @@ inline constexpr bool is_buyer_command =
     std::is_same_v<Command, cancel>;
 
 template <class Command>
-bool may_send(const state& s, const Command& c, const entity_id& caller) {
+bool may_send_checkout_command(const state& s, const Command& c, const entity_id& caller) {
   if constexpr (std::is_same_v<Command, give_way>)
     return checkout_id::matches(caller) && c.buyer == s.purchase.buyer;
   else if constexpr (is_buyer_command<Command>) return caller == s.purchase.buyer;
@@ -207,7 +208,7 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
       [&]<class Command>(const Command& one) -> decision_result {
         if constexpr (!std::is_same_v<Command, start>) {
           if (s.phase == phase::absent) return entity_not_found();
-          if (!may_send(s, one, ctx.caller)) return entity_not_found();
+          if (!may_send_checkout_command(s, one, ctx.caller)) return entity_not_found();
         }
         return handle(s, one, ctx);
       },
@@ -359,7 +360,7 @@ std::string view_json(const state& s, const entity_id&) {
          .order_ids = {},
          .created_at = s.purchase.started_at,
          .version = s.version,
-         .allowed_actions = table.allowed(s.phase, role::buyer)};
+         .allowed_actions = table.allowed_actions(s.phase, role::buyer)};
   for (const auto& one : s.orders) v.order_ids.push_back(one.order_id);
   return to_json(v);
 }

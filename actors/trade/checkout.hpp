@@ -20,21 +20,22 @@ namespace resalehub::checkout {
 
 // -- request bodies -------------------------------------------------------------------------------
 
-/// The body names either a cart, or a listing with a quantity. `shape_refusal` checks that.
+/// The body names either a cart, or a listing with a quantity. `check_field_combination` checks
+/// that.
 struct start_body {
   std::optional<id_text> cart_id = {};
   std::optional<id_text> listing_id = {};
   std::optional<bounded_integer<1, line_quantity_max>> quantity = {};
 };
 struct complete_body {
-  /// Required unless the total is 0.
+  /// A payment method is required unless the checkout's total is 0.
   std::optional<text<1, 200, text_form::printable_ascii>> payment_method = {};
 };
 RESALEHUB_DESCRIBE(start_body, cart_id, listing_id, quantity)
 RESALEHUB_DESCRIBE(complete_body, payment_method)
 
 /// Returns a problem unless the body names either a cart, or a listing with a quantity.
-std::optional<problem> shape_refusal(const start_body& body);
+std::optional<problem> check_field_combination(const start_body& body);
 
 /// Returns the name of the index that lists a buyer's checkouts, newest first. Its rows have no
 /// value.
@@ -88,7 +89,7 @@ enum class phase {
 BOOST_DESCRIBE_ENUM(phase, absent, open, reserving, reserved, awaiting_payment, voiding, releasing,
                     completing, completed, expired, cancelled)
 
-/// The phase that follows `releasing`.
+/// The phase that the checkout enters after its reserved stock is released.
 enum class release_target { open, expired, cancelled };
 BOOST_DESCRIBE_ENUM(release_target, open, expired, cancelled)
 
@@ -123,14 +124,15 @@ struct state {
   checkout::release_target release_target = release_target::open;
   std::set<std::uint32_t> held_lines;  ///< numbers of the lines whose stock is reserved
   std::set<step> pending_steps;        ///< steps that have not been answered yet
-  std::uint32_t round = 0;             ///< number of reservations so far
-  std::uint32_t last_hold = 0;         ///< number of the latest `hold`
+  std::uint32_t round = 0;             ///< How often the checkout has started to reserve its stock.
+  /// Sequence number of the latest reservation request (`hold`) sent to a listing.
+  std::uint32_t last_hold = 0;
   /// For each line the number of its latest `hold`. A repeated `hold` has a new number, so that the
   /// listing and the answers tell it from a late delivery of the first one.
   std::map<std::uint32_t, std::uint32_t> holds;
-  std::uint32_t attempt = 0;          ///< number of payments so far
+  std::uint32_t attempt = 0;          ///< number of payment attempts so far
   instant reserving_since;            ///< when the latest reservation began
-  std::optional<instant> expires_at;  ///< when it ends
+  std::optional<instant> expires_at;  ///< when the stock reservation expires
   /// For each line whose stock another checkout of the buyer had reserved: that checkout.
   std::map<std::uint32_t, checkout_id> taken_over;
   /// The method for the payment that follows the reservation; nothing if none follows.
@@ -169,7 +171,8 @@ struct reserve {
 };
 /// Sent by the buyer to pay. Reserves the stock first if necessary. The reply is the `view`.
 struct complete {
-  std::optional<std::string> payment_method;  ///< required unless the total is 0
+  /// A payment method is required unless the checkout's total is 0.
+  std::optional<std::string> payment_method;
   milliseconds hold_ms;
 };
 struct cancel {};
@@ -213,7 +216,8 @@ struct reserving_started {
   deferred_request waiting;
   instant at;
   instant expires_at;
-  std::optional<std::string> payment_method;  ///< nothing if no payment follows
+  /// The method to pay with after the reservation; empty if the buyer only reserves.
+  std::optional<std::string> payment_method;
 };
 struct line_held {
   std::uint32_t line;
@@ -227,7 +231,9 @@ struct take_over_started {
   std::uint32_t line;
   checkout_id other;
 };
-struct take_over_finished {  ///< the other checkout has answered; a new `hold` is sent
+/// The buyer's other checkout has answered the request to release its stock. The line is now
+/// reserved again.
+struct take_over_finished {
   std::uint32_t line;
 };
 struct reserved {};
@@ -235,13 +241,15 @@ struct payment_started {
   deferred_request waiting;
   std::string payment_method;
 };
-struct cart_claimed {};  ///< the next step is the charge
+/// This checkout alone may now pay for the cart, so the buyer is charged next.
+struct cart_claimed {};
 struct payment_refused {};
 struct voiding_started {
   checkout::release_target release_target;
 };
 struct payment_captured {
-  std::optional<resalehub::charge_id> charge_id;  ///< nothing if the total is 0
+  /// The id of the charge; empty if the purchase costs nothing.
+  std::optional<resalehub::charge_id> charge_id;
   order_group_id group;
   std::vector<seller_order> orders;
   instant at;
@@ -272,7 +280,7 @@ struct step_retried {
 /// A retry of `hold` has reserved stock although the first attempt was refused. The checkout does
 /// not need this reservation, so it is released.
 struct orphan_reservation_released {
-  std::uint32_t round;  ///< number of the `hold`
+  std::uint32_t round;  ///< sequence number of the reservation request (`hold`)
   std::uint32_t line;
 };
 struct cart_emptied {};  ///< everything in the cart was bought; the next step is `close_cart`

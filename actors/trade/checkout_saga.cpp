@@ -9,9 +9,13 @@
 
 namespace resalehub::checkout {
 
-problem reservation_over() { return {code::reservation_expired, "the reservation has expired"}; }
+problem reservation_expired_problem() {
+  return {code::reservation_expired, "the reservation has expired"};
+}
 
-problem already_completed() { return {code::checkout_completed, "this checkout is completed"}; }
+problem checkout_completed_problem() {
+  return {code::checkout_completed, "this checkout is completed"};
+}
 
 // -- steps: what is sent --------------------------------------------------------------------------
 
@@ -19,12 +23,12 @@ namespace {
 
 constexpr const char* hold_timer = "hold";
 
-std::string retry_timer(const step& which) {
+std::string retry_timer_name(const step& which) {
   return "retry/" + std::string{name_of(which.kind)} + '/' + std::to_string(which.attempt) + '/' +
          std::to_string(which.number);
 }
 
-const line_item& item_of(const state& s, std::uint32_t line_number) {
+const line_item& item_of_line(const state& s, std::uint32_t line_number) {
   const auto& lines = s.purchase.lines;
   const auto found = std::find_if(lines.begin(), lines.end(), [&](const sale_line& line) {
     return line.number == line_number;
@@ -40,7 +44,7 @@ std::vector<cart::bought_line> bought_lines(const state& s) {
   return all;
 }
 
-order::place order_of(const state& s, const user_id& seller) {
+order::place make_place_order_command(const state& s, const user_id& seller) {
   order::details details{.group = *s.group,
                          .charge = s.charge,
                          .buyer = s.purchase.buyer,
@@ -60,7 +64,8 @@ order::place order_of(const state& s, const user_id& seller) {
 effect make_step_effect(const state& s, const step& which) {
   const auto tag = packed(which);
   const auto to_listing = [&](auto command) {
-    return send_to<listing::command>(item_of(s, which.number).listing_id, std::move(command), tag);
+    return send_to<listing::command>(item_of_line(s, which.number).listing_id, std::move(command),
+                                     tag);
   };
   const auto to_cart = [&](auto command) {
     return send_to<cart::command>(*s.purchase.cart, std::move(command), tag);
@@ -74,7 +79,7 @@ effect make_step_effect(const state& s, const step& which) {
   };
   switch (which.kind) {
     case step_kind::hold: {
-      const auto& item = item_of(s, which.number);
+      const auto& item = item_of_line(s, which.number);
       return to_listing(listing::hold{.round = which.attempt,
                                       .buyer = s.purchase.buyer,
                                       .quantity = item.quantity,
@@ -92,7 +97,8 @@ effect make_step_effect(const state& s, const step& which) {
     case step_kind::cancel_charge: return to_provider(payment::cancel{});
     case step_kind::place_order: {
       const auto& order = s.orders.at(which.number);
-      return send_to<order::command>(order.order_id, order_of(s, order.seller), tag);
+      return send_to<order::command>(order.order_id, make_place_order_command(s, order.seller),
+                                     tag);
     }
     case step_kind::close_cart:
       return send_to<user::command>(s.purchase.buyer, user::close_cart{*s.purchase.cart}, tag);
@@ -135,7 +141,8 @@ void saga::reply_to(const deferred_request& asked, reply_content what) {
       {.request = asked.request, .by = asked.by, .content = std::move(what)});
 }
 
-void saga::reply_to_all(const reply_content& to_waiting, const reply_content& to_cancelling) {
+void saga::reply_to_deferred_requests(const reply_content& to_waiting,
+                                      const reply_content& to_cancelling) {
   if (current_.waiting) reply_to(*current_.waiting, to_waiting);
   for (const auto& one : current_.cancelling) reply_to(one, to_cancelling);
 }
@@ -165,7 +172,7 @@ void saga::pay(const deferred_request& asked, const std::string& payment_method)
 
 /// Sends the pending charge. A purchase that costs nothing needs none and is paid at once.
 void saga::charge_buyer() {
-  if (current_.purchase.total.amount == 0) capture({});
+  if (current_.purchase.total.amount == 0) on_payment_captured({});
   else send_pending_steps();
 }
 
@@ -173,7 +180,7 @@ void saga::cancel(const deferred_request& asked) {
   add_event(cancel_requested{asked});
   if (current_.phase != phase::reserved && current_.phase != phase::awaiting_payment) return;
   add_effect(cancel_timer{hold_timer});
-  if (current_.phase == phase::reserved) release_all(release_target::cancelled);
+  if (current_.phase == phase::reserved) release_reserved_stock(release_target::cancelled);
   else cancel_payment(release_target::cancelled);
 }
 
@@ -186,16 +193,16 @@ void saga::handle(const receive_answer& c) {
   switch (done.kind) {
     case step_kind::hold: return on_hold_answer(done, c);
     case step_kind::take_over: return on_take_over_answer(done);
-    case step_kind::claim_cart: return on_claim_answer(c);
+    case step_kind::claim_cart: return on_claim_cart_answer(c);
     case step_kind::charge:
     case step_kind::cancel_charge: return on_payment_answer(done, c);
-    case step_kind::complete_cart: return on_cart_answer(done, c);
+    case step_kind::complete_cart: return on_complete_cart_answer(done, c);
     case step_kind::release:
     case step_kind::convert:
     case step_kind::place_order:
     case step_kind::close_cart: break;
   }
-  if (c.refused) return retry_later(done, c.refused->code);
+  if (c.refused) return retry_step_later(done, c.refused->code);
   if (done.kind == step_kind::release) add_event(line_released{done.number});
   else add_event(step_finished{done});
   continue_if_all_answered();
@@ -212,7 +219,7 @@ void saga::on_unexpected_answer(const step& done, const receive_answer& c) {
                            current_.held_lines.contains(done.number);
     if (is_needed) return;
     add_event(orphan_reservation_released{.round = done.attempt, .line = done.number});
-    add_effect(send_to<listing::command>(item_of(current_, done.number).listing_id,
+    add_effect(send_to<listing::command>(item_of_line(current_, done.number).listing_id,
                                          listing::release{done.attempt}));
   } else if (done.kind == step_kind::claim_cart) {
     const bool is_needed =
@@ -224,9 +231,9 @@ void saga::on_unexpected_answer(const step& done, const receive_answer& c) {
 }
 
 void saga::on_hold_answer(const step& done, const receive_answer& c) {
-  if (c.refused && take_over_if_own(done, *c.refused)) return;
+  if (c.refused && take_over_buyers_other_reservation(done, *c.refused)) return;
   if (c.refused) {
-    const auto& listing = item_of(current_, done.number).listing_id;
+    const auto& listing = item_of_line(current_, done.number).listing_id;
     add_event(line_refused{.line = done.number,
                            .why = problem{*c.refused}.with("listing_id", to_text(listing))});
   } else {
@@ -238,7 +245,7 @@ void saga::on_hold_answer(const step& done, const receive_answer& c) {
 namespace {
 
 /// Returns the other checkout of the buyer that has reserved the stock, if the refusal names one.
-std::optional<checkout_id> other_checkout_in(const problem& refusal) {
+std::optional<checkout_id> checkout_named_in_refusal(const problem& refusal) {
   for (const auto& [name, value] : refusal.meta)
     if (const auto* id = std::get_if<std::string>(&value); id && name == "your_checkout_id")
       return id_from_text<checkout_id>(*id);
@@ -247,10 +254,10 @@ std::optional<checkout_id> other_checkout_in(const problem& refusal) {
 
 }  // namespace
 
-/// Returns true if the stock is reserved again later, because another checkout of the buyer is
-/// asked to release it. A checkout that did not release it is not asked twice.
-bool saga::take_over_if_own(const step& refused, const problem& why) {
-  const auto other = other_checkout_in(why);
+/// If another checkout of the same buyer has reserved the stock, asks that checkout to release it
+/// and returns true. The same checkout is not asked twice in a row for a line.
+bool saga::take_over_buyers_other_reservation(const step& refused, const problem& why) {
+  const auto other = checkout_named_in_refusal(why);
   const auto asked = current_.taken_over.find(refused.number);
   if (!other || (asked != current_.taken_over.end() && asked->second == *other)) return false;
   add_event(take_over_started{.line = refused.number, .other = *other});
@@ -259,13 +266,14 @@ bool saga::take_over_if_own(const step& refused, const problem& why) {
   return true;
 }
 
-/// Reserves the stock again, whether the other checkout has released it or not: the listing knows.
+/// Reserves the stock again, whether the other checkout has released it or not. If not, the listing
+/// refuses again.
 void saga::on_take_over_answer(const step& done) {
   add_event(take_over_finished{done.number});
   add_effect(make_step_effect(current_, current_.step_of_line(step_kind::hold, done.number)));
 }
 
-void saga::on_claim_answer(const receive_answer& c) {
+void saga::on_claim_cart_answer(const receive_answer& c) {
   if (!c.refused) {
     add_event(cart_claimed{});
     return charge_buyer();
@@ -273,21 +281,21 @@ void saga::on_claim_answer(const receive_answer& c) {
   refuse_payment(*c.refused);
   const meta_entry cannot_be_retried{"next_step", std::string{cart::start_another_checkout}};
   const auto& meta = c.refused->meta;
-  const bool is_final = c.refused->code == code::checkout_completed ||
+  const bool can_never_be_paid = c.refused->code == code::checkout_completed ||
                         std::find(meta.begin(), meta.end(), cannot_be_retried) != meta.end();
   // This checkout can never be paid. Release the stock now, so that others can buy it.
-  if (is_final) release_all(release_target::cancelled);
+  if (can_never_be_paid) release_reserved_stock(release_target::cancelled);
 }
 
 namespace {
 
-problem declined_with(std::string decline_code) {
+problem payment_declined_problem(std::string decline_code) {
   return problem{code::payment_declined, "the payment was declined; try another method"}
       .with("decline_code", std::move(decline_code))
       .with("next_step", "try_another_method");
 }
 
-problem authentication_required() {
+problem payment_authentication_problem() {
   return problem{code::payment_action_required,
                  "the owner of this payment method must authenticate first"}
       .with("next_step", "authenticate");
@@ -298,25 +306,25 @@ problem authentication_required() {
 void saga::on_payment_answer(const step& done, const receive_answer& c) {
   const bool was_cancelled = done.kind == step_kind::cancel_charge;
   if (c.refused)
-    return was_cancelled ? retry_later(done, c.refused->code) : refuse_payment(*c.refused);
+    return was_cancelled ? retry_step_later(done, c.refused->code) : refuse_payment(*c.refused);
   payment::outcome outcome;
-  if (!unpack(c.value, outcome)) return retry_later(done, code::provider_error);
+  if (!unpack(c.value, outcome)) return retry_step_later(done, code::provider_error);
   if (const auto* captured = std::get_if<payment::captured>(&outcome))
-    return capture(captured->charge_id);
+    return on_payment_captured(captured->charge_id);
   if (was_cancelled) {
     unclaim_cart(current_.attempt);
-    return release_all(current_.release_target);
+    return release_reserved_stock(current_.release_target);
   }
   if (std::holds_alternative<payment::action_required>(outcome))
-    return refuse_payment(authentication_required());
+    return refuse_payment(payment_authentication_problem());
   const auto* declined = std::get_if<payment::declined>(&outcome);
-  refuse_payment(declined_with(declined ? declined->decline_code : "cancelled"));
+  refuse_payment(payment_declined_problem(declined ? declined->decline_code : "cancelled"));
 }
 
-void saga::on_cart_answer(const step& done, const receive_answer& c) {
-  if (c.refused) return retry_later(done, c.refused->code);
+void saga::on_complete_cart_answer(const step& done, const receive_answer& c) {
+  if (c.refused) return retry_step_later(done, c.refused->code);
   cart::complete_response response{};
-  if (!unpack(c.value, response)) return retry_later(done, code::internal);
+  if (!unpack(c.value, response)) return retry_step_later(done, code::internal);
   add_event(step_finished{done});
   if (response.emptied) {
     add_event(cart_emptied{});
@@ -332,15 +340,15 @@ void saga::continue_if_all_answered() {
   if (current_.phase == phase::reserving) return finish_reserving();
   if (current_.phase == phase::releasing) return finish_releasing();
   if (current_.phase == phase::completing) {
-    reply_to_all(reply_view{}, already_completed());
+    reply_to_deferred_requests(reply_view{}, checkout_completed_problem());
     change_phase(completed{});
   }
 }
 
 void saga::finish_reserving() {
   if (current_.refusal || current_.release_target == release_target::cancelled)
-    return release_all(current_.release_target);
-  if (ctx_.now >= *current_.expires_at) return release_all(release_target::expired);
+    return release_reserved_stock(current_.release_target);
+  if (ctx_.now >= *current_.expires_at) return release_reserved_stock(release_target::expired);
   const auto asked = *current_.waiting;
   change_phase(reserved{});
   if (!current_.payment_method) return reply_to(asked, reply_view{});
@@ -350,24 +358,24 @@ void saga::finish_reserving() {
 void saga::finish_releasing() {
   switch (current_.release_target) {
     case release_target::open:
-      reply_to_all(*current_.refusal, reply_view{});
+      reply_to_deferred_requests(*current_.refusal, reply_view{});
       add_effect(cancel_timer{hold_timer});
       return change_phase(reopened{});
     case release_target::expired:
-      reply_to_all(reservation_over(), reservation_over());
+      reply_to_deferred_requests(reservation_expired_problem(), reservation_expired_problem());
       return change_phase(expired{});
     case release_target::cancelled: {
       const auto was_cancelled =
           problem{code::invalid_transition, "the checkout was cancelled"}.with(
               "from", std::string{name_of(phase::cancelled)});
-      reply_to_all(current_.refusal.value_or(was_cancelled), reply_view{});
+      reply_to_deferred_requests(current_.refusal.value_or(was_cancelled), reply_view{});
       add_effect(cancel_timer{hold_timer});
       return change_phase(cancelled{});
     }
   }
 }
 
-void saga::capture(const std::optional<charge_id>& charge) {
+void saga::on_payment_captured(const std::optional<charge_id>& charge) {
   const auto slot = current_.purchase.buyer.slot;
   std::vector<seller_order> orders;
   for (const auto& line : current_.purchase.lines) {
@@ -400,7 +408,7 @@ void saga::cancel_payment(release_target next) {
 }
 
 /// Releases all reserved stock. If no stock is reserved, the phase `next` begins at once.
-void saga::release_all(release_target next) {
+void saga::release_reserved_stock(release_target next) {
   change_phase(releasing_started{next});
   send_pending_steps();
   continue_if_all_answered();
@@ -419,15 +427,15 @@ void saga::handle(const expire_reservation& c) {
   if (c.round != current_.round) return;  // this timer belongs to an earlier reservation
   const bool is_cancelled = current_.release_target == release_target::cancelled;
   if (current_.phase == phase::reserving)  // a listing has not answered in time
-    release_all(is_cancelled ? release_target::cancelled : release_target::expired);
-  else if (current_.phase == phase::reserved) release_all(release_target::expired);
+    release_reserved_stock(is_cancelled ? release_target::cancelled : release_target::expired);
+  else if (current_.phase == phase::reserved) release_reserved_stock(release_target::expired);
   else if (current_.phase == phase::awaiting_payment) cancel_payment(release_target::expired);
 }
 
 /// The saga cannot go on without this step, so it is retried until it succeeds.
-void saga::retry_later(const step& refused, code why) {
+void saga::retry_step_later(const step& refused, code why) {
   add_event(step_refused{.step = refused, .code = why});
-  add_effect(set_timer_at<command>(retry_timer(refused), ctx_.now + step_retry_delay,
+  add_effect(set_timer_at<command>(retry_timer_name(refused), ctx_.now + step_retry_delay,
                                    retry_step{refused}));
 }
 

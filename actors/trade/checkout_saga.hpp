@@ -9,7 +9,7 @@
 /// and no payment stays captured without orders.
 ///
 /// If the buyer has reserved a wanted item in another checkout, that one is cancelled first and the
-/// item reserved again (`take_over`): who goes back and begins anew is not locked out by the first
+/// item reserved again (`take_over`): a buyer who starts again is not blocked by the first
 /// attempt. Only the latest reservation can take over others, so two checkouts never wait for each
 /// other.
 ///
@@ -57,16 +57,16 @@ inline constexpr auto table = make_state_machine<phase>({
 
 void apply(state& s, const event& e);
 
-problem reservation_over();
-problem already_completed();
+problem reservation_expired_problem();
+problem checkout_completed_problem();
 
-/// Builds one decision of a checkout. Each event is applied to `current()` as soon as it is added,
-/// so the following functions work with the new state.
+/// Builds one decision of a checkout. Each event is applied to `current_state()` as soon as it is
+/// added, so the following functions work with the new state.
 class saga {
  public:
   saga(const state& s, const context& ctx) : current_(s), ctx_(ctx) {}
 
-  const state& current() const { return current_; }
+  const state& current_state() const { return current_; }
   decision<event> take_decision() && { return std::move(decision_); }
 
   // -- for the buyer's commands ---
@@ -94,27 +94,28 @@ class saga {
   void add_effect(effect e) { decision_.effects.push_back(std::move(e)); }
   void send_pending_steps();
   void reply_to(const deferred_request& asked, reply_content what);
-  void reply_to_all(const reply_content& to_waiting, const reply_content& to_cancelling);
+  void reply_to_deferred_requests(const reply_content& to_waiting,
+                                  const reply_content& to_cancelling);
 
   void on_unexpected_answer(const step& done, const receive_answer& c);
   void on_hold_answer(const step& done, const receive_answer& c);
-  bool take_over_if_own(const step& refused, const problem& why);
+  bool take_over_buyers_other_reservation(const step& refused, const problem& why);
   void on_take_over_answer(const step& done);
-  void on_claim_answer(const receive_answer& c);
+  void on_claim_cart_answer(const receive_answer& c);
   void on_payment_answer(const step& done, const receive_answer& c);
-  void on_cart_answer(const step& done, const receive_answer& c);
+  void on_complete_cart_answer(const step& done, const receive_answer& c);
 
   /// Begins the next phase if no step is pending.
   void continue_if_all_answered();
   void finish_reserving();
   void finish_releasing();
   void charge_buyer();
-  void capture(const std::optional<charge_id>& charge);
+  void on_payment_captured(const std::optional<charge_id>& charge);
   void refuse_payment(problem why);
   void cancel_payment(release_target next);
-  void release_all(release_target next);
+  void release_reserved_stock(release_target next);
   void unclaim_cart(std::uint32_t attempt);
-  void retry_later(const step& refused, code why);
+  void retry_step_later(const step& refused, code why);
 
   state current_;
   const context& ctx_;

@@ -68,7 +68,7 @@ std::string view_json(const state& s, const entity_id& viewer) {
                       .totals = {.total = s.details.total},
                       .placed_at = s.details.placed_at,
                       .version = s.version,
-                      .allowed_actions = table.allowed(s.phase, viewer_role)});
+                      .allowed_actions = table.allowed_actions(s.phase, viewer_role)});
 }
 
 result<answer> ask(const state& s, const query&, const context& ctx) {

@@ -20,8 +20,8 @@ std::string buyer_orders_index(const user_id& buyer);
 
 /// The facts of the sale. Add new fields of an order here.
 struct details {
-  order_group_id group;             ///< the same for all orders of a purchase
-  std::optional<charge_id> charge;  ///< nothing if the total of the purchase is 0
+  order_group_id group;             ///< id that all orders of one purchase share
+  std::optional<charge_id> charge;  ///< id of the payment; empty if the purchase was free
   user_id buyer;
   user_id seller;
   std::vector<sale_line> lines;
@@ -48,7 +48,7 @@ RESALEHUB_DESCRIBE(state, id, checkout, details, phase, version)
 
 // -- commands -------------------------------------------------------------------------------------
 
-struct place {  ///< Sent by the checkout. The reply is empty.
+struct place {  ///< Sent by the checkout to create the order. The reply is empty.
   order::details details;
 };
 using command = std::variant<place>;

@@ -31,44 +31,45 @@ struct openssl_deleter {
 };
 using key_pointer = std::unique_ptr<EVP_PKEY, openssl_deleter<EVP_PKEY_free>>;
 using certificate_pointer = std::unique_ptr<X509, openssl_deleter<X509_free>>;
-using bytes_pointer = std::unique_ptr<BIO, openssl_deleter<BIO_free>>;
-using number_pointer = std::unique_ptr<BIGNUM, openssl_deleter<BN_free>>;
+using bio_pointer = std::unique_ptr<BIO, openssl_deleter<BIO_free>>;
+using bignum_pointer = std::unique_ptr<BIGNUM, openssl_deleter<BN_free>>;
 using extension_pointer = std::unique_ptr<X509_EXTENSION, openssl_deleter<X509_EXTENSION_free>>;
 
-problem operator_problem(std::string sentence) { return {code::internal, std::move(sentence)}; }
+problem problem_for_operator(std::string sentence) { return {code::internal, std::move(sentence)}; }
 
-std::string text_of(BIO* bytes) {
+std::string bio_contents(BIO* bytes) {
   char* begin = nullptr;
   const auto size = BIO_get_mem_data(bytes, &begin);
   return {begin, static_cast<std::size_t>(size)};
 }
 
 std::string pem_of(X509* certificate) {
-  const bytes_pointer out(BIO_new(BIO_s_mem()));
+  const bio_pointer out(BIO_new(BIO_s_mem()));
   check(PEM_write_bio_X509(out.get(), certificate) == 1, "OpenSSL writes a certificate");
-  return text_of(out.get());
+  return bio_contents(out.get());
 }
 
 std::string pem_of(EVP_PKEY* key) {
-  const bytes_pointer out(BIO_new(BIO_s_secmem()));
+  const bio_pointer out(BIO_new(BIO_s_secmem()));
   check(PEM_write_bio_PrivateKey(out.get(), key, nullptr, nullptr, 0, nullptr, nullptr) == 1,
         "OpenSSL writes a key");
-  return text_of(out.get());
+  return bio_contents(out.get());
 }
 
 /// Creates a file and syncs it. Fails if it exists already.
 result<done> write_new_file(const std::string& path, std::string_view bytes, mode_t mode) {
   const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
   if (file < 0) {
-    if (errno == EEXIST) return operator_problem(path + " exists already and is not overwritten.");
-    return operator_problem("Cannot write " + path + ": " + std::strerror(errno) + ".");
+    if (errno == EEXIST)
+      return problem_for_operator(path + " exists already and is not overwritten.");
+    return problem_for_operator("Cannot write " + path + ": " + std::strerror(errno) + ".");
   }
   const auto written = ::write(file, bytes.data(), bytes.size());
   const bool whole = written == static_cast<ssize_t>(bytes.size()) && ::fsync(file) == 0;
   ::close(file);
   if (whole) return done{};
   ::unlink(path.c_str());
-  return operator_problem("Cannot write " + path + ": the disk is full or failing.");
+  return problem_for_operator("Cannot write " + path + ": the disk is full or failing.");
 }
 
 void add_extension(X509* certificate, X509* issuer, int which, const char* value) {
@@ -80,12 +81,12 @@ void add_extension(X509* certificate, X509* issuer, int which, const char* value
         "OpenSSL adds an extension to a certificate");
 }
 
-void set_serial(X509* certificate, entropy_port& entropy) {
+void set_random_serial_number(X509* certificate, entropy_port& entropy) {
   unsigned char bytes[16];
   entropy.fill_with_random_bytes(bytes, sizeof bytes);
-  // The number must be positive and have 16 bytes.
+  // The serial number must be positive and have 16 bytes.
   bytes[0] = static_cast<unsigned char>((bytes[0] & 0x7F) | 0x40);
-  const number_pointer number(BN_bin2bn(bytes, sizeof bytes, nullptr));
+  const bignum_pointer number(BN_bin2bn(bytes, sizeof bytes, nullptr));
   BN_to_ASN1_INTEGER(number.get(), X509_get_serialNumber(certificate));
 }
 
@@ -96,11 +97,12 @@ void add_common_name(X509_NAME* name, const std::string& text) {
 }
 
 /// Makes a certificate without extensions and signature.
-certificate_pointer begin_certificate(EVP_PKEY* key, const validity& valid, entropy_port& entropy) {
+certificate_pointer make_unsigned_certificate(EVP_PKEY* key, const validity& valid,
+                                              entropy_port& entropy) {
   certificate_pointer out(X509_new());
   check(out != nullptr && X509_set_version(out.get(), X509_VERSION_3) == 1,
         "OpenSSL creates a certificate");
-  set_serial(out.get(), entropy);
+  set_random_serial_number(out.get(), entropy);
   const auto from_s = valid.from.unix_ms / 1000;
   ASN1_TIME_set(X509_getm_notBefore(out.get()), from_s - clock_skew_s);
   ASN1_TIME_set(X509_getm_notAfter(out.get()), from_s + valid.days * 86'400);
@@ -112,7 +114,7 @@ result<certificate_files> write_certificate_files(const certificate_files& paths
                                                   X509* signed_) {
   for (const auto& path : {paths.certificate, paths.key})
     if (std::filesystem::exists(path))
-      return operator_problem(path + " exists already and is not overwritten.");
+      return problem_for_operator(path + " exists already and is not overwritten.");
   if (auto wrote = write_new_file(paths.key, pem_of(key), 0600); !wrote)
     return std::move(wrote).problem();
   if (auto wrote = write_new_file(paths.certificate, pem_of(signed_), 0644); !wrote) {
@@ -130,19 +132,20 @@ struct authority {
 result<authority> read_authority(const std::string& directory) {
   const auto certificate_path = directory + "/ca.pem";
   const auto key_path = directory + "/ca.key";
-  const bytes_pointer certificate(BIO_new_file(certificate_path.c_str(), "r"));
-  const bytes_pointer key(BIO_new_file(key_path.c_str(), "r"));
+  const bio_pointer certificate(BIO_new_file(certificate_path.c_str(), "r"));
+  const bio_pointer key(BIO_new_file(key_path.c_str(), "r"));
   if (!certificate || !key)
-    return operator_problem("There is no certificate authority in " + directory +
+    return problem_for_operator("There is no certificate authority in " + directory +
                             ": create one with `resalehub cert init --dir " + directory + "`.");
   authority out;
   out.certificate.reset(PEM_read_bio_X509(certificate.get(), nullptr, nullptr, nullptr));
-  if (!out.certificate) return operator_problem(certificate_path + " is not a certificate in PEM.");
-  char no_password[] = "";  // without it, OpenSSL would ask on the terminal
+  if (!out.certificate)
+    return problem_for_operator(certificate_path + " is not a certificate in PEM.");
+  char no_password[] = "";  // keeps OpenSSL from prompting for a password
   out.key.reset(PEM_read_bio_PrivateKey(key.get(), nullptr, nullptr, no_password));
-  if (!out.key) return operator_problem(key_path + " is not a key in PEM without a password.");
+  if (!out.key) return problem_for_operator(key_path + " is not a key in PEM without a password.");
   if (X509_check_private_key(out.certificate.get(), out.key.get()) != 1)
-    return operator_problem(key_path + " is not the key of " + certificate_path + ".");
+    return problem_for_operator(key_path + " is not the key of " + certificate_path + ".");
   return out;
 }
 
@@ -159,11 +162,12 @@ result<certificate_files> make_authority(const std::string& directory, const val
                                          entropy_port& entropy) {
   std::error_code error;
   if (std::filesystem::create_directories(directory, error); error)
-    return operator_problem("Cannot create the directory " + directory + ": " + error.message() +
+    return problem_for_operator(
+        "Cannot create the directory " + directory + ": " + error.message() +
                             ".");
   const key_pointer key(EVP_EC_gen("P-256"));
   check(key != nullptr, "OpenSSL creates a key");
-  const auto made = begin_certificate(key.get(), valid, entropy);
+  const auto made = make_unsigned_certificate(key.get(), valid, entropy);
   auto* name = X509_get_subject_name(made.get());
   // With a different name for every cluster, OpenSSL reports a foreign certificate as "unknown
   // issuer" and not as a wrong signature.
@@ -182,14 +186,14 @@ result<certificate_files> make_node_certificate(const std::string& directory,
                                                 const std::string& name, const validity& valid,
                                                 entropy_port& entropy) {
   if (!is_node_name(name))
-    return operator_problem(
+    return problem_for_operator(
         "A node's name is 1 to 63 letters, digits, dots, dashes and underscores.");
-  if (name == "ca") return operator_problem("The name `ca` is reserved for the authority.");
+  if (name == "ca") return problem_for_operator("The name `ca` is reserved for the authority.");
   auto signer = read_authority(directory);
   if (!signer) return std::move(signer).problem();
   const key_pointer key(EVP_EC_gen("P-256"));
   check(key != nullptr, "OpenSSL creates a key");
-  const auto made = begin_certificate(key.get(), valid, entropy);
+  const auto made = make_unsigned_certificate(key.get(), valid, entropy);
   auto* issuer = signer->certificate.get();
   add_common_name(X509_get_subject_name(made.get()), name);
   X509_set_issuer_name(made.get(), X509_get_subject_name(issuer));
@@ -211,7 +215,7 @@ result<certificate_files> make_node_certificate(const std::string& directory,
   return write_certificate_files(paths, key.get(), made.get());
 }
 
-std::string certified_name(const x509_st* certificate) {
+std::string node_name_in_certificate(const x509_st* certificate) {
   auto* names = static_cast<GENERAL_NAMES*>(
       X509_get_ext_d2i(certificate, NID_subject_alt_name, nullptr, nullptr));
   std::string found;

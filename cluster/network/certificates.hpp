@@ -25,11 +25,11 @@ inline constexpr std::int64_t node_days = 825;
 /// Paths of the files that `make_authority` or `make_node_certificate` wrote.
 struct certificate_files {
   std::string certificate;
-  std::string key;        ///< readable by its owner only
-  std::string authority;  ///< the certificate of the authority that signed it
+  std::string key;        ///< the private key file, which only its owner may read
+  std::string authority;  ///< the certificate file of the signing authority
 };
 
-/// Returns true for 1 to 63 letters, digits, dots, dashes and underscores.
+/// Returns true for a valid node name: 1 to 63 letters, digits, dots, dashes and underscores.
 bool is_node_name(std::string_view name);
 
 /// Writes DIRECTORY/ca.pem and DIRECTORY/ca.key. Fails, with a sentence for the operator, if one of
@@ -44,6 +44,6 @@ result<certificate_files> make_node_certificate(const std::string& directory,
                                                 entropy_port& entropy);
 
 /// Returns the node name in a certificate; empty if it contains none or several.
-std::string certified_name(const x509_st* certificate);
+std::string node_name_in_certificate(const x509_st* certificate);
 
 }  // namespace resalehub

@@ -35,15 +35,15 @@ error_code link_acceptor::listen(const tcp::endpoint& endpoint) {
   if (!error) socket_.bind(endpoint, error);
   if (!error) socket_.listen(tcp::acceptor::max_listen_connections, error);
   if (!error) {
-    asio::co_spawn(socket_.get_executor(), accept_all(), asio::detached);
+    asio::co_spawn(socket_.get_executor(), run_accept_loop(), asio::detached);
     return error;
   }
   error_code ignored;
-  socket_.close(ignored);  // so that the caller can try another port
+  socket_.close(ignored);  // close the socket, so that the caller can try another port
   return error;
 }
 
-link_task<void> link_acceptor::accept_all() {
+link_task<void> link_acceptor::run_accept_loop() {
   for (;;) {
     if (const auto wait = time_until_next_accept(); wait.count() > 0) {
       pause_.expires_after(wait);

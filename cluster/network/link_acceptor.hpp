@@ -28,7 +28,7 @@ class link_acceptor {
   std::uint16_t port() const { return socket_.local_endpoint().port(); }
 
  private:
-  link_task<void> accept_all();
+  link_task<void> run_accept_loop();
   std::chrono::microseconds time_until_next_accept();
 
   clock_port& clock_;

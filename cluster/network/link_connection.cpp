@@ -30,7 +30,7 @@ using boost::system::error_code;
 constexpr int kernel_unsent_bytes_max = 128 * 1024;
 constexpr std::size_t batch_bytes_kept = 256 * 1024;
 
-std::string address_of(const link_socket& socket) {
+std::string remote_address_of(const link_socket& socket) {
   error_code error;
   const auto peer = socket.remote_endpoint(error);
   return error ? std::string{} : peer.address().to_string() + ":" + std::to_string(peer.port());
@@ -68,12 +68,12 @@ link_fault tls_fault(const error_code& error, const SSL* session) {
 }  // namespace
 
 link_connection::link_connection(link_socket socket, ssl_ctx_st* tls, clock_port& clock,
-                                 link_metrics& figures)
+                                 link_metrics& metrics)
     : socket_(std::move(socket)),
       clock_(clock),
-      figures_(figures),
+      metrics_(metrics),
       is_incoming_(socket_.is_open()),
-      address_(is_incoming_ ? address_of(socket_) : std::string{}),
+      address_(is_incoming_ ? remote_address_of(socket_) : std::string{}),
       last_received_us_(clock.monotonic_us()) {
   if (tls == nullptr) return;
   auto* session = SSL_new(tls);  // the session keeps this context, even after a reload
@@ -125,7 +125,7 @@ link_task<link_fault> link_connection::start_tls(asio::ssl::stream_base::handsha
   const auto unsuitable = configure_socket();
   if (unsuitable != link_fault::none || !tls_) co_return unsuitable;
   auto [error] = co_await tls_->async_handshake(side, as_error);
-  if (error) co_return fault_of(error);
+  if (error) co_return fault_from_error(error);
   last_received_us_ = clock_.monotonic_us();
   co_return link_fault::none;
 }
@@ -148,10 +148,10 @@ std::optional<std::string> link_connection::certificate_name() const {
   if (!tls_) return std::nullopt;
   auto* session = const_cast<link_connection*>(this)->tls_->native_handle();
   const auto* certificate = SSL_get0_peer_certificate(session);
-  return certificate == nullptr ? std::string{} : certified_name(certificate);
+  return certificate == nullptr ? std::string{} : node_name_in_certificate(certificate);
 }
 
-link_fault link_connection::fault_of(const error_code& error) {
+link_fault link_connection::fault_from_error(const error_code& error) {
   if (tls_ && error.category() == asio::error::get_ssl_category())
     return tls_fault(error, tls_->native_handle());
   return link_fault::connection_lost;
@@ -172,16 +172,16 @@ link_task<link_fault> link_connection::read_frame(std::string_view& payload) {
 
 link_task<link_fault> link_connection::receive() {
   if (incoming_.exceeds_limit()) co_return link_fault::large_frame;
-  const auto space = incoming_.space();
+  const auto space = incoming_.receive_buffer();
   const auto buffer = asio::buffer(space.data(), space.size());
   error_code error;
   std::size_t count = 0;
   if (tls_) std::tie(error, count) = co_await tls_->async_read_some(buffer, as_error);
   else std::tie(error, count) = co_await socket_.async_read_some(buffer, as_error);
-  if (error) co_return fault_of(error);
+  if (error) co_return fault_from_error(error);
   last_received_us_ = clock_.monotonic_us();
-  incoming_.received(count);
-  figures_.bytes_received.fetch_add(count, std::memory_order_relaxed);
+  incoming_.on_bytes_received(count);
+  metrics_.bytes_received.fetch_add(count, std::memory_order_relaxed);
   co_return link_fault::none;
 }
 
@@ -194,17 +194,17 @@ link_task<link_fault> link_connection::write(std::string_view frames) {
   std::size_t count = 0;
   if (tls_) std::tie(error, count) = co_await asio::async_write(*tls_, buffer, as_error);
   else std::tie(error, count) = co_await asio::async_write(socket_, buffer, as_error);
-  figures_.bytes_sent.fetch_add(count, std::memory_order_relaxed);
-  co_return error ? fault_of(error) : link_fault::none;
+  metrics_.bytes_sent.fetch_add(count, std::memory_order_relaxed);
+  co_return error ? fault_from_error(error) : link_fault::none;
 }
 
 void link_connection::start_sending(link_queue& queue) {
   queue_ = &queue;
   state = phase::established;
-  wake();
+  send_queued_messages();
 }
 
-void link_connection::wake() {
+void link_connection::send_queued_messages() {
   if (state != phase::established || is_closed_) return;
   if (std::exchange(is_sending_, true)) return;
   asio::co_spawn(socket_.get_executor(), send_batches(shared_from_this()), asio::detached);
@@ -213,7 +213,7 @@ void link_connection::wake() {
 void link_connection::send_heartbeat() {
   if (is_sending_) return;
   heartbeat_due_ = true;
-  wake();
+  send_queued_messages();
 }
 
 /// `self` keeps the connection alive until the last write has ended.
@@ -225,7 +225,7 @@ link_task<void> link_connection::send_batches(std::shared_ptr<link_connection> s
     heartbeat_due_ = false;
     auto fault = co_await write(batch_);
     if (fault != link_fault::none) break;  // the pending read fails, too, and reports the fault
-    figures_.messages_sent.fetch_add(count, std::memory_order_relaxed);
+    metrics_.messages_sent.fetch_add(count, std::memory_order_relaxed);
     if (batch_.capacity() > batch_bytes_kept) std::string().swap(batch_);
   }
   is_sending_ = false;

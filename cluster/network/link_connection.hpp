@@ -32,7 +32,7 @@ class link_connection : public std::enable_shared_from_this<link_connection> {
 
   /// `socket` is either an accepted connection, or closed; then call `connect`. `tls` is null for a
   /// connection without TLS.
-  link_connection(link_socket socket, ssl_ctx_st* tls, clock_port& clock, link_metrics& figures);
+  link_connection(link_socket socket, ssl_ctx_st* tls, clock_port& clock, link_metrics& metrics);
 
   // -- handshake ---
   /// Connects to host:port and makes the TLS handshake as the client.
@@ -53,7 +53,7 @@ class link_connection : public std::enable_shared_from_this<link_connection> {
   std::int64_t last_received_us() const { return last_received_us_; }
   /// Call after this process was suspended for `pause_us`: that time then does not count as silence
   /// of the peer.
-  void ignore_pause(std::int64_t pause_us) { last_received_us_ += pause_us; }
+  void discount_process_suspension(std::int64_t pause_us) { last_received_us_ += pause_us; }
 
   // -- sending ---
   /// Sends encoded frames. The bytes must stay valid until the write completes.
@@ -61,7 +61,7 @@ class link_connection : public std::enable_shared_from_this<link_connection> {
   /// Starts to send the messages in `queue`, which must outlive the connection.
   void start_sending(link_queue& queue);
   /// Starts to send what is in the queue. Call when a message was added to the empty queue.
-  void wake();
+  void send_queued_messages();
   /// Sends an empty frame, unless other frames are being sent.
   void send_heartbeat();
   std::int64_t last_sent_us() const { return last_sent_us_; }
@@ -81,7 +81,8 @@ class link_connection : public std::enable_shared_from_this<link_connection> {
 
   link_hello hello;  ///< the peer's hello message, once received
   phase state = phase::handshake;
-  std::int64_t deadline_us = 0;  ///< the connection is closed then if it is not established
+  /// A connection that is not established by this time is closed.
+  std::int64_t deadline_us = 0;
 
  private:
   using endpoint = boost::asio::ip::tcp::endpoint;
@@ -89,13 +90,13 @@ class link_connection : public std::enable_shared_from_this<link_connection> {
   link_task<std::vector<endpoint>> resolve(std::string address);
   link_task<link_fault> start_tls(boost::asio::ssl::stream_base::handshake_type side);
   link_fault configure_socket();
-  link_fault fault_of(const boost::system::error_code& error);
+  link_fault fault_from_error(const boost::system::error_code& error);
   link_task<void> send_batches(std::shared_ptr<link_connection> self);
 
   link_socket socket_;
   std::optional<boost::asio::ssl::stream<link_socket&>> tls_;
   clock_port& clock_;
-  link_metrics& figures_;
+  link_metrics& metrics_;
   const bool is_incoming_;
   std::string address_;
   bool is_closed_ = false;

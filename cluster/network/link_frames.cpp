@@ -9,7 +9,7 @@ namespace resalehub {
 namespace {
 
 constexpr std::size_t buffer_bytes_min = 16 * 1024;  ///< the size of the largest TLS record
-/// A larger buffer is freed after the frame that needed it.
+/// A receive buffer above this size is freed after the frame that needed it.
 constexpr std::size_t buffer_bytes_kept = 256 * 1024;
 
 }  // namespace
@@ -27,7 +27,7 @@ std::string frame_of(std::string_view payload) {
 }
 
 /// Returns the payload length from the next frame's header, if the header is complete.
-std::optional<std::size_t> frame_reader::announced_bytes() const {
+std::optional<std::size_t> frame_reader::announced_payload_bytes() const {
   if (unread_bytes() < frame_header_bytes) return std::nullopt;
   std::size_t size = 0;
   for (std::size_t i = 0; i < frame_header_bytes; ++i)
@@ -35,10 +35,10 @@ std::optional<std::size_t> frame_reader::announced_bytes() const {
   return size;
 }
 
-bool frame_reader::exceeds_limit() const { return announced_bytes() > payload_bytes_max_; }
+bool frame_reader::exceeds_limit() const { return announced_payload_bytes() > payload_bytes_max_; }
 
 std::optional<std::string_view> frame_reader::take() {
-  const auto size = announced_bytes();
+  const auto size = announced_payload_bytes();
   if (!size || *size > payload_bytes_max_ || unread_bytes() - frame_header_bytes < *size)
     return std::nullopt;
   const std::string_view payload(buffer_.get() + begin_ + frame_header_bytes, *size);
@@ -46,10 +46,10 @@ std::optional<std::string_view> frame_reader::take() {
   return payload;
 }
 
-std::span<char> frame_reader::space() {
+std::span<char> frame_reader::receive_buffer() {
   const auto unread = unread_bytes();
   const auto needed =
-      std::max(frame_header_bytes + announced_bytes().value_or(0), buffer_bytes_min);
+      std::max(frame_header_bytes + announced_payload_bytes().value_or(0), buffer_bytes_min);
   const bool is_oversized = buffer_bytes_ > buffer_bytes_kept && needed <= buffer_bytes_kept;
   if (needed > buffer_bytes_ || is_oversized) {
     auto fresh = std::make_unique_for_overwrite<char[]>(needed);

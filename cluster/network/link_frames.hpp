@@ -24,8 +24,8 @@ inline constexpr std::size_t frame_header_bytes = 4;
 void append_frame(std::string& out, std::string_view payload);
 std::string frame_of(std::string_view payload);
 
-/// Splits the received bytes of one connection into frames. Receive into `space()`, report the
-/// count to `received()`, then call `take()` until it returns nothing.
+/// Splits the received bytes of one connection into frames. Receive into `receive_buffer()`, report
+/// the count to `on_bytes_received()`, then call `take()` until it returns nothing.
 class frame_reader {
  public:
   explicit frame_reader(std::size_t payload_bytes_max) : payload_bytes_max_(payload_bytes_max) {}
@@ -33,7 +33,7 @@ class frame_reader {
   void set_payload_bytes_max(std::size_t bytes_max) { payload_bytes_max_ = bytes_max; }
 
   /// Returns the payload of the next frame if all of it has been received. The payload is valid
-  /// until the next call of `space`.
+  /// until the next call of `receive_buffer`.
   std::optional<std::string_view> take();
   /// Returns true if the next frame is larger than the limit. The caller then closes the
   /// connection.
@@ -41,12 +41,12 @@ class frame_reader {
 
   /// Returns a buffer for the next received bytes. At least the rest of the incomplete frame fits
   /// into it. Requires that `exceeds_limit()` is false.
-  std::span<char> space();
-  void received(std::size_t count) { end_ += count; }
+  std::span<char> receive_buffer();
+  void on_bytes_received(std::size_t count) { end_ += count; }
 
  private:
   std::size_t unread_bytes() const { return end_ - begin_; }
-  std::optional<std::size_t> announced_bytes() const;
+  std::optional<std::size_t> announced_payload_bytes() const;
 
   std::size_t payload_bytes_max_;
   std::unique_ptr<char[]> buffer_;

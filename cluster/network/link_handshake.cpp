@@ -9,12 +9,12 @@
 namespace resalehub {
 namespace {
 
-problem unusable_file(const std::string& path, const std::string& reason) {
+problem link_file_problem(const std::string& path, const std::string& reason) {
   return {code::internal, "The file " + path + " cannot be used: " + reason + "."};
 }
 
 /// Returns the reason as a sentence for the operator of the refused node.
-std::string sentence_of(link_fault fault) {
+std::string refusal_text_for(link_fault fault) {
   switch (fault) {
     case link_fault::other_version:
       return "The versions of the two nodes' programs are too far apart.";
@@ -33,14 +33,14 @@ bool is_other_cluster(const link_hello& hello, const link_identity& ours) {
   return !hello.cluster.empty() && !ours.cluster.empty() && hello.cluster != ours.cluster;
 }
 
-link_fault check_version_and_name(const link_hello& hello, const link_expectation& expected) {
+link_fault check_version_and_name(const link_hello& hello, const hello_expectation& expected) {
   if (hello.version != link_version) return link_fault::other_version;
   if (hello.name.empty()) return link_fault::malformed;
   if (expected.certificate_name.value_or(hello.name) != hello.name) return link_fault::wrong_name;
   return link_fault::none;
 }
 
-link_fault check_node(const link_hello& hello, const link_expectation& expected) {
+link_fault check_peer_against_roster(const link_hello& hello, const hello_expectation& expected) {
   if (hello.cluster != expected.ours.cluster) return link_fault::other_cluster;
   if (expected.ours.node == 0 || expected.known == nullptr) return link_fault::unknown_node;
   if (hello.node != expected.known->node) return link_fault::unknown_node;
@@ -53,10 +53,11 @@ link_fault check_node(const link_hello& hello, const link_expectation& expected)
 
 reloadable_tls_context make_link_tls_context(tls_files files, const std::string& name) {
   auto configure = [files, name](SSL_CTX* context) -> result<done> {
-    if (files.authority.empty()) return unusable_file("links.authority", "no path is configured");
-    const auto certified = certified_name(SSL_CTX_get0_certificate(context));
+    if (files.authority.empty())
+      return link_file_problem("links.authority", "no path is configured");
+    const auto certified = node_name_in_certificate(SSL_CTX_get0_certificate(context));
     if (certified != name)
-      return unusable_file(files.certificate, "it is for the node '" + certified +
+      return link_file_problem(files.certificate, "it is for the node '" + certified +
                                                   "', but this node's name is '" + name + "'");
     SSL_CTX_set_min_proto_version(context, TLS1_3_VERSION);
     SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_OFF);
@@ -74,24 +75,25 @@ link_hello make_hello(const link_identity& ours, link_fault refusal) {
           .node = ours.node,
           .name = ours.name,
           .incarnation = ours.incarnation,
-          .refused = refusal == link_fault::none ? std::string{} : sentence_of(refusal)};
+          .refused = refusal == link_fault::none ? std::string{} : refusal_text_for(refusal)};
 }
 
-link_fault check_dialer_hello(const link_hello& hello, const link_expectation& expected) {
+link_fault check_dialer_hello(const link_hello& hello, const hello_expectation& expected) {
   if (const auto fault = check_version_and_name(hello, expected); fault != link_fault::none)
     return fault;
   if (is_other_cluster(hello, expected.ours)) return link_fault::other_cluster;
   if (hello.node == 0) return expected.ours.node == 0 ? link_fault::unknown_node : link_fault::none;
-  if (const auto fault = check_node(hello, expected); fault != link_fault::none) return fault;
+  if (const auto fault = check_peer_against_roster(hello, expected); fault != link_fault::none)
+    return fault;
   return hello.node > expected.ours.node ? link_fault::none : link_fault::wrong_direction;
 }
 
-link_fault check_dialed_hello(const link_hello& hello, const link_expectation& expected) {
+link_fault check_dialed_hello(const link_hello& hello, const hello_expectation& expected) {
   if (is_other_cluster(hello, expected.ours)) return link_fault::other_cluster;
   if (!hello.refused.empty()) return link_fault::refused_by_peer;
   if (const auto fault = check_version_and_name(hello, expected); fault != link_fault::none)
     return fault;
-  return expected.known == nullptr ? link_fault::none : check_node(hello, expected);
+  return expected.known == nullptr ? link_fault::none : check_peer_against_roster(hello, expected);
 }
 
 }  // namespace resalehub

@@ -22,10 +22,10 @@ reloadable_tls_context make_link_tls_context(tls_files files, const std::string&
 
 /// This node's identity, as it is sent to peers.
 struct link_identity {
-  std::string cluster;  ///< empty until the node has joined
+  std::string cluster;  ///< the cluster's id; empty until the node has joined
   std::string name;
-  node_number node = 0;           ///< 0 until the node has joined
-  std::uint64_t incarnation = 0;  ///< grows with every start of the process
+  node_number node = 0;           ///< the node's number; 0 until it has joined
+  std::uint64_t incarnation = 0;  ///< a counter that grows with every start of the process
 };
 
 inline constexpr std::uint32_t link_version = 1;
@@ -35,7 +35,7 @@ inline constexpr std::size_t hello_bytes_max = 4096;
 struct link_hello {
   std::uint32_t version = link_version;
   std::string cluster;
-  node_number node = 0;  ///< 0: the node wants to send a join request
+  node_number node = 0;  ///< the sender's node number; 0 announces a join request
   std::string name;
   std::uint64_t incarnation = 0;
   /// Why the sender refuses the other node; empty if it does not. After a refusal the connection
@@ -48,7 +48,7 @@ BOOST_DESCRIBE_STRUCT(link_hello, (), (version, cluster, node, name, incarnation
 link_hello make_hello(const link_identity& ours, link_fault refusal);
 
 /// Facts with which the hello of another node is checked.
-struct link_expectation {
+struct hello_expectation {
   const link_identity& ours;
   /// The name in the peer's certificate; nothing without TLS.
   std::optional<std::string> certificate_name;
@@ -58,9 +58,9 @@ struct link_expectation {
 };
 /// Checks the hello of a node that dialed this one. A dialer with node number 0 may only send a
 /// join request.
-link_fault check_dialer_hello(const link_hello& hello, const link_expectation& expected);
+link_fault check_dialer_hello(const link_hello& hello, const hello_expectation& expected);
 /// Checks the hello of a node that this one dialed. `known` is null if this node dialed to join the
 /// other node's cluster.
-link_fault check_dialed_hello(const link_hello& hello, const link_expectation& expected);
+link_fault check_dialed_hello(const link_hello& hello, const hello_expectation& expected);
 
 }  // namespace resalehub

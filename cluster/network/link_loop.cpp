@@ -74,7 +74,7 @@ void link_loop::stop() {
   for (auto& [node, one] : peers_) one.queue->close();
   peers_.clear();
   pending_.clear();
-  figures_.connected = figures_.half_open = 0;
+  metrics_.connected = metrics_.half_open = 0;
 }
 
 // -- peers ----------------------------------------------------------------------------------------
@@ -88,16 +88,17 @@ bool link_loop::send(node_number to, lane way, std::string message) {
     const auto found = queues_.find(to);
     if (found != queues_.end() && found->second.push(way, std::move(message))) return true;
   }
-  figures_.sends_refused.fetch_add(1, std::memory_order_relaxed);
+  metrics_.sends_refused.fetch_add(1, std::memory_order_relaxed);
   return false;
 }
 
 /// Returns the queue of messages to this node. The first call for a node creates it.
-link_queue& link_loop::queue_of(node_number node) {
+link_queue& link_loop::send_queue_of(node_number node) {
   const std::unique_lock lock(queues_mutex_);
   auto wake = [this, node] {
     post([this, node] {
-      if (auto* to = find(node); to != nullptr && to->established) to->established->wake();
+      if (auto* to = find(node); to != nullptr && to->established)
+        to->established->send_queued_messages();
     });
   };
   const link_queue_limits limits{.waiting_bytes = options_.queue_bytes_max};
@@ -120,7 +121,7 @@ void link_loop::set_peers(std::vector<peer> peers) {
       one.failed_dials = 0;
       one.dial_at_us = 0;
     }
-    one.queue = &queue_of(who.node);
+    one.queue = &send_queue_of(who.node);
     one.who = std::move(who);
     kept.insert_or_assign(one.who.node, std::move(one));
   }
@@ -134,10 +135,10 @@ void link_loop::set_peers(std::vector<peer> peers) {
 
 link_loop::connection link_loop::make_connection(link_socket socket) {
   auto made =
-      std::make_shared<link_connection>(std::move(socket), tls_.get(), ports_.clock, figures_);
+      std::make_shared<link_connection>(std::move(socket), tls_.get(), ports_.clock, metrics_);
   made->deadline_us = now_us() + options_.handshake_ms * 1000;
   pending_.push_back(made);
-  figures_.half_open.store(pending_.size(), std::memory_order_relaxed);
+  metrics_.half_open.store(pending_.size(), std::memory_order_relaxed);
   return made;
 }
 
@@ -148,7 +149,7 @@ link_task<link_fault> link_loop::read_hello(connection from) {
   co_return unpack(frame, from->hello) ? link_fault::none : link_fault::malformed;
 }
 
-link_expectation link_loop::expectation_for(const link_connection& from) const {
+hello_expectation link_loop::hello_expectation_for(const link_connection& from) const {
   const auto found = peers_.find(from.hello.node);
   const bool is_known = found != peers_.end();
   return {.ours = identity_,
@@ -159,13 +160,13 @@ link_expectation link_loop::expectation_for(const link_connection& from) const {
 
 /// Closes a connection that was not established. The reason `none` means that a join request was
 /// answered.
-void link_loop::close_pending(const connection& pending, link_fault reason) {
+void link_loop::close_pending_connection(const connection& pending, link_fault reason) {
   reason = pending->end_reason(reason);
   pending->close(reason);
   pending_.remove(pending);
-  figures_.half_open.store(pending_.size(), std::memory_order_relaxed);
+  metrics_.half_open.store(pending_.size(), std::memory_order_relaxed);
   if (reason == link_fault::none) return;
-  figures_.count_fault(reason);
+  metrics_.count_fault(reason);
   const bool is_usual = reason == link_fault::unreachable || reason == link_fault::connection_lost;
   log_event(
       is_usual ? log_level::debug : log_level::warning, "link_refused",
@@ -174,7 +175,7 @@ void link_loop::close_pending(const connection& pending, link_fault reason) {
 
 /// Makes `pending` the connection to its peer. Returns false if the peer was removed or has
 /// connected from a later process during the handshake.
-bool link_loop::establish(const connection& pending) {
+bool link_loop::establish_connection(const connection& pending) {
   const auto& hello = pending->hello;
   auto* to = find(hello.node);
   if (to == nullptr || to->who.name != hello.name || hello.incarnation < to->last_incarnation ||
@@ -182,14 +183,14 @@ bool link_loop::establish(const connection& pending) {
     return false;
   if (to->established) disconnect(*to, link_fault::replaced);
   pending_.remove(pending);
-  figures_.half_open.store(pending_.size(), std::memory_order_relaxed);
+  metrics_.half_open.store(pending_.size(), std::memory_order_relaxed);
   to->established = pending;
   to->last_incarnation = hello.incarnation;
   to->failed_dials = 0;
   to->queue->open();
   pending->set_frame_bytes_max(options_.message_bytes_max);
-  figures_.connected.fetch_add(1, std::memory_order_relaxed);
-  figures_.connections.fetch_add(1, std::memory_order_relaxed);
+  metrics_.connected.fetch_add(1, std::memory_order_relaxed);
+  metrics_.connections.fetch_add(1, std::memory_order_relaxed);
   log_event(log_level::info, "link_connected", {{"node", hello.node}, {"name", hello.name}});
   listener_->on_connected(hello.node, hello.incarnation);
   pending->start_sending(*to->queue);
@@ -201,8 +202,8 @@ void link_loop::disconnect(peer_link& from, link_fault reason) {
   ended->close(reason);
   from.queue->close();
   schedule_dial(from);
-  figures_.connected.fetch_sub(1, std::memory_order_relaxed);
-  figures_.count_fault(reason);
+  metrics_.connected.fetch_sub(1, std::memory_order_relaxed);
+  metrics_.count_fault(reason);
   log_event(log_level::warning, "link_ended",
             {{"node", from.who.node}, {"name", from.who.name}, {"why", name_of(reason)}});
   listener_->on_disconnected(from.who.node);
@@ -214,8 +215,8 @@ link_task<void> link_loop::receive_messages(connection from) {
   auto fault = link_fault::none;
   while (fault == link_fault::none && !from->is_closed()) {
     while (const auto frame = from->take_frame()) {
-      if (frame->empty()) continue;  // a heartbeat
-      figures_.messages_received.fetch_add(1, std::memory_order_relaxed);
+      if (frame->empty()) continue;  // an empty frame is a heartbeat
+      metrics_.messages_received.fetch_add(1, std::memory_order_relaxed);
       listener_->on_message(node, from->hello.incarnation, std::string(*frame));
     }
     fault = co_await from->receive();
@@ -227,14 +228,14 @@ link_task<void> link_loop::receive_messages(connection from) {
 // -- incoming connections -------------------------------------------------------------------------
 
 void link_loop::accept(link_socket socket) {
-  figures_.accepted.fetch_add(1, std::memory_order_relaxed);
-  limit_handshakes();
+  metrics_.accepted.fetch_add(1, std::memory_order_relaxed);
+  close_oldest_handshake_if_full();
   spawn(serve_incoming(make_connection(std::move(socket))));
 }
 
-/// At the limit, closes the oldest incoming connection without a hello: it is the least likely to
-/// be a peer, because peers complete their handshake soon.
-void link_loop::limit_handshakes() {
+/// If too many handshakes are pending, closes the oldest incoming connection without a hello: it is
+/// the least likely to be a peer, because peers complete their handshake soon.
+void link_loop::close_oldest_handshake_if_full() {
   const auto is_handshaking = [](const connection& one) {
     return one->is_incoming() && one->state == link_connection::phase::handshake &&
            !one->is_closed();
@@ -246,24 +247,24 @@ void link_loop::limit_handshakes() {
 }
 
 link_task<void> link_loop::serve_incoming(connection from) {
-  auto fault = co_await greet_dialer(from);
+  auto fault = co_await handshake_as_server(from);
   if (fault == link_fault::none && from->hello.node != 0) {
-    if (establish(from)) {
+    if (establish_connection(from)) {
       co_await receive_messages(from);
       co_return;
     }
     fault = link_fault::unknown_node;
   }
   if (fault == link_fault::none) fault = co_await read_join_request(from);
-  if (fault != link_fault::none) close_pending(from, fault);
+  if (fault != link_fault::none) close_pending_connection(from, fault);
 }
 
 /// Makes the TLS handshake, checks the dialer's hello, and answers with this node's hello.
-link_task<link_fault> link_loop::greet_dialer(connection from) {
+link_task<link_fault> link_loop::handshake_as_server(connection from) {
   auto fault = co_await from->accept();
   if (fault == link_fault::none) fault = co_await read_hello(from);
   if (fault != link_fault::none) co_return fault;
-  fault = check_dialer_hello(from->hello, expectation_for(*from));
+  fault = check_dialer_hello(from->hello, hello_expectation_for(*from));
   const auto reply = frame_of(packed(make_hello(identity_, fault)));
   auto written = co_await from->write(reply);
   co_return fault == link_fault::none ? written : fault;
@@ -299,7 +300,7 @@ link_task<void> link_loop::answer_join_request(connection from, std::string repl
   if (from->is_closed()) co_return;
   const auto frame = frame_of(reply);
   auto fault = co_await from->write(frame);
-  close_pending(from, fault);
+  close_pending_connection(from, fault);
 }
 
 // -- outgoing connections -------------------------------------------------------------------------
@@ -316,11 +317,11 @@ void link_loop::schedule_dial(peer_link& to) {
 link_task<void> link_loop::dial(peer who) {
   auto made = make_connection(link_socket(io_));
   auto fault = co_await made->connect(who.address);
-  if (fault == link_fault::none) fault = co_await greet_dialed(made, &who);
-  // The peers may have changed in the meantime.
+  if (fault == link_fault::none) fault = co_await exchange_hellos_as_client(made, &who);
+  // Look the peer up again: the list of peers may have changed while this coroutine connected.
   auto* to = find(who.node);
   if (to != nullptr) to->is_dialing = false;
-  if (fault == link_fault::none && establish(made)) {
+  if (fault == link_fault::none && establish_connection(made)) {
     co_await receive_messages(made);
     co_return;
   }
@@ -331,11 +332,11 @@ link_task<void> link_loop::dial(peer who) {
     ++to->failed_dials;
     schedule_dial(*to);
   }
-  close_pending(made, fault == link_fault::none ? link_fault::unwanted : fault);
+  close_pending_connection(made, fault == link_fault::none ? link_fault::unwanted : fault);
 }
 
 /// Sends our hello and checks the dialed node's. `expected` is null for a join request.
-link_task<link_fault> link_loop::greet_dialed(connection to, const peer* expected) {
+link_task<link_fault> link_loop::exchange_hellos_as_client(connection to, const peer* expected) {
   auto ours = make_hello(identity_, link_fault::none);
   // A node that has joined already sends a join request to find out whether it was removed. It uses
   // node number 0, too, because the number decides whether the other node expects a join request.
@@ -347,7 +348,7 @@ link_task<link_fault> link_loop::greet_dialed(connection to, const peer* expecte
   if (!to->hello.refused.empty())
     log_event(log_level::warning, "link_refused_by_peer",
               {{"address", to->address()}, {"detail", to->hello.refused}});
-  auto expectation = expectation_for(*to);
+  auto expectation = hello_expectation_for(*to);
   expectation.known = expected;
   co_return check_dialed_hello(to->hello, expectation);
 }
@@ -371,7 +372,7 @@ link_task<result<std::string>> link_loop::request_join_from(std::string address,
                                                             std::string request) {
   auto made = make_connection(link_socket(io_));
   auto fault = co_await made->connect(address);
-  if (fault == link_fault::none) fault = co_await greet_dialed(made, nullptr);
+  if (fault == link_fault::none) fault = co_await exchange_hellos_as_client(made, nullptr);
   if (fault == link_fault::none) {
     made->state = link_connection::phase::join_request;
     made->deadline_us = now_us() + options_.join_request_ms * 1000;
@@ -383,11 +384,11 @@ link_task<result<std::string>> link_loop::request_join_from(std::string address,
   if (fault == link_fault::none) fault = co_await made->read_frame(reply);
   if (fault == link_fault::none) {
     std::string text(reply);
-    close_pending(made, link_fault::none);
+    close_pending_connection(made, link_fault::none);
     co_return text;
   }
   fault = made->end_reason(fault);
-  close_pending(made, fault);
+  close_pending_connection(made, fault);
   if (fault == link_fault::other_cluster)
     co_return problem{code::forbidden, "The node at " + address + " belongs to another cluster."};
   auto detail =
@@ -417,13 +418,13 @@ void link_loop::check_timeouts() {
   for (const auto& one : pending_)
     if (now >= one->deadline_us) one->close(link_fault::handshake_timeout);
   for (auto& [node, one] : peers_) {
-    if (one.established && pause_us > 0) one.established->ignore_pause(pause_us);
+    if (one.established && pause_us > 0) one.established->discount_process_suspension(pause_us);
     keep_connected(one, now);
   }
   if (now < files_check_at_us_) return;
   files_check_at_us_ = now + options_.files_check_ms * 1000;
   if (!tls_.files_changed()) return;
-  auto& outcomes = tls_.reload() ? figures_.reloads : figures_.reloads_failed;
+  auto& outcomes = tls_.reload() ? metrics_.reloads : metrics_.reloads_failed;
   outcomes.fetch_add(1, std::memory_order_relaxed);
 }
 

@@ -41,7 +41,7 @@ class link_loop : public std::enable_shared_from_this<link_loop> {
     boost::asio::co_spawn(io_, std::move(task), boost::asio::detached);
   }
   bool send(node_number to, lane way, std::string message);
-  const link_metrics& figures() const { return figures_; }
+  const link_metrics& metrics() const { return metrics_; }
 
   void set_peers(std::vector<peer> peers);
   link_task<void> request_join(std::vector<std::string> addresses, std::string request,
@@ -53,7 +53,7 @@ class link_loop : public std::enable_shared_from_this<link_loop> {
   struct peer_link {
     peer who;
     link_queue* queue = nullptr;
-    connection established;  ///< null while not connected
+    connection established;  ///< the connection to the peer; null while there is none
     std::uint64_t last_incarnation = 0;
     std::int64_t dial_at_us = 0;
     int failed_dials = 0;
@@ -62,28 +62,28 @@ class link_loop : public std::enable_shared_from_this<link_loop> {
 
   // -- incoming connections ---
   void accept(link_socket socket);
-  void limit_handshakes();
+  void close_oldest_handshake_if_full();
   link_task<void> serve_incoming(connection from);
-  link_task<link_fault> greet_dialer(connection from);
+  link_task<link_fault> handshake_as_server(connection from);
   link_task<link_fault> read_join_request(connection from);
   link_task<void> answer_join_request(connection from, std::string reply);
 
   // -- outgoing connections ---
   void schedule_dial(peer_link& to);
   link_task<void> dial(peer who);
-  link_task<link_fault> greet_dialed(connection to, const peer* expected);
+  link_task<link_fault> exchange_hellos_as_client(connection to, const peer* expected);
   link_task<result<std::string>> request_join_from(std::string address, std::string request);
 
   // -- all connections ---
   connection make_connection(link_socket socket);
   link_task<link_fault> read_hello(connection from);
-  link_expectation expectation_for(const link_connection& from) const;
-  void close_pending(const connection& pending, link_fault reason);
-  bool establish(const connection& pending);
+  hello_expectation hello_expectation_for(const link_connection& from) const;
+  void close_pending_connection(const connection& pending, link_fault reason);
+  bool establish_connection(const connection& pending);
   void disconnect(peer_link& from, link_fault reason);
   link_task<void> receive_messages(connection from);
   peer_link* find(node_number node);
-  link_queue& queue_of(node_number node);
+  link_queue& send_queue_of(node_number node);
 
   // -- timers ---
   void start_timer();
@@ -91,12 +91,12 @@ class link_loop : public std::enable_shared_from_this<link_loop> {
   void keep_connected(peer_link& one, std::int64_t now);
   std::int64_t now_us() const { return ports_.clock.monotonic_us(); }
 
-  /// Declared first, so that it and its coroutines are destroyed last.
+  /// The I/O context is declared first, so that it and its coroutines are destroyed last.
   boost::asio::io_context io_{1};
   link_options options_;
   const link_identity identity_;
   link_ports ports_;
-  link_metrics figures_;
+  link_metrics metrics_;
   reloadable_tls_context tls_;
   link_listener* listener_ = nullptr;
   boost::asio::executor_work_guard<link_executor> keep_running_;
@@ -108,7 +108,8 @@ class link_loop : public std::enable_shared_from_this<link_loop> {
   std::int64_t files_check_at_us_ = 0;
 
   std::shared_mutex queues_mutex_;
-  std::map<node_number, link_queue> queues_;  ///< guarded by the mutex; entries are never removed
+  /// The send queue of each node. `queues_mutex_` guards the map; entries are never removed.
+  std::map<node_number, link_queue> queues_;
   std::thread thread_;
 };
 

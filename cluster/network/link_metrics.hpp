@@ -30,7 +30,7 @@ enum class link_fault : std::uint8_t {
   refused_by_peer,
   unreachable,
   heartbeat_timeout,  ///< nothing was received for `dead_ms`
-  connection_lost,    ///< closed by the peer or the network
+  connection_lost,    ///< the peer or the network closed the connection
   replaced,           ///< the same peer has made a newer connection
   unwanted,           ///< the peer was removed from the roster
 };

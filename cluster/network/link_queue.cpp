@@ -10,7 +10,7 @@ namespace {
 
 /// Returns how many bytes a message counts towards the limit, including an estimate of its memory
 /// overhead.
-std::size_t cost_of(const std::string& message) { return message.size() + 64; }
+std::size_t queued_bytes_of(const std::string& message) { return message.size() + 64; }
 
 }  // namespace
 
@@ -18,7 +18,7 @@ link_queue::link_queue(const link_queue_limits& limits, std::function<void()> wa
     : limits_(limits), wake_(std::move(wake)) {}
 
 bool link_queue::push(lane way, std::string message) {
-  const auto cost = cost_of(message);
+  const auto cost = queued_bytes_of(message);
   bool was_empty;
   {
     const std::lock_guard lock(mutex_);
@@ -40,7 +40,7 @@ void link_queue::open() {
 }
 
 void link_queue::close() {
-  std::array<std::deque<std::string>, 2> dropped;  // freed after the mutex is unlocked
+  std::array<std::deque<std::string>, 2> dropped;  // frees the messages outside the lock
   const std::lock_guard lock(mutex_);
   is_open_ = false;
   dropped.swap(messages_);
@@ -48,14 +48,14 @@ void link_queue::close() {
   bulk_was_skipped_ = false;
 }
 
-std::size_t link_queue::next_bytes(lane way) {
+std::size_t link_queue::next_frame_bytes(lane way) {
   return frame_header_bytes + messages(way).front().size();
 }
 
-std::string link_queue::take_first(lane way) {
+std::string link_queue::pop_oldest_message(lane way) {
   auto message = std::move(messages(way).front());
   messages(way).pop_front();
-  waiting_bytes_[static_cast<std::size_t>(way)] -= cost_of(message);
+  waiting_bytes_[static_cast<std::size_t>(way)] -= queued_bytes_of(message);
   return message;
 }
 
@@ -67,20 +67,20 @@ std::size_t link_queue::take_batch(std::string& batch) {
     auto& bulk = messages(lane::bulk);
     std::size_t size = 0;
     const bool bulk_is_due = bulk_was_skipped_ && !bulk.empty();
-    const auto reserved = bulk_is_due ? next_bytes(lane::bulk) : 0;
+    const auto reserved = bulk_is_due ? next_frame_bytes(lane::bulk) : 0;
     while (!urgent.empty()) {
-      const auto after = size + next_bytes(lane::urgent);
+      const auto after = size + next_frame_bytes(lane::urgent);
       const bool is_alone = size + reserved == 0;
       if (!is_alone && after + reserved > limits_.batch_bytes) break;
-      taken.push_back(take_first(lane::urgent));
+      taken.push_back(pop_oldest_message(lane::urgent));
       size = after;
     }
     const auto urgent_count = taken.size();
     while (!bulk.empty()) {
-      const auto after = size + next_bytes(lane::bulk);
+      const auto after = size + next_frame_bytes(lane::bulk);
       const bool is_due = size == 0 || (bulk_is_due && taken.size() == urgent_count);
       if (!is_due && after > limits_.bulk_batch_bytes) break;
-      taken.push_back(take_first(lane::bulk));
+      taken.push_back(pop_oldest_message(lane::bulk));
       size = after;
     }
     bulk_was_skipped_ = !bulk.empty() && taken.size() == urgent_count;

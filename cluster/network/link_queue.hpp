@@ -28,7 +28,8 @@ class link_queue {
   /// `wake` is called on the pushing thread when a message arrives in an empty queue.
   link_queue(const link_queue_limits& limits, std::function<void()> wake);
 
-  /// Returns false if there is no connection or the lane is full. Any thread.
+  /// Queues a message. Returns false if there is no connection or the lane is full. Any thread may
+  /// call this.
   [[nodiscard]] bool push(lane way, std::string message);
 
   void open();   ///< Call when the node is connected: messages are accepted from now on.
@@ -39,12 +40,12 @@ class link_queue {
 
  private:
   std::deque<std::string>& messages(lane way) { return messages_[static_cast<std::size_t>(way)]; }
-  std::size_t next_bytes(lane way);
-  std::string take_first(lane way);
+  std::size_t next_frame_bytes(lane way);
+  std::string pop_oldest_message(lane way);
 
   const link_queue_limits limits_;
   const std::function<void()> wake_;
-  std::mutex mutex_;  ///< guards everything below
+  std::mutex mutex_;  ///< this mutex guards all members below
   bool is_open_ = false;
   std::array<std::deque<std::string>, 2> messages_;
   std::array<std::size_t, 2> waiting_bytes_{};

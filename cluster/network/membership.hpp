@@ -28,17 +28,17 @@ constexpr node_number node_of(member_number member) {
 /// The members of a Raft group. All three lists are sorted.
 struct membership {
   std::vector<member_number> voters;
-  std::vector<member_number> learners;  ///< receive the log, but have no vote
+  std::vector<member_number> learners;  ///< members that receive the log, but have no vote
   /// The previous voters while a change of voters is under way (Raft's joint consensus): a decision
   /// then needs a majority of `voters` and a majority of `outgoing`. Otherwise empty.
   std::vector<member_number> outgoing;
 
-  bool joint() const { return !outgoing.empty(); }
+  bool is_joint_consensus() const { return !outgoing.empty(); }
   bool is_voter(member_number member) const {
     return std::binary_search(voters.begin(), voters.end(), member);
   }
-  /// Returns true if the member is in any of the three lists.
-  bool holds(member_number member) const {
+  /// Returns true if the member is a voter, a learner or an outgoing voter.
+  bool has_member(member_number member) const {
     return is_voter(member) || std::binary_search(learners.begin(), learners.end(), member) ||
            std::binary_search(outgoing.begin(), outgoing.end(), member);
   }

@@ -30,7 +30,7 @@ struct raft_message_batch {
   keys::partition_number partition = 0;
   member_number from = 0;
   member_number to = 0;
-  std::vector<std::string> steps;  ///< encoded by raft-rs
+  std::vector<std::string> steps;  ///< the Raft messages, as raft-rs has encoded them
 };
 
 /// Sent to all nodes by a replica that has had no leader for a long time: it may have been removed
@@ -51,7 +51,7 @@ struct membership_ended {
 /// A request to an entity, forwarded to the node that leads its partition. The fields mean the same
 /// as in `request_envelope`.
 struct remote_request {
-  std::uint64_t ticket = 0;  ///< the response contains the same ticket
+  std::uint64_t ticket = 0;  ///< identifies the request; the response repeats this number
   entity_id to;
   entity_id by;
   request_mode mode = request_mode::command;
@@ -71,12 +71,13 @@ struct leader_hint {
   std::uint64_t term = 0;
 };
 
-/// Exactly one of `success`, `refused` and `redirect` is set.
+/// The response to a forwarded request. Exactly one of `success`, `refused` and `redirect` is set.
 struct remote_response {
   std::uint64_t ticket = 0;
   std::optional<answer> success;
   std::optional<problem> refused;
-  std::optional<leader_hint> redirect;  ///< this node does not lead; the request was not processed
+  /// Set if the responding node does not lead the partition and has not processed the request.
+  std::optional<leader_hint> redirect;
   bool replayed = false;                ///< `refused` is the recorded result of an earlier attempt
 };
 struct remote_responses {
@@ -85,10 +86,10 @@ struct remote_responses {
 
 /// Asks a node for the rows of an index in the key range [from, to).
 struct remote_scan {
-  std::uint64_t ticket = 0;  ///< the response contains the same ticket
+  std::uint64_t ticket = 0;  ///< identifies the request; the response repeats this number
   std::string index;
   std::string from;
-  std::string to;  ///< empty: to the end of the index
+  std::string to;  ///< end of the key range; if empty, the scan goes to the end of the index
   bool descending = false;
   std::uint32_t limit = 0;
   /// If true, `partitions` contains one partition, which the receiver should lead, and the rows
@@ -102,7 +103,8 @@ struct remote_rows {
   std::uint64_t ticket = 0;
   std::vector<listed_row> rows;
   std::optional<problem> refused;
-  std::optional<leader_hint> redirect;  ///< this node does not lead; nothing was scanned
+  /// Set if the responding node does not lead the partition and has scanned nothing.
+  std::optional<leader_hint> redirect;
 };
 
 /// Tells a peer which partitions the sender leads.
@@ -122,7 +124,7 @@ struct remote_pushes {
 /// entries which the leader has already deleted. The next part follows the acknowledgement of the
 /// previous one.
 struct snapshot_part {
-  std::uint64_t session = 0;  ///< a random number for this snapshot
+  std::uint64_t session = 0;  ///< a random id that all parts of one snapshot share
   std::uint64_t number = 0;   ///< number of the chunk, starting at 1
   member_number from = 0;
   member_number to = 0;
@@ -155,7 +157,7 @@ struct node_report {
   std::vector<group_report> leads;
   std::vector<keys::partition_number> holds;  ///< all partitions with a replica on this node
   bool stopping = false;  ///< the node is stopping: others should take over its leaderships
-  /// The disk is nearly full: it should lead nothing and get no new replicas.
+  /// The disk is nearly full: the node should lead nothing and get no new replicas.
   bool disk_low = false;
 };
 
@@ -166,20 +168,24 @@ struct replica_command {
   keys::partition_number partition = 0;
   std::uint64_t index = 0;
   replica_command_kind kind = replica_command_kind::change;
-  std::vector<member_number> voters;    ///< change: the new voters, all of them members already
-  std::vector<member_number> learners;  ///< change: the new learners that are members already
-  std::vector<node_number> added;       ///< change: nodes that get a new learner
-  member_number to = 0;                 ///< lead: the new leader
+  /// For a `change` command: the new voters, which must be members already.
+  std::vector<member_number> voters;
+  /// For a `change` command: the existing members that will be learners.
+  std::vector<member_number> learners;
+  /// For a `change` command: the nodes that get a new learner.
+  std::vector<node_number> added;
+  /// For a `lead` command: the member that should become the leader.
+  member_number to = 0;
 };
 
 struct known_node {
   node_number node = 0;
   std::string name;
   std::string region;
-  std::string address;   ///< host:port for other nodes
+  std::string address;   ///< host:port to which other nodes connect
   std::string http;      ///< host:port of the public HTTP listener
   std::string admin;     ///< host:port of the admin HTTP listener
-  std::string standing;  ///< as `resalehub ctl nodes` prints it, such as "active" or "removed"
+  std::string standing;  ///< the node's status: "active", "draining" or "removed"
   friend bool operator==(const known_node&, const known_node&) = default;
 };
 /// All nodes of the cluster, as the controller has recorded them. A node keeps the roster with the

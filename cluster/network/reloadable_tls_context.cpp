@@ -13,9 +13,10 @@
 namespace resalehub {
 namespace {
 
-constexpr int days_left_min = 14;  ///< if a certificate expires sooner, a warning is logged
+/// A warning is logged if a certificate expires in fewer than this many days.
+constexpr int days_left_min = 14;
 
-problem unusable_file(const std::string& path) {
+problem tls_file_problem(const std::string& path) {
   const auto* reason = ERR_reason_error_string(ERR_peek_last_error());
   return {code::internal, "The file " + path + " cannot be used: " +
                               (reason == nullptr ? "its contents are invalid" : reason) + "."};
@@ -23,7 +24,7 @@ problem unusable_file(const std::string& path) {
 
 /// Refuses encrypted keys. Without this callback, OpenSSL would ask for the password on the
 /// terminal.
-int no_password(char*, int, int, void*) { return 0; }
+int refuse_password_prompt(char*, int, int, void*) { return 0; }
 
 void log_expiry(const std::string& path, const X509* certificate) {
   int days = 0, seconds = 0;
@@ -45,15 +46,15 @@ result<done> reloadable_tls_context::load() {
   std::unique_ptr<ssl_ctx_st, deleter> fresh(SSL_CTX_new(TLS_method()));
   check(fresh != nullptr, "OpenSSL creates a context");
   auto* raw = fresh.get();
-  SSL_CTX_set_default_passwd_cb(raw, no_password);
+  SSL_CTX_set_default_passwd_cb(raw, refuse_password_prompt);
   if (SSL_CTX_use_certificate_chain_file(raw, files_.certificate.c_str()) != 1)
-    return unusable_file(files_.certificate);
+    return tls_file_problem(files_.certificate);
   if (SSL_CTX_use_PrivateKey_file(raw, files_.key.c_str(), SSL_FILETYPE_PEM) != 1 ||
       SSL_CTX_check_private_key(raw) != 1)
-    return unusable_file(files_.key);
+    return tls_file_problem(files_.key);
   if (!files_.authority.empty()) {
     if (SSL_CTX_load_verify_locations(raw, files_.authority.c_str(), nullptr) != 1)
-      return unusable_file(files_.authority);
+      return tls_file_problem(files_.authority);
     SSL_CTX_set_verify(raw, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, nullptr);
   }
   if (auto configured = configure_(raw); !configured) return configured;
@@ -78,7 +79,7 @@ bool reloadable_tls_context::files_changed() const {
 std::string reloadable_tls_context::modification_times() const {
   std::string out;
   for (const auto& path : {files_.certificate, files_.key, files_.authority}) {
-    std::error_code error;  // ignored: a missing file has a fixed time and size
+    std::error_code error;  // errors are ignored: a missing file has a fixed time and size
     const auto changed = std::filesystem::last_write_time(path, error);
     out += std::to_string(changed.time_since_epoch().count()) + ' ';
     out += std::to_string(std::filesystem::file_size(path, error)) + ' ';

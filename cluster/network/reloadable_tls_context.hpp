@@ -34,12 +34,13 @@ class reloadable_tls_context {
   /// Reads the files. On failure the problem's detail is a sentence for the operator that names the
   /// file, and `get` returns the same as before. Without files this does nothing and succeeds.
   result<done> load();
-  /// Like `load`, but logs the outcome; returns false if it failed.
+  /// Reads the certificate files again and logs the outcome; returns false if it failed.
   bool reload();
   /// Returns true if a file was modified since it was last read, successfully or not.
   bool files_changed() const;
 
-  /// Returns null if TLS is off. A connection keeps the context with which it was made.
+  /// Returns the current OpenSSL context, or null if TLS is off. A connection keeps the context
+  /// with which it was made.
   ssl_ctx_st* get() const { return context_.get(); }
 
  private:

@@ -39,6 +39,6 @@ void tls_links::request_join(std::vector<std::string> addresses, std::string req
   loop_->spawn(loop_->request_join(std::move(addresses), std::move(request), std::move(answered)));
 }
 
-const link_metrics& tls_links::figures() const { return loop_->figures(); }
+const link_metrics& tls_links::metrics() const { return loop_->metrics(); }
 
 }  // namespace resalehub

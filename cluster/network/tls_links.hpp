@@ -22,22 +22,22 @@
 namespace resalehub {
 
 struct link_options {
-  tls_files files;  ///< set all three paths, or none
+  tls_files files;  ///< set the paths of certificate, key and authority together, or none
   std::size_t message_bytes_max;
   /// Limit on the messages that wait for one node, by lane.
   std::array<std::size_t, 2> queue_bytes_max;
   std::int64_t heartbeat_ms;     ///< an empty frame is sent after this time without a message
   std::int64_t dead_ms;          ///< a connection is closed if nothing was received for this time
-  std::int64_t handshake_ms;     ///< limit for connecting, TLS and the hellos together
-  std::int64_t join_request_ms;  ///< limit for the reply to a join request
+  std::int64_t handshake_ms;     ///< time limit for connecting and the whole handshake
+  std::int64_t join_request_ms;  ///< time limit for the reply to a join request
   std::int64_t retry_ms_max;     ///< limit for the growing pause between attempts to dial
   std::int64_t files_check_ms;   ///< how often to look for renewed certificates
-  std::size_t half_open_max;     ///< incoming connections that have not completed the handshake
+  std::size_t half_open_max;     ///< limit on incoming connections that are in their handshake
   std::int64_t retry_ms_min = 50;
   std::int64_t accepts_per_s_max = 200;
 };
 
-/// Both must outlive the links.
+/// The clock and the random generator, which must outlive the links.
 struct link_ports {
   clock_port& clock;
   entropy_port& entropy;
@@ -68,7 +68,7 @@ class tls_links final : public links {
   void request_join(std::vector<std::string> addresses, std::string request,
                     join_callback answered);
 
-  const link_metrics& figures() const;
+  const link_metrics& metrics() const;
 
  private:
   explicit tls_links(std::shared_ptr<link_loop> loop);

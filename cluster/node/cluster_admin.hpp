@@ -12,14 +12,15 @@ namespace resalehub {
 /// The cluster as one node sees it now.
 struct cluster_status {
   node_number self = 0;
-  std::vector<node_number> leaders;    ///< by partition; 0: unknown
+  std::vector<node_number> leaders;    ///< the leader of each partition; 0 if it is unknown
   std::vector<node_number> connected;  ///< other nodes with a connection to this one
 };
 
 class cluster_admin {
  public:
   virtual ~cluster_admin() = default;
-  /// Calls back once, on an actor's thread, unless the node stops first.
+  /// Receives the cluster's status. It is called once, on an actor's thread, unless the node stops
+  /// first.
   using cluster_status_callback = std::function<void(cluster_status)>;
   virtual void request_cluster_status(cluster_status_callback callback) = 0;
   /// Sends a command to the node that leads the command's partition. It may be ignored, see

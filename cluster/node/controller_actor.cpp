@@ -65,9 +65,9 @@ controller_actor::controller_actor(caf::actor_config& config, node_context& node
 caf::behavior controller_actor::make_behavior() {
   exit_node_on_exception(*this, node_.ports.on_fatal_error);
   return {[this](const leader_hint& partition_zero) {
-            const bool ran = runs_cluster();
+            const bool ran = is_active_controller();
             partition_zero_leader_ = partition_zero.node;
-            if (ran || !runs_cluster()) return;
+            if (ran || !is_active_controller()) return;
             runs_since_us_ = now_us();
             reports_.clear();
             published_nodes_.clear();
@@ -76,14 +76,14 @@ caf::behavior controller_actor::make_behavior() {
             if (report.has_replica) own_report_.holds.push_back(report.partition);
             if (report.leads) own_report_.leads.push_back(std::move(*report.leads));
           },
-          [this](peer_reported& peer) {
-            if (runs_cluster()) reports_[peer.node] = {std::move(peer.report), now_us()};
+          [this](peer_report_received& peer) {
+            if (is_active_controller()) reports_[peer.node] = {std::move(peer.report), now_us()};
           },
           [this](std::vector<response_envelope>& answers) {
             for (const auto& answer : answers) on_controller_response(answer);
           },
           [this](node_stopping) {
-            if (!std::exchange(stopping_, true)) report();
+            if (!std::exchange(stopping_, true)) send_node_report();
           },
           [this](controller_tick) { tick(); }};
 }
@@ -92,15 +92,15 @@ caf::behavior controller_actor::make_behavior() {
 
 void controller_actor::tick() {
   if (++ticks_ % report_ticks != 0) return;
-  report();
+  send_node_report();
   if (!node_.registered.load(std::memory_order_relaxed)) register_node();
-  if (runs_cluster())  // the response is passed to run_cluster
-    ask_controller(reading_record, request_mode::query,
+  if (is_active_controller())  // the controller's response starts a round of placement
+    send_to_controller_entity(reading_record, request_mode::query,
                    packed(controller::query{controller::read{}}));
 }
 
 /// Sends the collected partition reports to the leader of partition 0 and requests new ones.
-void controller_actor::report() {
+void controller_actor::send_node_report() {
   update_metrics();
   own_report_.stopping = stopping_;
   own_report_.disk_low = !has_disk_space(node_.host, disk_space_level::enough);
@@ -133,23 +133,26 @@ void controller_actor::update_metrics() const {
 void controller_actor::register_node() {
   const auto& join = node_.options.join_request;
   if (node_.options.founder)
-    return ask_controller(registering, request_mode::command, packed(controller::command{join}));
+    return send_to_controller_entity(registering, request_mode::command,
+                                     packed(controller::command{join}));
   const controller::announce announce{.number = node_.options.self,
                                       .key = join.key,
                                       .region = join.region,
                                       .address = join.address,
                                       .http = join.http,
                                       .admin = join.admin};
-  ask_controller(registering, request_mode::command, packed(controller::command{announce}));
+  send_to_controller_entity(registering, request_mode::command,
+                            packed(controller::command{announce}));
 }
 
-void controller_actor::ask_controller(std::uint64_t ticket, request_mode mode, std::string body) {
+void controller_actor::send_to_controller_entity(std::uint64_t ticket, request_mode mode,
+                                                 std::string body) {
   if (!pending_.insert(ticket).second) return;
   request_envelope request;
   request.to = controller_id();
   request.mode = mode;
   request.body = std::move(body);
-  request.deadline = node_.ports.clock->steady() + request_deadline;
+  request.deadline = node_.ports.clock->steady_now() + request_deadline;
   request.ticket = ticket;
   request.sink = sink_;
   node_.host.entities->send(std::move(request));
@@ -164,27 +167,26 @@ void controller_actor::on_controller_response(const response_envelope& answer) {
       log_event(log_level::error, "node_refused", {{"why", answer.outcome.problem().detail}});
       node_.ports.on_refused(answer.outcome.problem());
     }
-  } else if (answer.ticket == reading_record && answer.outcome && runs_cluster()) {
+  } else if (answer.ticket == reading_record && answer.outcome && is_active_controller()) {
     controller::view record;
-    if (unpack(answer.outcome->bytes, record)) run_cluster(record);
+    if (unpack(answer.outcome->bytes, record)) run_placement_round(record);
   }
 }
 
 // -- on the node that leads partition 0 -----------------------------------------------------------
 
-/// Sends a changed list of nodes to all nodes, which then accept connections of new nodes.
-///
 /// Runs one round of placement: placement::next_actions decides what to change, and the leaders of
 /// the partitions get commands to do it. New nodes get their first replicas in the same way.
-void controller_actor::run_cluster(const controller::view& record) {
+void controller_actor::run_placement_round(const controller::view& record) {
   publish_roster(record);
   record_members(record);
-  const auto reports = newest_reports();
+  const auto reports = newest_report_by_partition();
   for (const auto& action : placement::next_actions(cluster_view_of(record)))
     if (const auto found = reports.find(action.partition); found != reports.end())
       send_command(action, *found->second);
 }
 
+/// Sends a changed list of nodes to all nodes, which then accept connections of new nodes.
 void controller_actor::publish_roster(const controller::view& record) {
   roster current{.version = record.version, .nodes = {}};
   for (const auto& node : record.nodes)
@@ -201,7 +203,8 @@ void controller_actor::publish_roster(const controller::view& record) {
   caf::anon_send(node_.peer_router, message_to_all{std::move(current)});
 }
 
-std::map<keys::partition_number, const group_report*> controller_actor::newest_reports() const {
+std::map<keys::partition_number, const group_report*>
+controller_actor::newest_report_by_partition() const {
   std::map<keys::partition_number, const group_report*> newest;
   for (const auto& [node, received] : reports_) {
     if (now_us() - received.at_us > node_.options.unreachable_after.count() * 1000) continue;
@@ -217,13 +220,13 @@ void controller_actor::record_members(const controller::view& record) {
   std::map<keys::partition_number, std::uint64_t> recorded;
   for (const auto& one : record.partitions) recorded[one.partition] = one.index;
   controller::record_members command;
-  for (const auto& [partition, group] : newest_reports())
+  for (const auto& [partition, group] : newest_report_by_partition())
     if (group->index > recorded[partition] &&
         command.changed.size() < controller::recorded_partitions_max)
       command.changed.push_back(
           {.partition = partition, .members = group->members, .index = group->index});
   if (!command.changed.empty())
-    ask_controller(recording_members, request_mode::command,
+    send_to_controller_entity(recording_members, request_mode::command,
                    packed(controller::command{std::move(command)}));
 }
 
@@ -245,7 +248,7 @@ placement::cluster_view controller_actor::cluster_view_of(const controller::view
                           .dead = silent_ms > node_.options.replace_after.count(),
                           .disk_low = reported && found->second.report.disk_low});
   }
-  const auto reports = newest_reports();
+  const auto reports = newest_report_by_partition();
   for (const auto& [partition, group] : reports) view.groups.push_back(group_view_of(*group));
   // Partitions without a report get no commands, but their replicas count for the balance of nodes.
   for (const auto& recorded : record.partitions)

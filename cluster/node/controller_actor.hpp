@@ -20,7 +20,8 @@
 
 namespace resalehub {
 
-// The actor also receives `leader_hint` for partition 0, `partition_report` and `peer_reported`.
+// The actor also receives `leader_hint` for partition 0, `partition_report` and
+// `peer_report_received`.
 struct controller_tick {};
 /// Sent when this node is about to stop and should not get any leaderships.
 struct node_stopping {};
@@ -39,19 +40,19 @@ class controller_actor : public caf::event_based_actor {
 
   // -- on every node ------------------------------------------------------------------------------
   void tick();
-  void report();
+  void send_node_report();
   void update_metrics() const;
   void register_node();
-  void ask_controller(std::uint64_t ticket, request_mode mode, std::string body);
+  void send_to_controller_entity(std::uint64_t ticket, request_mode mode, std::string body);
   void on_controller_response(const response_envelope& answer);
 
   // -- on the node that leads partition 0 ---------------------------------------------------------
-  bool runs_cluster() const { return partition_zero_leader_ == node_.options.self; }
-  void run_cluster(const controller::view& record);
+  bool is_active_controller() const { return partition_zero_leader_ == node_.options.self; }
+  void run_placement_round(const controller::view& record);
   void publish_roster(const controller::view& record);
   void record_members(const controller::view& record);
   placement::cluster_view cluster_view_of(const controller::view& record) const;
-  std::map<keys::partition_number, const group_report*> newest_reports() const;
+  std::map<keys::partition_number, const group_report*> newest_report_by_partition() const;
   void send_command(const placement::action& action, const group_report& group);
 
   std::int64_t now_us() const { return node_.ports.clock->monotonic_us(); }

@@ -40,9 +40,11 @@ result<join_response> parse_response(result<std::string> reply) {
 }
 
 /// Returns true if repeating the request cannot help.
-bool is_final(const problem& why) { return !why.retryable() && why.code != code::internal; }
+bool is_permanent_refusal(const problem& why) {
+  return !why.retryable() && why.code != code::internal;
+}
 
-problem stopped_before_joining() {
+problem stopped_before_joining_problem() {
   return {code::shard_unavailable, "The node was stopped before it could join the cluster."};
 }
 
@@ -55,7 +57,7 @@ result<join_response> request_join(tls_links& links, const std::vector<std::stri
     promise->set_value(std::move(received));
   });
   while (reply.wait_for(std::chrono::seconds{0}) != std::future_status::ready)
-    if (!pause(reply_poll_interval)) return stopped_before_joining();
+    if (!pause(reply_poll_interval)) return stopped_before_joining_problem();
   return parse_response(reply.get());
 }
 
@@ -70,7 +72,7 @@ std::optional<join_response> decode_join_response(std::string_view bytes) {
   return unpack_as<join_response>(bytes);
 }
 
-/// The asked node handles the request in node_actors::on_join_request.
+/// The node that receives the join request handles it in node_actors::on_join_request.
 result<join_response> join_cluster(tls_links& links, const std::vector<std::string>& addresses,
                                    controller::join request,
                                    const std::function<bool(milliseconds)>& pause,
@@ -82,17 +84,17 @@ result<join_response> join_cluster(tls_links& links, const std::vector<std::stri
       request.replaces = response->replaces;
       continue;
     }
-    if (response || is_final(response.problem())) return response;
+    if (response || is_permanent_refusal(response.problem())) return response;
     if (last_reason != response.problem().detail) {
       last_reason = response.problem().detail;
       notify_operator("waiting to join the cluster: " + last_reason);
     }
-    if (!pause(wait)) return stopped_before_joining();
+    if (!pause(wait)) return stopped_before_joining_problem();
   }
 }
 
 void membership_checker::check(std::vector<std::string> addresses) {
-  const bool linked = links_.figures().connected > 0;
+  const bool linked = links_.metrics().connected > 0;
   checks_without_link_ = linked ? 0 : checks_without_link_ + 1;
   if (addresses.empty() || state_->pending) return;
   if (state_->confirmed && checks_without_link_ < checks_without_link_max) return;
@@ -107,7 +109,7 @@ void membership_checker::check(std::vector<std::string> addresses) {
                       [state = state_, on_removed = on_removed_](result<std::string> reply) {
                         const auto response = parse_response(std::move(reply));
                         if (response) state->confirmed = response->replaces == 0;
-                        else if (is_final(response.problem()))
+                        else if (is_permanent_refusal(response.problem()))
                           on_removed(response.problem().detail);
                         state->pending = false;
                       });

@@ -6,7 +6,7 @@
 /// 2. That node's `node_actors::on_join_request` passes it on to the controller entity, which gives
 ///    the new node a number, and replies with a `join_response`.
 /// 3. The new node stores the response in its data directory and starts like any other node. Its
-///    replicas come later, see controller_actor::run_cluster.
+///    replicas come later, see controller_actor::run_placement_round.
 
 #include <atomic>
 #include <functional>
@@ -22,14 +22,14 @@
 namespace resalehub {
 
 struct join_response {
-  /// Why the joiner may not join; then only `replaces` may be set, too.
+  /// The reason why the node may not join. In a refusal, all other fields but `replaces` are unset.
   std::optional<problem> refused;
   node_number replaces = 0;  ///< the node that already has the joiner's name, see controller::join
   std::string cluster;       ///< the cluster's id
   std::string secret;        ///< the cluster's secret, which signs access tokens
-  node_number node = 0;      ///< the joiner's number
+  node_number node = 0;      ///< the number that the joining node gets
   std::uint32_t partitions = 0;
-  roster known;  ///< the other nodes
+  roster known;  ///< the other nodes of the cluster
 };
 
 std::string encoded(const controller::join& request);
@@ -54,8 +54,8 @@ class membership_checker {
                      std::function<void(const std::string&)> on_removed)
       : links_(links), request_(encoded(request)), on_removed_(std::move(on_removed)) {}
 
-  /// Call once a second, on one thread. Asks the nodes at `addresses` once after the start, and
-  /// again while this node has no connection.
+  /// Call once a second, on one thread. Asks the nodes at `addresses` whether this node still
+  /// belongs to the cluster: once after the start, and again while this node has no connection.
   void check(std::vector<std::string> addresses);
 
  private:

@@ -25,13 +25,13 @@ class leader_directory {
   explicit leader_directory(std::uint32_t partitions) : known_(partitions) {}
 
   std::uint32_t partitions() const { return static_cast<std::uint32_t>(known_.size()); }
-  /// Returns 0 if the leader is unknown.
+  /// Returns the node that leads the partition, or 0 if that is unknown.
   node_number leader(keys::partition_number partition) const { return known_[partition].node; }
   const leader_hint& hint(keys::partition_number partition) const { return known_[partition]; }
 
   /// Records which node leads a partition. A hint with a higher term wins; "no leader" never
   /// replaces a leader of the same term. Returns true if the leader changed.
-  bool learn(const leader_hint& hint) {
+  bool update_from_hint(const leader_hint& hint) {
     if (hint.partition >= known_.size()) return false;
     auto& known = known_[hint.partition];
     if (hint.term < known.term) return false;

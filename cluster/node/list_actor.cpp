@@ -12,14 +12,14 @@ caf::behavior list_actor::make_behavior() {
   exit_node_on_exception(*this, node_.ports.on_fatal_error);
   return {[this](local_scan& scan) {
     node_.list_queue.fetch_sub(1, std::memory_order_relaxed);
-    scan.sink->deliver_scan({scan.request.ticket, merge(scan.request)});
+    scan.sink->deliver_scan({scan.request.ticket, merge_partition_rows(scan.request)});
   }};
 }
 
 /// Returns the first `limit` rows of all partitions together, or `shard_unavailable` if one of them
 /// is not up to date here. Keeps the best rows in a heap and leaves a partition as soon as its next
 /// key cannot enter a full heap: that takes about one seek for each partition and `limit` rows.
-result<std::vector<listed_row>> list_actor::merge(const remote_scan& request) const {
+result<std::vector<listed_row>> list_actor::merge_partition_rows(const remote_scan& request) const {
   std::vector<listed_row> page;
   auto before = [&](const listed_row& a, const listed_row& b) {
     const auto left = std::tie(a.key, a.partition);
@@ -33,9 +33,10 @@ result<std::vector<listed_row>> list_actor::merge(const remote_scan& request) co
     if (number >= readable.size() || !readable[number].load(std::memory_order_relaxed))
       return problem{code::shard_unavailable,
                      "this node does not lead a partition of the list any more"};
-    const auto from = keys::row(number, request.index, request.from);
-    const auto to = request.to.empty() ? keys::after_prefix(keys::row(number, request.index, ""))
-                                       : keys::row(number, request.index, request.to);
+    const auto from = keys::row_key(number, request.index, request.from);
+    const auto to =
+        request.to.empty() ? keys::prefix_end_key(keys::row_key(number, request.index, ""))
+                                       : keys::row_key(number, request.index, request.to);
     std::uint32_t taken = 0;
     node_.ports.state->scan(
         {family::rows, from, to, direction}, [&](std::string_view key, std::string_view value) {

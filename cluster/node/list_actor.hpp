@@ -1,8 +1,8 @@
 #pragma once
 /// Lists rows of several partitions from this node's state store, merged in key order. Each node
-/// has one of these actors; node_context::send_to_lists sends it its requests. The newest commits
-/// may be missing in the rows: a commit appears after at most a heartbeat and a round of the
-/// applier.
+/// has one of these actors; node_context::send_to_list_actor sends it its requests. The newest
+/// commits may be missing in the rows: a commit appears after at most a heartbeat and a round of
+/// the applier.
 
 #include <caf/event_based_actor.hpp>
 #include <memory>
@@ -26,7 +26,7 @@ class list_actor : public caf::event_based_actor {
   const char* name() const override { return "list"; }
 
  private:
-  result<std::vector<listed_row>> merge(const remote_scan& request) const;
+  result<std::vector<listed_row>> merge_partition_rows(const remote_scan& request) const;
 
   node_context& node_;
 };

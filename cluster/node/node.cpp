@@ -22,14 +22,15 @@ constexpr milliseconds handover_poll_interval{10};
 constexpr milliseconds disk_check_interval{250};
 
 caf::actor_system_config& configure_scheduler(caf::actor_system_config& config, int workers) {
-  // The default, "stealing", delayed ticks by seconds while other actors were busy.
+  // CAF's default scheduler policy, "stealing", delayed ticks by seconds while other actors were
+  // busy.
   config.set("scheduler.policy", caf::atom("sharing"));
   config.set("scheduler.max-threads", static_cast<std::size_t>(workers));
   config.set("scheduler.max-throughput", std::size_t{256});
   return config;
 }
 
-std::string hexadecimal(std::string_view bytes) {
+std::string bytes_to_hexadecimal(std::string_view bytes) {
   std::string out;
   for (const unsigned char byte : bytes) {
     out.push_back("0123456789abcdef"[byte >> 4]);
@@ -45,16 +46,16 @@ std::string random_bytes(entropy_port& entropy, std::size_t count) {
 }
 
 /// The identity of the first node of a new cluster.
-directory_identity founding_identity(std::uint32_t partitions, entropy_port& entropy) {
+directory_identity make_first_node_identity(std::uint32_t partitions, entropy_port& entropy) {
   directory_identity identity;
-  identity.cluster = hexadecimal(random_bytes(entropy, 16));
+  identity.cluster = bytes_to_hexadecimal(random_bytes(entropy, 16));
   identity.partitions = partitions;
   return identity;
 }
 
 /// Ignores all messages. It is used while this node joins a cluster: the node has no peers yet, so
 /// its links deliver nothing.
-class unused_listener final : public link_listener {
+class no_op_link_listener final : public link_listener {
  public:
   void on_connected(node_number, std::uint64_t) override {}
   void on_disconnected(node_number) override {}
@@ -123,8 +124,8 @@ class real_node final : public node {
   result<std::unique_ptr<tls_links>> open_links(link_identity identity);
   result<done> open_stores();
   node_actors_ports actor_ports();
-  void start_checks();
-  void check_disk();
+  void start_membership_and_disk_checks();
+  void update_disk_space_level();
   void on_roster(const roster& known);
 
   node_options options_;
@@ -150,7 +151,7 @@ class real_node final : public node {
   caf::actor_system system_;
   std::unique_ptr<tls_links> links_;
   std::unique_ptr<membership_checker> membership_checker_;
-  threaded_log_writer* writer_ = nullptr;  ///< owned by `actors_`
+  threaded_log_writer* writer_ = nullptr;  ///< `actors_` owns this log writer
   std::unique_ptr<node_actors> actors_;
   caf::actor peers_writer_;
   caf::actor membership_ticker_;
@@ -165,7 +166,7 @@ result<done> real_node::open() {
   const bool joins = !*is_initialised && !options_.join.empty();
   auto opened =
       joins ? join()
-            : open_directory(founding_identity(options_.actors.partitions, *ports_.entropy));
+            : open_directory(make_first_node_identity(options_.actors.partitions, *ports_.entropy));
   if (!opened) return opened;
   auto start_count = directory_->increment_start_count();
   if (!start_count) return std::move(start_count).problem();
@@ -185,24 +186,24 @@ result<done> real_node::open() {
   // Load the peer list before accepting connections; an early peer would be rejected and back off.
   links_->set_peers(peers_of(known_, options_.actors.self));
   links_->start(*actors_);
-  start_checks();
+  start_membership_and_disk_checks();
   return done{};
 }
 
 /// Joins a cluster and creates the data directory with the identity that the cluster has given to
 /// this node. It has no replicas yet: the node that leads partition 0 assigns some
-/// (controller_actor::run_cluster), and each is created by its first Raft message
+/// (controller_actor::run_placement_round), and each is created by its first Raft message
 /// (replica::receive).
 result<done> real_node::join() {
   // The controller recognises this data directory by a random key. If the node is stopped before it
   // has stored its identity, it joins again with another key and replaces this one.
   const auto key = random_bytes(*ports_.entropy, 32);
-  unused_listener listener;
+  no_op_link_listener listener;
   auto links = open_links({.cluster = "", .name = options_.name, .node = 0, .incarnation = 1});
   if (!links) return std::move(links).problem();
   (*links)->start(listener);
   auto request = options_.actors.join_request;
-  request.key = hexadecimal(key);
+  request.key = bytes_to_hexadecimal(key);
   auto response = join_cluster(**links, options_.join, std::move(request), ports_.pause,
                                ports_.notify_operator);
   if (!response) return std::move(response).problem();
@@ -233,7 +234,7 @@ result<done> real_node::load_identity() {
   actors.join_request.partitions = identity.partitions;
   auto key = directory_->load_or_create_secret("node", random_bytes(*ports_.entropy, 32));
   if (!key) return std::move(key).problem();
-  actors.join_request.key = hexadecimal(*key);
+  actors.join_request.key = bytes_to_hexadecimal(*key);
   auto secret = directory_->load_or_create_secret("cluster", random_bytes(*ports_.entropy, 32));
   if (!secret) return std::move(secret).problem();
   actors.secret = std::move(*secret);
@@ -315,7 +316,7 @@ void real_node::on_roster(const roster& known) {
 
 // -- checks while the node runs -------------------------------------------------------------------
 
-void real_node::start_checks() {
+void real_node::start_membership_and_disk_checks() {
   membership_checker_ = std::make_unique<membership_checker>(*links_, options_.actors.join_request,
                                                              ports_.on_removed);
   membership_ticker_ = system_.spawn<ticker_actor>(
@@ -325,13 +326,14 @@ void real_node::start_checks() {
         membership_checker_->check(std::move(addresses));
       },
       membership_check_interval);
-  check_disk();
+  update_disk_space_level();
   // This ticker has its own thread, because reading the free space may be slow.
   disk_ticker_ =
-      system_.spawn<ticker_actor, caf::detached>([this] { check_disk(); }, disk_check_interval);
+      system_.spawn<ticker_actor, caf::detached>([this] { update_disk_space_level(); },
+                                                 disk_check_interval);
 }
 
-void real_node::check_disk() {
+void real_node::update_disk_space_level() {
   const auto free = directory_->free_bytes();
   free_bytes_ = free;
   const auto before = disk_level_.load();
@@ -351,7 +353,7 @@ void real_node::check_disk() {
 metric_list real_node::metrics() const {
   metric_list all = disk_metrics_;
   for (const auto* more :
-       {&actors_->figures().all, &writer_->figures().all, &links_->figures().all})
+       {&actors_->metrics().all, &writer_->metrics().all, &links_->metrics().all})
     all.insert(all.end(), more->begin(), more->end());
   return all;
 }
@@ -397,7 +399,7 @@ result<directory_identity> node::init_cluster(const std::string& directory,
   if (*is_initialised)
     return problem{code::already_exists,
                    "The directory " + directory + " belongs to a node already."};
-  auto made = data_directory::open(directory, founding_identity(partitions, entropy));
+  auto made = data_directory::open(directory, make_first_node_identity(partitions, entropy));
   if (!made) return std::move(made).problem();
   return (*made)->identity();
 }

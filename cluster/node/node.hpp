@@ -52,10 +52,11 @@ class node {
                                                  std::uint32_t partitions, entropy_port& entropy);
   virtual ~node() = default;
 
-  virtual entity_router& entities() = 0;  ///< all entities of the cluster; see node_actors::send
+  /// Returns the router that sends requests to any entity of the cluster.
+  virtual entity_router& entities() = 0;
   virtual cluster_admin& admin() = 0;
 
-  virtual bool ready() const = 0;  ///< see node_actors::ready
+  virtual bool ready() const = 0;  ///< returns true if this node should get client requests
   /// Transfers this node's leaderships to other nodes, as far as possible within
   /// `options.handover`. To be called before `stop`, so that clients do not notice it.
   virtual void hand_over() = 0;

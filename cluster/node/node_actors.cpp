@@ -45,7 +45,7 @@ class join_response_sink final : public response_sink {
       response.secret = secret_;
       response.node = join_outcome.number;
       response.partitions = join_outcome.partitions;
-      response.known.version = 1;  // the controller's own list replaces it as soon as it arrives
+      response.known.version = 1;  // the lowest version, so the controller's roster replaces this
       for (const auto& other : join_outcome.peers)
         response.known.nodes.push_back({.node = other.number,
                                         .name = other.name,
@@ -216,13 +216,13 @@ void node_actors::on_join_request(std::string name, std::string request,
   // The node that created the cluster has to be the first in the controller's record.
   if (!context_.registered.load(std::memory_order_relaxed))
     return refuse({code::shard_unavailable, "That node is still starting."});
-  join->name = std::move(name);  // as in the joiner's certificate
+  join->name = std::move(name);  // trust only the name in the joiner's certificate
   join->partitions = 0;          // only the founding node may set the partition count
   request_envelope command;
   command.to = controller_id();
   command.id = context_.ports.entropy->random_request_id();
   command.body = packed(controller::command{std::move(*join)});
-  command.deadline = context_.ports.clock->steady() + join_deadline;
+  command.deadline = context_.ports.clock->steady_now() + join_deadline;
   command.sink = std::make_shared<join_response_sink>(context_.options, std::move(reply));
   send(std::move(command));
 }

@@ -33,9 +33,9 @@ class node_actors : public entity_router, public cluster_admin, public link_list
   void hand_over(std::shared_ptr<handover_progress> progress);
   /// Ends all actors and waits for them, then for the log writer and the applier.
   void stop();
+  enum class stop_mode { graceful, immediate };
   /// Asks the actors to end and does not wait for them. For the simulator, which runs the actors
   /// itself.
-  enum class stop_mode { graceful, immediate };
   void end_actors(stop_mode mode);
 
   // -- entity_router ------------------------------------------------------------------------------
@@ -60,7 +60,7 @@ class node_actors : public entity_router, public cluster_admin, public link_list
   void set_disk_space(disk_space_level now) {
     context_.disk_space.store(now, std::memory_order_relaxed);
   }
-  const runtime_metrics& figures() const { return context_.counters; }
+  const runtime_metrics& metrics() const { return context_.counters; }
   const std::vector<caf::actor>& partitions() const { return context_.partitions; }
 
  private:

@@ -86,7 +86,7 @@ void node_context::send_to_peer_router(scan request) {
   send_or_refuse(peer_router, peer_router_queue, limits.pending_requests_max, std::move(request));
 }
 
-void node_context::send_to_lists(remote_scan request, std::shared_ptr<scan_sink> sink) {
+void node_context::send_to_list_actor(remote_scan request, std::shared_ptr<scan_sink> sink) {
   send_or_refuse(lists, list_queue, limits.pending_requests_max,
                  local_scan{std::move(request), std::move(sink)});
 }

@@ -60,31 +60,35 @@ struct node_context {
   // out.
   using queue_length = std::atomic<std::uint32_t>;
 
-  void send_to_partition(request_envelope request);  ///< partition_actor::accept handles it
+  /// Sends a request to its partition's actor, which handles it in partition_actor::accept.
+  void send_to_partition(request_envelope request);
   void send_to_partition(scan request);
   /// Sends a request for a partition that this node does not lead. peer_router_actor::route handles
   /// it.
   void send_to_peer_router(request_envelope request);
   void send_to_peer_router(scan request);
   /// Lists rows of this node's own replicas; see list_actor.
-  void send_to_lists(remote_scan request, std::shared_ptr<scan_sink> sink);
+  void send_to_list_actor(remote_scan request, std::shared_ptr<scan_sink> sink);
 
   const node_actors_options options;
   const node_actors_ports ports;
   runtime_metrics counters;
   const message_sender sender;
   std::atomic<disk_space_level> disk_space{disk_space_level::enough};
-  host_ports host;     ///< used by the entities of all partitions
+  host_ports host;     ///< the ports that the entity hosts of all partitions share
   host_limits limits;  ///< the limits for one partition
 
   std::vector<queue_length> partition_queues;
   queue_length list_queue{0};
   queue_length peer_router_queue{0};
-  std::vector<std::atomic<bool>> leads;  ///< by partition: this node leads it and accepts requests
-  std::vector<std::atomic<bool>> readable;  ///< by partition: its rows here are up to date
-  /// Partitions whose leader this node can reach.
+  /// For each partition: true if this node leads the partition and accepts its requests.
+  std::vector<std::atomic<bool>> leads;
+  /// For each partition: true if its rows on this node are up to date.
+  std::vector<std::atomic<bool>> readable;
+  /// The number of partitions whose leader this node can reach.
   std::atomic<std::uint32_t> partitions_with_leader{0};
-  std::atomic<bool> registered{false};  ///< the controller knows this run's addresses
+  /// True once the controller has answered this node's announcement of its current addresses.
+  std::atomic<bool> registered{false};
   std::atomic<bool> active{true};       ///< false: an operator drains or has removed this node
 
   std::vector<caf::actor> partitions;

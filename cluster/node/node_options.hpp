@@ -22,7 +22,7 @@ struct node_actors_options {
   node_number self = 1;
   bool founder = false;      ///< this node created the cluster
   std::string cluster = {};  ///< the cluster's id
-  std::string secret = {};   ///< shared by all nodes, to sign access tokens
+  std::string secret = {};   ///< the secret with which all nodes sign access tokens
   std::uint32_t partitions;  ///< number of partitions of the cluster; fixed when it is created
   /// The name and addresses of this node, and the key of its data directory.
   controller::join join_request = {};
@@ -47,23 +47,25 @@ struct node_actors_options {
 
 struct node_options {
   std::string directory;
-  std::string name;  ///< must be the name in the node's certificate
+  std::string name;  ///< the node's name, which must be the one in its certificate
   std::string region;
   std::string http;               ///< host:port of the public listener, as other nodes show it
   std::string admin;              ///< host:port of the admin listener
   std::vector<std::string> join;  ///< addresses of nodes to join, if the directory is empty
   link_options links;
-  std::string links_address;   ///< address on which it accepts connections of other nodes
-  std::uint16_t links_port;    ///< 0: any free port
+  std::string links_address;   ///< address on which this node listens for other nodes
+  std::uint16_t links_port;    ///< port for connections of other nodes; 0 picks any free port
   bool links_port_may_change;  ///< if the port is taken, listen on any free one
-  /// Host:port to which other nodes connect; empty: the address on which it listens.
+  /// Host:port to which other nodes connect; empty: the address on which this node listens.
   std::string links_advertise;
-  milliseconds handover;         ///< how long `hand_over` may take
-  int workers;                   ///< threads that run actors
-  std::uint64_t free_bytes_min;  ///< see next_disk_space_level; 0: do not check
+  milliseconds handover;         ///< time limit for handing over leaderships at shutdown
+  int workers;                   ///< number of threads that run actors
+  /// With fewer free bytes, disk space counts as low; 0 turns the check off.
+  std::uint64_t free_bytes_min;
   store_options log_store;       ///< the node sets the directories of both stores
   store_options state_store;
-  node_actors_options actors;  ///< without the identity, which the node fills in itself
+  /// The options of the actors. The node fills in their identity fields when it starts.
+  node_actors_options actors;
 };
 
 }  // namespace resalehub

@@ -14,7 +14,9 @@ namespace {
 /// Ticks between two membership queries of a replica that has lost its leader.
 constexpr int membership_query_ticks = 20;
 
-problem overloaded() { return {code::overloaded, "this partition has too much work"}; }
+problem partition_overloaded_problem() {
+  return {code::overloaded, "this partition has too much work"};
+}
 
 replica_options replica_options_of(const node_actors_options& all, keys::partition_number number) {
   return {.partition = number,
@@ -63,7 +65,7 @@ caf::behavior partition_actor::make_behavior() {
       },
       [this](entity_response& response) {
         host_.on_entity_response(std::move(response));
-        propose_full_batch();
+        propose_batch_if_full();
         request_flush();
       },
       [this](scan& request) {
@@ -126,7 +128,7 @@ caf::message_handler partition_actor::raft_behavior() {
             begin_handover(*wanted.progress);
             wanted.progress->answered.fetch_add(1);
           },
-          [this](report_request& wanted) { report(wanted.by); }};
+          [this](report_request& wanted) { send_partition_report(wanted.by); }};
 }
 
 void partition_actor::on_exit() {
@@ -144,12 +146,12 @@ void partition_actor::accept(request_envelope request) {
   if (accepts_requests()) {
     host_.accept_request(std::move(request));
   } else if (!replica_.is_leader()) {
-    ++node_.peer_router_queue;  // no limit here: the request was counted when it came in
+    ++node_.peer_router_queue;  // skip the queue limit: the request has passed one already
     caf::anon_send(node_.peer_router, std::move(request));
   } else if (held_requests_.size() < node_.limits.pending_requests_max) {
     held_requests_.push_back(std::move(request));
   } else {
-    refuse(request, overloaded());
+    refuse(request, partition_overloaded_problem());
   }
 }
 
@@ -162,12 +164,12 @@ void partition_actor::accept(scan request) {
   } else if (held_scans_.size() < node_.limits.pending_requests_max) {
     held_scans_.push_back(std::move(request));
   } else {
-    refuse(request, overloaded());
+    refuse(request, partition_overloaded_problem());
   }
 }
 
 /// Processes the requests queued during a leadership change, or forwards them to the new leader.
-void partition_actor::release_held_requests() {
+void partition_actor::process_queued_requests() {
   for (auto& request : std::exchange(held_requests_, {})) accept(std::move(request));
   for (auto& request : std::exchange(held_scans_, {})) accept(std::move(request));
 }
@@ -194,12 +196,12 @@ void partition_actor::flush() {
   if (replica_.exists()) {
     propose();
     confirm_leadership();
-    transfer_when_drained();
+    transfer_leadership_if_drained();
     replica_.process_ready();
   }
   if (!replica_.is_leader()) handover_.reset();
-  if (accepts_requests() || !replica_.is_leader()) release_held_requests();
-  node_.readable[number_].store(replica_.readable(), std::memory_order_relaxed);
+  if (accepts_requests() || !replica_.is_leader()) process_queued_requests();
+  node_.readable[number_].store(replica_.can_serve_scans(), std::memory_order_relaxed);
   host_.deliver_responses();
 }
 
@@ -224,26 +226,26 @@ void partition_actor::propose() {
 
 /// Proposes the host's batch at once if it has reached its limit, instead of waiting for the flush.
 /// This keeps log entries small.
-void partition_actor::propose_full_batch() {
+void partition_actor::propose_batch_if_full() {
   if (replica_.is_leader() && host_.batch_bytes() >= node_.limits.batch_bytes_max) propose();
 }
 
 /// Asks the Raft group to confirm that this node still leads, once for all reads that wait for
 /// that. The group reports the confirmation to this actor later.
 void partition_actor::confirm_leadership() {
-  if (!host_.wants_confirmation()) return;
-  auto requests = host_.take_unconfirmed();
-  if (has_bug(bug::reads_unconfirmed)) return host_.on_confirmed(requests);
+  if (!host_.needs_leadership_proof()) return;
+  auto requests = host_.take_requests_awaiting_proof();
+  if (has_bug(bug::reads_unconfirmed)) return host_.on_leadership_proved(requests);
   if (replica_.read_index(next_read_context_))
     unconfirmed_reads_.emplace(next_read_context_++, std::move(requests));
-  else host_.retry_confirmation(std::move(requests));
+  else host_.retry_leadership_proof(std::move(requests));
 }
 
 // -- replica_owner --------------------------------------------------------------------------------
 
 void partition_actor::on_read_confirmed(std::uint64_t context) {
   auto reads = unconfirmed_reads_.extract(context);
-  if (!reads.empty()) host_.on_confirmed(reads.mapped());
+  if (!reads.empty()) host_.on_leadership_proved(reads.mapped());
 }
 
 void partition_actor::on_started_leading() {
@@ -270,9 +272,9 @@ void partition_actor::execute(const replica_command& command) {
   switch (command.kind) {
     case replica_command_kind::change: replica_.change_members(command); break;
     case replica_command_kind::lead:
-      if (!host_.leading() || handover_ || command.to == replica_.member()) return;
+      if (!host_.is_leading() || handover_ || command.to == replica_.member()) return;
       if (!replica_.members().is_voter(command.to)) return;
-      begin_transfer(command.to);
+      begin_leadership_transfer(command.to);
       break;
   }
   request_flush();
@@ -284,36 +286,37 @@ void partition_actor::begin_handover(handover_progress& progress) {
   const auto known = replica_.report();
   if (!known || known->members.voters.size() < 2) return;
   progress.leading.fetch_add(1);
-  if (!host_.leading() || handover_) return;
+  if (!host_.is_leading() || handover_) return;
   std::vector<member_number> successors;
   for (const auto member : known->caught_up)
     if (member != replica_.member() && known->members.is_voter(member))
       successors.push_back(member);
   if (successors.empty()) return;
   std::sort(successors.begin(), successors.end());
-  begin_transfer(successors[number_ % successors.size()]);
+  begin_leadership_transfer(successors[number_ % successors.size()]);
   request_flush();
 }
 
-void partition_actor::begin_transfer(member_number to) {
+void partition_actor::begin_leadership_transfer(member_number to) {
   handover_ = handover{.to = to};
   host_.start_draining();
 }
 
-void partition_actor::transfer_when_drained() {
+void partition_actor::transfer_leadership_if_drained() {
   if (!handover_ || handover_->transfer_started || !unproposed_.empty() || !host_.is_drained())
     return;
   handover_->transfer_started = true;
   replica_.transfer_leadership(handover_->to);
 }
 
-/// Called when a leadership transfer has timed out. This node leads on and accepts requests again.
+/// Called when a leadership transfer has timed out. This node stays the leader and accepts requests
+/// again.
 void partition_actor::cancel_handover() {
   handover_.reset();
   host_.stop_draining();
 }
 
-void partition_actor::report(const caf::actor& by) {
+void partition_actor::send_partition_report(const caf::actor& by) {
   partition_report report{.partition = number_,
                           .has_replica = replica_.exists(),
                           .leads = replica_.report()};

@@ -29,7 +29,8 @@ namespace resalehub {
 // (cluster/network/node_messages.hpp), and the reports of the log writer and the applier.
 
 struct partition_tick {};
-struct partition_flush {};  ///< sent by the actor to itself
+/// The actor sends itself this message to propose its batch and send its responses.
+struct partition_flush {};
 struct peer_lost {
   node_number node;
 };
@@ -40,7 +41,8 @@ struct report_request {
 struct partition_report {
   keys::partition_number partition;
   bool has_replica;
-  std::optional<group_report> leads;  ///< set if this node leads the partition
+  /// The state of the Raft group; set only if this node leads the partition.
+  std::optional<group_report> leads;
 };
 struct peer_membership_query {
   membership_query query;
@@ -77,21 +79,21 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   caf::message_handler raft_behavior();
   void accept(request_envelope request);
   void accept(scan request);
-  void release_held_requests();
+  void process_queued_requests();
 
   void tick();
   void request_flush();
   void flush();
   void propose();
-  void propose_full_batch();
+  void propose_batch_if_full();
   void confirm_leadership();
 
   void execute(const replica_command& command);
   void begin_handover(handover_progress& progress);
-  void begin_transfer(member_number to);
-  void transfer_when_drained();
+  void begin_leadership_transfer(member_number to);
+  void transfer_leadership_if_drained();
   void cancel_handover();
-  void report(const caf::actor& by);
+  void send_partition_report(const caf::actor& by);
 
   // -- replica_owner ------------------------------------------------------------------------------
   void on_committed(std::uint64_t index) override { host_.on_committed(index); }
@@ -106,19 +108,22 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   bool accepts_raft_messages() const {
     return replica_.is_leader() || has_disk_space(node_.host, disk_space_level::critical);
   }
-  bool accepts_requests() const { return host_.leading() && !handover_; }
+  bool accepts_requests() const { return host_.is_leading() && !handover_; }
 
   node_context& node_;
   const keys::partition_number number_;
-  /// The log, read by the constructor because appends begin when the actors run.
+  /// The stored Raft log. The constructor reads it, before any actor can append to the log store.
   stored_log stored_;
   replica replica_;
   entity_host host_;
   bool flush_requested_ = false;
   std::string unproposed_;           ///< a batch that the group did not accept yet
-  std::uint64_t next_read_context_;  ///< starts at a random number, so that contexts never repeat
+  /// The id of the next Raft ReadIndex request. It starts at a random number, so that ids do not
+  /// repeat after a restart.
+  std::uint64_t next_read_context_;
+  /// The requests that wait for a proof of leadership, by the id of their ReadIndex request.
   std::map<std::uint64_t, std::vector<std::uint64_t>>
-      unconfirmed_reads_;  ///< read context -> requests
+      unconfirmed_reads_;
   std::optional<handover> handover_;
   /// Requests that wait until this or another node leads.
   std::deque<request_envelope> held_requests_;

@@ -12,7 +12,7 @@ namespace {
 /// Leaderships are announced again at this interval, in case an announcement was lost.
 constexpr int announcement_ticks = 10;
 
-remote_rows rows_of(scan_response scan) {
+remote_rows to_remote_rows(scan_response scan) {
   remote_rows rows{.ticket = scan.ticket, .rows = {}, .refused = {}, .redirect = {}};
   if (scan.outcome) rows.rows = std::move(*scan.outcome);
   else rows.refused = std::move(scan.outcome).problem();
@@ -20,9 +20,10 @@ remote_rows rows_of(scan_response scan) {
 }
 
 /// Sends the responses to requests of another node back to it.
-class peer_sink final : public response_sink, public scan_sink {
+class peer_response_sink final : public response_sink, public scan_sink {
  public:
-  peer_sink(const message_sender& sender, node_number peer) : sender_(sender), peer_(peer) {}
+  peer_response_sink(const message_sender& sender, node_number peer)
+      : sender_(sender), peer_(peer) {}
   void deliver(std::vector<response_envelope> batch) override {
     remote_responses responses;
     for (auto& [ticket, outcome] : batch) {
@@ -42,7 +43,7 @@ class peer_sink final : public response_sink, public scan_sink {
     (void)sender_.send(peer_, lane::urgent, responses);
   }
   void deliver_scan(scan_response scan) override {
-    (void)sender_.send(peer_, lane::urgent, rows_of(std::move(scan)));
+    (void)sender_.send(peer_, lane::urgent, to_remote_rows(std::move(scan)));
   }
 
  private:
@@ -57,7 +58,7 @@ class own_rows_sink final : public scan_sink {
   explicit own_rows_sink(caf::actor_addr peer_router) : peer_router_(std::move(peer_router)) {}
   void deliver_scan(scan_response scan) override {
     if (auto router = caf::actor_cast<caf::actor>(peer_router_))
-      caf::anon_send(router, rows_of(std::move(scan)));
+      caf::anon_send(router, to_remote_rows(std::move(scan)));
   }
 
  private:
@@ -172,7 +173,7 @@ bool peer_router_actor::send(node_number to, const node_message& message) {
 }
 
 /// Handles a request for a partition that this node does not lead. The forwarder takes over a
-/// request of this node; a request of another node is answered with the leader.
+/// request of this node; a request of another node is answered with a redirect to the leader.
 void peer_router_actor::route(request_envelope request) {
   if (request.from_node == 0) {
     forwarder_.send(std::move(request));
@@ -199,7 +200,7 @@ void peer_router_actor::route(scan request) {
 // -- leaders and nodes ----------------------------------------------------------------------------
 
 void peer_router_actor::learn_leader(const leader_hint& hint) {
-  if (!leaders_.learn(hint)) return;
+  if (!leaders_.update_from_hint(hint)) return;
   pushes_missed_ = true;  // the old leader may have failed before it sent all its pushes
   if (hint.partition == 0) caf::anon_send(node_.controller, hint);
   forwarder_.on_leader_found(hint.partition);
@@ -274,11 +275,11 @@ void peer_router_actor::handle_message(node_number from, remote_request& remote)
   request.fingerprint = remote.fingerprint;
   request.record_refusal = remote.record_refusal;
   request.body = std::move(remote.body);
-  request.deadline = node_.ports.clock->steady() + milliseconds{remote.remaining_ms};
+  request.deadline = node_.ports.clock->steady_now() + milliseconds{remote.remaining_ms};
   request.expected_version = remote.expected_version;
   request.trace = std::move(remote.trace);
   request.ticket = remote.ticket;
-  request.sink = std::make_shared<peer_sink>(node_.sender, from);
+  request.sink = std::make_shared<peer_response_sink>(node_.sender, from);
   request.from_node = from;
   node_.send_to_partition(std::move(request));
 }
@@ -290,8 +291,8 @@ void peer_router_actor::handle_message(node_number from, remote_responses& respo
 }
 
 void peer_router_actor::handle_message(node_number from, remote_scan& remote) {
-  auto sink = std::make_shared<peer_sink>(node_.sender, from);
-  if (!remote.linearizable) return node_.send_to_lists(std::move(remote), std::move(sink));
+  auto sink = std::make_shared<peer_response_sink>(node_.sender, from);
+  if (!remote.linearizable) return node_.send_to_list_actor(std::move(remote), std::move(sink));
   if (remote.partitions.size() != 1 || remote.partitions.front() >= leaders_.partitions()) return;
   scan request;
   request.index = std::move(remote.index);
@@ -300,7 +301,7 @@ void peer_router_actor::handle_message(node_number from, remote_scan& remote) {
   request.descending = remote.descending;
   request.limit = remote.limit;
   request.slot = first_slot_of(remote.partitions.front(), leaders_.partitions());
-  request.deadline = node_.ports.clock->steady() + milliseconds{remote.remaining_ms};
+  request.deadline = node_.ports.clock->steady_now() + milliseconds{remote.remaining_ms};
   request.ticket = remote.ticket;
   request.sink = std::move(sink);
   request.from_node = from;
@@ -323,7 +324,7 @@ void peer_router_actor::handle_message(node_number, remote_pushes& pushes) {
 }
 
 void peer_router_actor::handle_message(node_number from, node_report& report) {
-  caf::anon_send(node_.controller, peer_reported{.node = from, .report = std::move(report)});
+  caf::anon_send(node_.controller, peer_report_received{.node = from, .report = std::move(report)});
 }
 
 void peer_router_actor::handle_message(node_number, roster& newer) {

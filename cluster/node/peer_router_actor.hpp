@@ -45,7 +45,7 @@ struct cluster_status_request {
   cluster_admin::cluster_status_callback callback;
 };
 /// Passes another node's report to the controller actor.
-struct peer_reported {
+struct peer_report_received {
   node_number node;
   node_report report;
 };
@@ -64,7 +64,7 @@ class peer_router_actor : public caf::event_based_actor, private request_forward
   }
   void send_to_partition(scan request) override { node_.send_to_partition(std::move(request)); }
   void list_own_rows(const remote_scan& request) override {
-    node_.send_to_lists(request, own_rows_);
+    node_.send_to_list_actor(request, own_rows_);
   }
   bool is_readable_here(keys::partition_number partition) const override {
     return node_.readable[partition].load(std::memory_order_relaxed);
@@ -122,7 +122,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::message_to_all)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::message_to_node)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::peer_router_tick)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::cluster_status_request)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::peer_reported)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::peer_report_received)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::leader_hint)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::roster)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::remote_rows)

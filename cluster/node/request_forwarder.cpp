@@ -10,9 +10,15 @@
 namespace resalehub {
 namespace {
 
-problem no_leader() { return {code::shard_unavailable, "this partition has no leader now"}; }
-problem too_many() { return {code::overloaded, "too many requests wait for other nodes"}; }
-problem too_late() { return {code::deadline_exceeded, "the answer did not come in time"}; }
+problem no_leader_problem() {
+  return {code::shard_unavailable, "this partition has no leader now"};
+}
+problem too_many_forwarded_problem() {
+  return {code::overloaded, "too many requests wait for other nodes"};
+}
+problem forward_deadline_problem() {
+  return {code::deadline_exceeded, "the answer did not come in time"};
+}
 
 bool is_retry_safe(request_mode mode) { return mode != request_mode::command; }
 
@@ -53,12 +59,12 @@ keys::partition_number request_forwarder::partition_for(const request_envelope& 
 void request_forwarder::send(request_envelope request) {
   if (leaders_.leader(partition_for(request)) == self_)
     return owner_.send_to_partition(std::move(request));
-  if (pending() >= requests_max_) {
-    if (request.sink) responses_.add(request.sink, request.ticket, too_many());
+  if (pending_count() >= requests_max_) {
+    if (request.sink) responses_.add(request.sink, request.ticket, too_many_forwarded_problem());
     return;
   }
   const auto ticket = ++next_ticket_;
-  const auto now = ports_.clock->steady();
+  const auto now = ports_.clock->steady_now();
   requests_.emplace(ticket, routed_request{.envelope = std::move(request),
                                            .leader_deadline = now + leader_wait_,
                                            .sent_to = 0,
@@ -72,9 +78,9 @@ void request_forwarder::send(request_envelope request) {
 void request_forwarder::send_to_leader(std::uint64_t ticket) {
   const auto found = requests_.find(ticket);
   auto& entry = found->second;
-  if (entry.sent_to != 0) return_to_queue(entry);
-  const auto now = ports_.clock->steady();
-  if (entry.envelope.deadline <= now) return finish_request(ticket, too_late());
+  if (entry.sent_to != 0) mark_waiting_for_leader(entry);
+  const auto now = ports_.clock->steady_now();
+  if (entry.envelope.deadline <= now) return finish_request(ticket, forward_deadline_problem());
   const auto leader = leaders_.leader(partition_for(entry.envelope));
   if (leader == 0) return;
   if (leader == self_) {
@@ -100,7 +106,7 @@ void request_forwarder::receive(node_number from, remote_responses responses) {
     if (found == requests_.end() || found->second.sent_to != from) continue;
     if (one.redirect) {
       leaders_.clear_leader(one.redirect->partition, from);
-      leaders_.learn(*one.redirect);
+      leaders_.update_from_hint(*one.redirect);
       send_to_leader(one.ticket);
     } else if (one.success) {
       finish_request(one.ticket, std::move(*one.success));
@@ -110,7 +116,7 @@ void request_forwarder::receive(node_number from, remote_responses responses) {
                          is_retry_safe(found->second.envelope.mode);
       one.refused->replayed = one.replayed;
       if (!retry) finish_request(one.ticket, std::move(*one.refused));
-      else return_to_queue(found->second);
+      else mark_waiting_for_leader(found->second);
     }
   }
 }
@@ -131,14 +137,14 @@ void request_forwarder::on_leader_found(keys::partition_number partition) {
   for (const auto& [number, list] : lists_)
     if (std::count(list.waiting.begin(), list.waiting.end(), partition) > 0)
       lists.push_back(number);
-  for (const auto number : lists) request_parts(number);
+  for (const auto number : lists) send_scan_parts(number);
 }
 
 void request_forwarder::on_node_lost(node_number peer) {
   std::vector<std::uint64_t> perhaps_executed, parts;
   for (auto& [ticket, entry] : requests_) {
     if (entry.sent_to != peer) continue;
-    return_to_queue(entry);
+    mark_waiting_for_leader(entry);
     if (!is_retry_safe(entry.envelope.mode)) perhaps_executed.push_back(ticket);
   }
   for (const auto ticket : perhaps_executed)
@@ -147,7 +153,7 @@ void request_forwarder::on_node_lost(node_number peer) {
   for (const auto& [number, list] : lists_)
     for (const auto& [ticket, part] : list.parts)
       if (part.node == peer) parts.push_back(ticket);
-  for (const auto ticket : parts) retry_part_later(ticket);
+  for (const auto ticket : parts) retry_scan_part_later(ticket);
 }
 
 // -- lists ----------------------------------------------------------------------------------------
@@ -155,22 +161,23 @@ void request_forwarder::on_node_lost(node_number peer) {
 void request_forwarder::list(scan request) {
   if (request.slot && leaders_.leader(partition_of(*request.slot, leaders_.partitions())) == self_)
     return owner_.send_to_partition(std::move(request));
-  if (pending() >= requests_max_) return request.sink->deliver_scan({request.ticket, too_many()});
+  if (pending_count() >= requests_max_)
+    return request.sink->deliver_scan({request.ticket, too_many_forwarded_problem()});
   const auto number = ++next_ticket_;
   auto& list = lists_[number];
-  list.leader_deadline = ports_.clock->steady() + leader_wait_;
+  list.leader_deadline = ports_.clock->steady_now() + leader_wait_;
   if (request.slot) {
     list.waiting.push_back(partition_of(*request.slot, leaders_.partitions()));
   } else {
     for (keys::partition_number p = 0; p < leaders_.partitions(); ++p) list.waiting.push_back(p);
   }
   list.request = std::move(request);
-  request_parts(number);
+  send_scan_parts(number);
 }
 
-/// A list over all partitions reads this node's own rows where they are up to date, and asks the
-/// leaders for the others. A list of one partition is always read by its leader.
-void request_forwarder::request_parts(std::uint64_t number) {
+/// A scan over all partitions reads this node's own rows where they are up to date, and asks the
+/// leaders for the others. A scan of one partition is always read by its leader.
+void request_forwarder::send_scan_parts(std::uint64_t number) {
   auto& list = lists_.at(number);
   std::map<node_number, std::vector<keys::partition_number>> by_node;
   for (const auto partition : std::exchange(list.waiting, {})) {
@@ -187,15 +194,15 @@ void request_forwarder::request_parts(std::uint64_t number) {
       lists_.erase(number);
       return owner_.send_to_partition(std::move(request));
     }
-    request_part(number, node, std::move(partitions));
+    send_scan_part(number, node, std::move(partitions));
   }
 }
 
-void request_forwarder::request_part(std::uint64_t number, node_number node,
+void request_forwarder::send_scan_part(std::uint64_t number, node_number node,
                                      std::vector<keys::partition_number> partitions) {
   auto& list = lists_.at(number);
   const auto& request = list.request;
-  const auto now = ports_.clock->steady();
+  const auto now = ports_.clock->steady_now();
   const remote_scan part{.ticket = ++next_ticket_,
                          .index = request.index,
                          .from = request.from,
@@ -210,14 +217,13 @@ void request_forwarder::request_part(std::uint64_t number, node_number node,
     return;
   }
   list.parts.emplace(part.ticket,
-                     list_part{.node = node, .partitions = part.partitions, .sent_at = now});
+                     scan_part{.node = node, .partitions = part.partitions, .sent_at = now});
   list_of_part_.emplace(part.ticket, number);
   if (node == self_) owner_.list_own_rows(part);
 }
 
-/// Puts the partitions of a failed part back on the list's waiting ones; `tick` asks for them
-/// again.
-void request_forwarder::retry_part_later(std::uint64_t ticket) {
+/// Marks the partitions of a failed part of a scan as waiting; `tick` requests their rows again.
+void request_forwarder::retry_scan_part_later(std::uint64_t ticket) {
   auto& list = lists_.at(list_of_part_.extract(ticket).mapped());
   const auto part = list.parts.extract(ticket);
   const auto& partitions = part.mapped().partitions;
@@ -233,21 +239,21 @@ void request_forwarder::receive(remote_rows rows) {
   if (rows.redirect) {
     const auto& part = list.parts.at(rows.ticket);
     for (const auto partition : part.partitions) leaders_.clear_leader(partition, part.node);
-    leaders_.learn(*rows.redirect);
-    return retry_part_later(rows.ticket);
+    leaders_.update_from_hint(*rows.redirect);
+    return retry_scan_part_later(rows.ticket);
   }
   if (rows.refused) {
-    if (rows.refused->code == code::shard_unavailable) return retry_part_later(rows.ticket);
-    return finish_list(number, std::move(*rows.refused));
+    if (rows.refused->code == code::shard_unavailable) return retry_scan_part_later(rows.ticket);
+    return respond_to_scan(number, std::move(*rows.refused));
   }
   list_of_part_.erase(found);
   list.parts.erase(rows.ticket);
   list.rows.insert(list.rows.end(), std::make_move_iterator(rows.rows.begin()),
                    std::make_move_iterator(rows.rows.end()));
-  finish_list_if_complete(number);
+  respond_to_scan_if_complete(number);
 }
 
-void request_forwarder::finish_list_if_complete(std::uint64_t number) {
+void request_forwarder::respond_to_scan_if_complete(std::uint64_t number) {
   auto& list = lists_.at(number);
   if (!list.parts.empty() || !list.waiting.empty()) return;
   const bool descending = list.request.descending;
@@ -257,10 +263,11 @@ void request_forwarder::finish_list_if_complete(std::uint64_t number) {
     return descending ? right < left : left < right;
   });
   if (list.rows.size() > list.request.limit) list.rows.resize(list.request.limit);
-  finish_list(number, std::move(list.rows));
+  respond_to_scan(number, std::move(list.rows));
 }
 
-void request_forwarder::finish_list(std::uint64_t number, result<std::vector<listed_row>> outcome) {
+void request_forwarder::respond_to_scan(std::uint64_t number,
+                                        result<std::vector<listed_row>> outcome) {
   auto list = lists_.extract(number);
   for (const auto& [ticket, part] : list.mapped().parts) list_of_part_.erase(ticket);
   const auto& request = list.mapped().request;
@@ -270,14 +277,14 @@ void request_forwarder::finish_list(std::uint64_t number, result<std::vector<lis
 // -- time -----------------------------------------------------------------------------------------
 
 void request_forwarder::tick() {
-  refuse_expired(ports_.clock->steady());
+  refuse_expired(ports_.clock->steady_now());
   std::vector<std::uint64_t> requests, lists;
   for (const auto& [ticket, entry] : requests_)
     if (entry.sent_to == 0) requests.push_back(ticket);
   for (const auto ticket : requests) send_to_leader(ticket);
   for (const auto& [number, list] : lists_)
     if (!list.waiting.empty()) lists.push_back(number);
-  for (const auto number : lists) request_parts(number);
+  for (const auto number : lists) send_scan_parts(number);
 }
 
 /// Gives a request that comes back from a lost node time to find the next leader. Extends the wait
@@ -285,12 +292,12 @@ void request_forwarder::tick() {
 /// forever between this node and one that refuses it at once.
 void request_forwarder::extend_leader_deadline(steady_instant sent_at,
                                                steady_instant& leader_deadline) const {
-  const auto now = ports_.clock->steady();
+  const auto now = ports_.clock->steady_now();
   const auto half = leader_wait_ / 2;
   if (now - sent_at >= half) leader_deadline = std::max(leader_deadline, now + half);
 }
 
-void request_forwarder::return_to_queue(routed_request& entry) const {
+void request_forwarder::mark_waiting_for_leader(routed_request& entry) const {
   entry.sent_to = 0;
   extend_leader_deadline(entry.sent_at, entry.leader_deadline);
 }
@@ -298,22 +305,22 @@ void request_forwarder::return_to_queue(routed_request& entry) const {
 void request_forwarder::refuse_expired(steady_instant now) {
   std::vector<std::pair<std::uint64_t, problem>> requests, lists;
   for (const auto& [ticket, entry] : requests_) {
-    if (entry.envelope.deadline <= now) requests.emplace_back(ticket, too_late());
+    if (entry.envelope.deadline <= now) requests.emplace_back(ticket, forward_deadline_problem());
     else if (entry.sent_to == 0 && entry.leader_deadline <= now)
-      requests.emplace_back(ticket, no_leader());
+      requests.emplace_back(ticket, no_leader_problem());
   }
   for (auto& [ticket, why] : requests) finish_request(ticket, std::move(why));
   for (const auto& [number, list] : lists_) {
-    if (list.request.deadline <= now) lists.emplace_back(number, too_late());
+    if (list.request.deadline <= now) lists.emplace_back(number, forward_deadline_problem());
     else if (!list.waiting.empty() && list.leader_deadline <= now)
-      lists.emplace_back(number, no_leader());
+      lists.emplace_back(number, no_leader_problem());
   }
-  for (auto& [number, why] : lists) finish_list(number, std::move(why));
+  for (auto& [number, why] : lists) respond_to_scan(number, std::move(why));
 }
 
 void request_forwarder::refuse_all(const problem& why) {
   while (!requests_.empty()) finish_request(requests_.begin()->first, why);
-  while (!lists_.empty()) finish_list(lists_.begin()->first, why);
+  while (!lists_.empty()) respond_to_scan(lists_.begin()->first, why);
 }
 
 }  // namespace resalehub

@@ -57,39 +57,40 @@ class request_forwarder {
   /// Delivers the responses collected since the last call, one batch for each receiver.
   void deliver_responses() { responses_.deliver(); }
 
-  std::size_t pending() const { return requests_.size() + lists_.size(); }
+  std::size_t pending_count() const { return requests_.size() + lists_.size(); }
 
  private:
   struct routed_request {
     request_envelope envelope;
     steady_instant leader_deadline;  ///< the request is refused if no leader is found by then
-    node_number sent_to = 0;         ///< 0: the request waits for a leader
+    /// The node to which the request was sent; 0 while the request waits for a leader.
+    node_number sent_to = 0;
     steady_instant sent_at;
   };
   /// The part of a list query that one node answers.
-  struct list_part {
+  struct scan_part {
     node_number node;
     std::vector<keys::partition_number> partitions;
     steady_instant sent_at;
   };
-  struct routed_list {
+  struct forwarded_scan {
     scan request;
     steady_instant leader_deadline;
     std::vector<listed_row> rows;
-    std::map<std::uint64_t, list_part> parts;     ///< parts without a response yet, by ticket
-    std::vector<keys::partition_number> waiting;  ///< partitions that no node can list now
+    std::map<std::uint64_t, scan_part> parts;     ///< the scan's unanswered parts, by ticket
+    std::vector<keys::partition_number> waiting;  ///< partitions that no node can scan now
   };
 
   void send_to_leader(std::uint64_t ticket);
   void finish_request(std::uint64_t ticket, result<answer> outcome);
-  void return_to_queue(routed_request& entry) const;
+  void mark_waiting_for_leader(routed_request& entry) const;
 
-  void request_parts(std::uint64_t number);
-  void request_part(std::uint64_t number, node_number node,
+  void send_scan_parts(std::uint64_t number);
+  void send_scan_part(std::uint64_t number, node_number node,
                     std::vector<keys::partition_number> partitions);
-  void retry_part_later(std::uint64_t ticket);
-  void finish_list_if_complete(std::uint64_t number);
-  void finish_list(std::uint64_t number, result<std::vector<listed_row>> outcome);
+  void retry_scan_part_later(std::uint64_t ticket);
+  void respond_to_scan_if_complete(std::uint64_t number);
+  void respond_to_scan(std::uint64_t number, result<std::vector<listed_row>> outcome);
 
   void extend_leader_deadline(steady_instant sent_at, steady_instant& leader_deadline) const;
   void refuse_expired(steady_instant now);
@@ -101,13 +102,15 @@ class request_forwarder {
   const host_ports& ports_;
   const milliseconds leader_wait_;
   const std::size_t requests_max_;
-  /// Starts at a random number, so that late responses to an earlier process match no request.
+  /// Tickets start at a random number, so that late responses to an earlier process match no
+  /// request.
   std::uint64_t next_ticket_;
-  std::map<std::uint64_t, routed_request> requests_;  ///< by ticket
-  /// By the list's number, which is taken from the tickets.
-  std::map<std::uint64_t, routed_list> lists_;
+  std::map<std::uint64_t, routed_request> requests_;  ///< the unanswered requests, by ticket
+  /// The unanswered scans, by scan number. Scan numbers and tickets come from the same counter.
+  std::map<std::uint64_t, forwarded_scan> lists_;
+  /// Maps the ticket of each part of a scan to the number of the whole scan.
   std::unordered_map<std::uint64_t, std::uint64_t>
-      list_of_part_;  ///< part's ticket -> list's number
+      list_of_part_;
   response_batches responses_;
 };
 

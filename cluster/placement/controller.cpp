@@ -41,25 +41,25 @@ std::optional<problem> check_fields(const Command& c) {
   return refused;
 }
 
-problem already_removed() {
+problem node_removed_problem() {
   return {code::gone,
           "this node was removed; with an empty data directory it can join as a new node"};
 }
-problem no_such_node() { return {code::not_found, "there is no node with this number"}; }
+problem unknown_node_problem() { return {code::not_found, "there is no node with this number"}; }
 
-decision<event> events_only(std::vector<event> events) {
+decision<event> decision_with_empty_reply(std::vector<event> events) {
   return {std::move(events), {reply_bytes{}}, {}, {}};
 }
 
 // -- questions about the state --------------------------------------------------------------------
 
 template <class Matches>
-const node* node_where(const state& s, Matches matches) {
+const node* find_node_if(const state& s, Matches matches) {
   const auto found = std::find_if(s.nodes.begin(), s.nodes.end(), matches);
   return found != s.nodes.end() ? &*found : nullptr;
 }
-const node* node_of_number(const state& s, node_number number) {
-  return node_where(s, [&](const node& one) { return one.number == number; });
+const node* find_node_by_number(const state& s, node_number number) {
+  return find_node_if(s, [&](const node& one) { return one.number == number; });
 }
 
 bool is_removed(const node& one) { return one.standing == node_standing::removed; }
@@ -80,7 +80,8 @@ bool holds_replica(const state& s, node_number number) {
   });
 }
 
-std::size_t count_others_with(const state& s, node_number number, node_standing standing) {
+std::size_t count_other_nodes_with_standing(const state& s, node_number number,
+                                            node_standing standing) {
   return static_cast<std::size_t>(std::count_if(
       s.nodes.begin(), s.nodes.end(),
       [&](const node& one) { return one.number != number && one.standing == standing; }));
@@ -97,7 +98,7 @@ std::string join_outcome_of(const state& s, node_number number) {
 // -- decide: nodes --------------------------------------------------------------------------------
 
 /// Makes a decision with these events. The reply is the `join_outcome` after them.
-decision<event> with_join_outcome(state s, node_number number, std::vector<event> events) {
+decision<event> decision_with_join_outcome(state s, node_number number, std::vector<event> events) {
   for (const auto& one : events) apply(s, one);
   return {std::move(events), {reply_bytes{join_outcome_of(s, number)}}, {}, {}};
 }
@@ -106,12 +107,12 @@ decision<event> with_join_outcome(state s, node_number number, std::vector<event
 /// returns the reply to the joiner (`join_cluster` in cluster/node/joining.cpp).
 decided on(const state& s, const join& c) {
   if (auto refused = check_fields(c)) return *std::move(refused);
-  if (const auto* known = node_where(s, [&](const node& one) { return one.key == c.key; })) {
-    if (is_removed(*known)) return already_removed();
+  if (const auto* known = find_node_if(s, [&](const node& one) { return one.key == c.key; })) {
+    if (is_removed(*known)) return node_removed_problem();
     if (known->name != c.name)
       return problem{code::already_exists, "this data directory joined under another name"};
-    if (has_same_addresses(*known, c)) return with_join_outcome(s, known->number, {});
-    return with_join_outcome(
+    if (has_same_addresses(*known, c)) return decision_with_join_outcome(s, known->number, {});
+    return decision_with_join_outcome(
         s, known->number, {addresses_changed{known->number, c.region, c.address, c.http, c.admin}});
   }
   if (s.nodes.size() == nodes_max)
@@ -127,61 +128,62 @@ decided on(const state& s, const join& c) {
     events.push_back(founded{c.partitions});
   }
   const auto* lost =
-      node_where(s, [&](const node& one) { return one.name == c.name && !is_removed(one); });
+      find_node_if(s, [&](const node& one) { return one.name == c.name && !is_removed(one); });
   if (lost != nullptr && lost->number != c.replaces)
     return decision<event>{{}, {reply_bytes{packed(join_outcome{0, lost->number, 0, {}})}}, {}, {}};
   if (lost != nullptr) events.push_back(removed{lost->number});
   events.push_back(joined{s.next_number, c.key, c.name, c.region, c.address, c.http, c.admin});
-  return with_join_outcome(s, s.next_number, std::move(events));
+  return decision_with_join_outcome(s, s.next_number, std::move(events));
 }
 
 decided on(const state& s, const announce& c) {
   if (auto refused = check_fields(c)) return *std::move(refused);
-  const auto* known = node_of_number(s, c.number);
-  if (known == nullptr) return no_such_node();
+  const auto* known = find_node_by_number(s, c.number);
+  if (known == nullptr) return unknown_node_problem();
   if (known->key != c.key)
     return problem{code::forbidden, "this number belongs to another data directory"};
-  if (is_removed(*known)) return already_removed();
-  if (has_same_addresses(*known, c)) return events_only({});
-  return events_only({addresses_changed{c.number, c.region, c.address, c.http, c.admin}});
+  if (is_removed(*known)) return node_removed_problem();
+  if (has_same_addresses(*known, c)) return decision_with_empty_reply({});
+  return decision_with_empty_reply({addresses_changed{c.number, c.region, c.address, c.http,
+                                                      c.admin}});
 }
 
 decided on(const state& s, const drain& c) {
-  const auto* known = node_of_number(s, c.node);
-  if (known == nullptr) return no_such_node();
-  if (is_removed(*known)) return already_removed();
-  if (known->standing == node_standing::draining) return events_only({});
-  if (count_others_with(s, c.node, node_standing::active) == 0)
+  const auto* known = find_node_by_number(s, c.node);
+  if (known == nullptr) return unknown_node_problem();
+  if (is_removed(*known)) return node_removed_problem();
+  if (known->standing == node_standing::draining) return decision_with_empty_reply({});
+  if (count_other_nodes_with_standing(s, c.node, node_standing::active) == 0)
     return problem{code::invalid_transition, "no other node could take over"};
-  return events_only({drain_begun{c.node}});
+  return decision_with_empty_reply({drain_begun{c.node}});
 }
 
 decided on(const state& s, const cancel_drain& c) {
-  const auto* known = node_of_number(s, c.node);
-  if (known == nullptr) return no_such_node();
-  if (is_removed(*known)) return already_removed();
-  if (known->standing == node_standing::active) return events_only({});
-  return events_only({drain_cancelled{c.node}});
+  const auto* known = find_node_by_number(s, c.node);
+  if (known == nullptr) return unknown_node_problem();
+  if (is_removed(*known)) return node_removed_problem();
+  if (known->standing == node_standing::active) return decision_with_empty_reply({});
+  return decision_with_empty_reply({drain_cancelled{c.node}});
 }
 
 decided on(const state& s, const remove& c) {
-  const auto* known = node_of_number(s, c.node);
-  if (known == nullptr) return no_such_node();
-  if (is_removed(*known)) return events_only({});
+  const auto* known = find_node_by_number(s, c.node);
+  if (known == nullptr) return unknown_node_problem();
+  if (is_removed(*known)) return decision_with_empty_reply({});
   if (known->standing != node_standing::draining)
     return problem{code::invalid_transition, "a node must be drained before it can be removed"};
   if (holds_replica(s, c.node))
     return problem{code::invalid_transition, "this node still has replicas"};
-  return events_only({removed{c.node}});
+  return decision_with_empty_reply({removed{c.node}});
 }
 
 decided on(const state& s, const remove_dead& c) {
-  const auto* known = node_of_number(s, c.node);
-  if (known == nullptr) return no_such_node();
-  if (is_removed(*known)) return events_only({});
-  if (count_others_with(s, c.node, node_standing::active) == 0)
+  const auto* known = find_node_by_number(s, c.node);
+  if (known == nullptr) return unknown_node_problem();
+  if (is_removed(*known)) return decision_with_empty_reply({});
+  if (count_other_nodes_with_standing(s, c.node, node_standing::active) == 0)
     return problem{code::invalid_transition, "no other node could take over"};
-  return events_only({removed{c.node}});
+  return decision_with_empty_reply({removed{c.node}});
 }
 
 // -- decide: partitions ---------------------------------------------------------------------------
@@ -226,8 +228,8 @@ decided on(const state& s, const record_members& c) {
     if (!made.changed.empty() && made.changed.back().partition == one.partition) continue;
     made.changed.push_back(std::move(one));
   }
-  if (made.changed.empty()) return events_only({});
-  return events_only({std::move(made)});
+  if (made.changed.empty()) return decision_with_empty_reply({});
+  return decision_with_empty_reply({std::move(made)});
 }
 
 }  // namespace

@@ -37,12 +37,13 @@ inline constexpr std::size_t address_bytes_max = 300;
 
 struct node {
   node_number number = 0;
-  std::string name;  ///< as in its certificate; unique among nodes that were not removed
-  std::string key;   ///< a random secret that identifies its data directory
+  /// The name in the node's certificate; unique among nodes that were not removed.
+  std::string name;
+  std::string key;   ///< a random secret that identifies the node's data directory
   std::string region;
   std::string address;  ///< host:port where other nodes connect
-  std::string http;     ///< host:port of its public listener
-  std::string admin;    ///< host:port of its admin listener
+  std::string http;     ///< host:port of the node's public listener
+  std::string admin;    ///< host:port of the node's admin listener
   node_standing standing = node_standing::active;
 };
 RESALEHUB_DESCRIBE(node, number, name, key, region, address, http, admin, standing)
@@ -55,11 +56,12 @@ struct partition_members {
 RESALEHUB_DESCRIBE(partition_members, partition, members, index)
 
 struct state {
-  std::uint32_t partitions_count = 0;  ///< 0: no node has joined yet
+  std::uint32_t partitions_count = 0;  ///< number of partitions; 0 until the first node joins
   node_number next_number = 1;
-  std::vector<node> nodes;  ///< sorted by number
+  std::vector<node> nodes;  ///< all nodes that have ever joined, sorted by number
+  /// The members of each partition that has been recorded so far, sorted by partition.
   std::vector<partition_members>
-      partitions;  ///< sorted by partition; only those that were recorded
+      partitions;
   std::uint64_t version = 0;
 };
 RESALEHUB_DESCRIBE(state, partitions_count, next_number, nodes, partitions, version)
@@ -157,7 +159,8 @@ RESALEHUB_DESCRIBE(members_recorded, changed)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< reads the whole record; the reply is a packed `view`
+/// Reads the controller's record of all nodes and partitions; the reply is a packed `view`.
+struct read {};
 using query = std::variant<read>;
 RESALEHUB_DESCRIBE(read)
 
@@ -169,12 +172,14 @@ struct peer_node {
   std::string address;
 };
 struct join_outcome {
-  node_number number = 0;        ///< 0: the joiner has to repeat the command with `replaces`
+  /// The joining node's number; 0 if that node has to repeat its `join` with `replaces`.
+  node_number number = 0;
   node_number replaces = 0;      ///< the node that has the joiner's name
   std::uint32_t partitions = 0;  ///< number of partitions of the cluster
   std::vector<peer_node> peers;  ///< all other nodes that were not removed
 };
-struct node_summary {  ///< `node` without its key
+/// The record of a node without its secret key.
+struct node_summary {
   node_number number = 0;
   std::string name, region, address, http, admin;
   node_standing standing = node_standing::active;

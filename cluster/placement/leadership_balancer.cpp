@@ -9,7 +9,7 @@ namespace resalehub::placement {
 
 namespace {
 
-struct led_group {
+struct movable_leadership {
   const group_view* group = nullptr;
   std::vector<member_number> successors;  ///< voters on usable nodes that could take over at once
 };
@@ -18,7 +18,7 @@ struct node_leaderships {
   std::int64_t leaders = 0;
   std::uint64_t load = 0;
   /// Leaderships that another node could take, sorted by partition.
-  std::vector<led_group> movable;
+  std::vector<movable_leadership> movable;
 };
 
 class leadership_balancer {
@@ -28,10 +28,10 @@ class leadership_balancer {
       : view_(view), busy_(busy), actions_max_(actions_max) {
     for (const auto& node : view.nodes)
       if (node.usable()) nodes_.try_emplace(node.number);
-    for (const auto& group : view.groups) count_leadership(group);
+    for (const auto& group : view.groups) record_group_leader(group);
   }
 
-  std::vector<action> actions() {
+  std::vector<action> plan_leadership_moves() {
     move_off_leaving_nodes();
     while (balance_leader_count_once()) {
     }
@@ -40,19 +40,19 @@ class leadership_balancer {
   }
 
  private:
-  void count_leadership(const group_view& group) {
+  void record_group_leader(const group_view& group) {
     if (group.leader == 0) return;
-    const bool fixed = group.members.joint() || busy_.contains(group.partition);
+    const bool fixed = group.members.is_joint_consensus() || busy_.contains(group.partition);
     const auto found = nodes_.find(node_of(group.leader));
     if (found == nodes_.end()) {
       if (!fixed && must_lose_leaderships(node_of(group.leader)))
-        leaving_.push_back({&group, successors(group)});
+        leaving_.push_back({&group, possible_next_leaders(group)});
       return;
     }
     ++found->second.leaders;
     found->second.load += group.load;
     if (fixed || !group.members.learners.empty()) return;
-    if (auto able = successors(group); !able.empty())
+    if (auto able = possible_next_leaders(group); !able.empty())
       found->second.movable.push_back({&group, std::move(able)});
   }
 
@@ -63,7 +63,7 @@ class leadership_balancer {
     });
   }
 
-  std::vector<member_number> successors(const group_view& group) const {
+  std::vector<member_number> possible_next_leaders(const group_view& group) const {
     std::vector<member_number> able;
     for (const auto voter : group.members.voters)
       if (voter != group.leader && nodes_.contains(node_of(voter)) && group.has_caught_up(voter))
@@ -71,7 +71,7 @@ class leadership_balancer {
     return able;
   }
 
-  bool has_enough_actions() const { return actions_.size() >= actions_max_; }
+  bool is_at_action_limit() const { return actions_.size() >= actions_max_; }
 
   void add_leadership_move(const group_view& group, member_number successor) {
     actions_.push_back({group.partition, group.index, lead{successor}});
@@ -80,7 +80,7 @@ class leadership_balancer {
 
   void move_off_leaving_nodes() {
     for (const auto& one : leaving_) {
-      if (has_enough_actions()) return;
+      if (is_at_action_limit()) return;
       if (one.successors.empty()) continue;
       const auto fewest = std::min_element(
           one.successors.begin(), one.successors.end(), [&](member_number a, member_number b) {
@@ -93,17 +93,17 @@ class leadership_balancer {
   // -- equal numbers of leaders -------------------------------------------------------------------
 
   /// One step of a path between nodes: the leadership of one partition moves to the next node.
-  struct path_step {
+  struct leadership_path_step {
     node_number from = 0;
-    std::size_t at = 0;  ///< position in `movable` of the node `from`
+    std::size_t at = 0;  ///< index of the leadership in the giving node's `movable` list
     member_number successor = 0;
   };
-  using path_steps = std::map<node_number, path_step>;
+  using last_step_by_node = std::map<node_number, leadership_path_step>;
 
   /// Finds all nodes to which `start` can pass on one leadership, directly or along a path of other
   /// nodes. Returns the last step of the shortest path to each of them.
-  path_steps reached_from(node_number start) const {
-    path_steps reached{{start, {}}};
+  last_step_by_node find_leadership_paths_from(node_number start) const {
+    last_step_by_node reached{{start, {}}};
     std::deque<node_number> open{start};
     while (!open.empty()) {
       const auto here = open.front();
@@ -111,7 +111,8 @@ class leadership_balancer {
       const auto& movable = nodes_.at(here).movable;
       for (std::size_t i = 0; i < movable.size(); ++i)
         for (const auto successor : movable[i].successors)
-          if (reached.try_emplace(node_of(successor), path_step{here, i, successor}).second)
+          if (reached.try_emplace(node_of(successor),
+                                  leadership_path_step{here, i, successor}).second)
             open.push_back(node_of(successor));
     }
     return reached;
@@ -125,17 +126,19 @@ class leadership_balancer {
     for (const auto& [number, node] : nodes_) by_leaders.push_back({-node.leaders, number});
     std::sort(by_leaders.begin(), by_leaders.end());
     for (const auto& [negative, start] : by_leaders) {
-      const auto reached = reached_from(start);
+      const auto reached = find_leadership_paths_from(start);
       node_number least = start;
       for (const auto& [number, step] : reached)
         if (nodes_[number].leaders < nodes_[least].leaders) least = number;
-      if (-negative - nodes_[least].leaders >= 2) return shift_along_path(reached, start, least);
+      if (-negative - nodes_[least].leaders >= 2)
+        return move_leaderships_along_path(reached, start, least);
     }
     return false;
   }
 
-  bool shift_along_path(const path_steps& reached, node_number start, node_number end) {
-    std::vector<path_step> path;
+  bool move_leaderships_along_path(const last_step_by_node& reached, node_number start,
+                                   node_number end) {
+    std::vector<leadership_path_step> path;
     for (auto at = end; at != start; at = reached.at(at).from) path.push_back(reached.at(at));
     if (actions_.size() + path.size() > actions_max_) return false;
     for (const auto& step : path) {
@@ -151,7 +154,7 @@ class leadership_balancer {
 
   using groups_by_load = std::vector<std::pair<std::uint64_t, const group_view*>>;
 
-  static member_number successor_on(const led_group& one, node_number node) {
+  static member_number successor_on_node(const movable_leadership& one, node_number node) {
     const auto found =
         std::find_if(one.successors.begin(), one.successors.end(),
                      [&](member_number successor) { return node_of(successor) == node; });
@@ -161,7 +164,7 @@ class leadership_balancer {
   groups_by_load groups_movable_between(node_number from, node_number to) const {
     groups_by_load found;
     for (const auto& one : nodes_.at(from).movable)
-      if (successor_on(one, to) != 0) found.push_back({one.group->load, one.group});
+      if (successor_on_node(one, to) != 0) found.push_back({one.group->load, one.group});
     std::stable_sort(found.begin(), found.end(),
                      [](const auto& a, const auto& b) { return a.first < b.first; });
     return found;
@@ -182,15 +185,15 @@ class leadership_balancer {
     std::vector<std::pair<std::uint64_t, pair_of_nodes>> apart;
     for (const auto& [most, busy] : by_load)
       for (const auto& [least, idle] : by_load)
-        if (least < most && is_skewed(most - least, sum))
+        if (least < most && is_load_gap_too_large(most - least, sum))
           apart.push_back({most - least, {busy, idle}});
     std::stable_sort(apart.begin(), apart.end(),
                      [](const auto& a, const auto& b) { return a.first > b.first; });
     for (const auto& [difference, nodes] : apart)
-      if (swap_between(nodes.first, nodes.second, difference)) return;
+      if (swap_leaderships_between(nodes.first, nodes.second, difference)) return;
   }
 
-  bool is_skewed(std::uint64_t difference, std::uint64_t sum) const {
+  bool is_load_gap_too_large(std::uint64_t difference, std::uint64_t sum) const {
     const auto& options = view_.options;
     return difference >= options.load_skew_min &&
            difference * 100 * nodes_.size() > sum * options.load_skew_percent;
@@ -199,7 +202,7 @@ class leadership_balancer {
   /// Swaps a busy leadership for an idle one, so that the loads of the two nodes become as equal as
   /// possible. For each busy group, the best partner is the group whose load is lower by half of
   /// the difference, so only its two neighbours in the sorted list are compared.
-  bool swap_between(node_number busiest, node_number idlest, std::uint64_t difference) {
+  bool swap_leaderships_between(node_number busiest, node_number idlest, std::uint64_t difference) {
     const auto hot = groups_movable_between(busiest, idlest);
     const auto cold = groups_movable_between(idlest, busiest);
     const group_view* given = nullptr;
@@ -222,16 +225,16 @@ class leadership_balancer {
       }
     }
     if (given == nullptr) return false;
-    add_leadership_move(*given, successor_on({given, successors(*given)}, idlest));
-    add_leadership_move(*taken, successor_on({taken, successors(*taken)}, busiest));
+    add_leadership_move(*given, successor_on_node({given, possible_next_leaders(*given)}, idlest));
+    add_leadership_move(*taken, successor_on_node({taken, possible_next_leaders(*taken)}, busiest));
     return true;
   }
 
   const cluster_view& view_;
   const std::set<partition_number>& busy_;
   std::size_t actions_max_;
-  std::map<node_number, node_leaderships> nodes_;  ///< by node number; contains only usable nodes
-  std::vector<led_group> leaving_;  ///< groups led by nodes that have to lose their leaderships
+  std::map<node_number, node_leaderships> nodes_;  ///< the leaderships of each usable node
+  std::vector<movable_leadership> leaving_;  ///< leaderships that their nodes have to give up
   std::vector<action> actions_;
 };
 
@@ -240,7 +243,7 @@ class leadership_balancer {
 std::vector<action> balance_leaderships(const cluster_view& view,
                                         const std::set<partition_number>& busy,
                                         std::size_t actions_max) {
-  return leadership_balancer{view, busy, actions_max}.actions();
+  return leadership_balancer{view, busy, actions_max}.plan_leadership_moves();
 }
 
 }  // namespace resalehub::placement

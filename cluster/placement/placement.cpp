@@ -39,24 +39,26 @@ struct node_usage {
 struct group_assessment {
   members keep;     ///< voters that may stay
   members leaving;  ///< voters on draining and removed nodes
-  members dead;     ///< voters on active nodes that are dead
+  members dead;     ///< voters on nodes that should be active but have stopped reporting
   members useful;   ///< learners that could become voters, the best first
   bool useless_learners = false;
   std::size_t missing = 0;  ///< number of voters to add
 
-  bool only_kept() const { return leaving.empty() && dead.empty(); }
-  bool complete(std::size_t replication) const { return keep.size() == replication && only_kept(); }
+  bool has_no_leaving_or_dead_voters() const { return leaving.empty() && dead.empty(); }
+  bool has_exactly_wanted_voters(std::size_t replication) const {
+    return keep.size() == replication && has_no_leaving_or_dead_voters();
+  }
 };
 
 members concatenate(members a, const members& b) {
   a.insert(a.end(), b.begin(), b.end());
   return a;
 }
-members without(members all, member_number one) {
+members without_member(members all, member_number one) {
   std::erase(all, one);
   return all;
 }
-members first_of(const members& all, std::size_t count) {
+members first_n_members(const members& all, std::size_t count) {
   return {all.begin(), all.begin() + static_cast<std::ptrdiff_t>(std::min(count, all.size()))};
 }
 
@@ -67,18 +69,18 @@ class placement_planner {
       usage_by_node_.try_emplace(node.number, node_usage{node, 0});
     for (const auto& group : view.groups) {
       for (const auto member : concatenate(group.members.voters, group.members.learners))
-        ++usage_of(member).replicas;
-      usage_of(group.leader);
+        ++node_usage_of(member).replicas;
+      node_usage_of(group.leader);
       for (const auto learner : group.members.learners)
         if (group.leader != 0 && usable(learner) && !group.has_caught_up(learner))
           ++learners_catching_up_;
     }
   }
 
-  std::vector<action> actions() {
+  std::vector<action> plan_actions() {
     for (const auto& group : view_.groups)
-      if (may_change(group)) finish_or_grow(group, assess_group(group));
-    for (const auto* group : complete_groups_) spread(*group);
+      if (may_change_members(group)) plan_membership_change(group, assess_group(group));
+    for (const auto* group : complete_groups_) spread_voters_over_regions(*group);
     balance_replicas();
     std::stable_sort(prioritized_actions_.begin(), prioritized_actions_.end(),
                      [](const auto& a, const auto& b) { return a.first < b.first; });
@@ -99,14 +101,14 @@ class placement_planner {
 
   /// Returns the usage of the member's node. A node that the controller does not list counts as
   /// removed.
-  node_usage& usage_of(member_number member) {
+  node_usage& node_usage_of(member_number member) {
     const node_view unknown{node_of(member), {}, node_standing::removed};
     return usage_by_node_.try_emplace(node_of(member), node_usage{unknown, 0}).first->second;
   }
-  const node_view& node_with(member_number member) const {
+  const node_view& node_hosting(member_number member) const {
     return usage_by_node_.at(node_of(member)).node;
   }
-  bool usable(member_number member) const { return node_with(member).usable(); }
+  bool usable(member_number member) const { return node_hosting(member).usable(); }
 
   /// Returns true if a majority of `voters` is alive, so that they can commit a change.
   static bool has_active_majority(const group_view& group, const members& voters) {
@@ -115,9 +117,9 @@ class placement_planner {
     return static_cast<std::size_t>(alive) > voters.size() / 2;
   }
 
-  bool may_change(const group_view& group) const {
-    return !group.members.joint() && group.members.is_voter(group.leader) &&
-           node_with(group.leader).reachable && has_active_majority(group, group.members.voters);
+  bool may_change_members(const group_view& group) const {
+    return !group.members.is_joint_consensus() && group.members.is_voter(group.leader) &&
+           node_hosting(group.leader).reachable && has_active_majority(group, group.members.voters);
   }
 
   /// Returns the number of pairs of members in the same region: 0 is the best spread.
@@ -125,11 +127,11 @@ class placement_planner {
     std::size_t pairs = 0;
     for (std::size_t i = 0; i < all.size(); ++i)
       for (std::size_t k = 0; k < i; ++k)
-        if (node_with(all[i]).region == node_with(all[k]).region) ++pairs;
+        if (node_hosting(all[i]).region == node_hosting(all[k]).region) ++pairs;
     return pairs;
   }
 
-  static bool on_node(const members& all, node_number node) {
+  static bool has_member_on_node(const members& all, node_number node) {
     return std::any_of(all.begin(), all.end(),
                        [&](member_number member) { return node_of(member) == node; });
   }
@@ -137,17 +139,18 @@ class placement_planner {
   group_assessment assess_group(const group_view& group) {
     group_assessment s;
     for (const auto voter : group.members.voters) {
-      const auto& node = node_with(voter);
+      const auto& node = node_hosting(voter);
       const bool active = node.standing == node_standing::active;
       (!active ? s.leaving : node.dead ? s.dead : s.keep).push_back(voter);
     }
     for (const auto learner : group.members.learners) {
-      const bool only_one_there = !on_node(concatenate(s.keep, s.useful), node_of(learner));
+      const bool only_one_there =
+          !has_member_on_node(concatenate(s.keep, s.useful), node_of(learner));
       if (usable(learner) && only_one_there) {
         s.useful.push_back(learner);
       } else {
         s.useless_learners = true;
-        --usage_of(learner).replicas;
+        --node_usage_of(learner).replicas;
       }
     }
     std::stable_sort(s.useful.begin(), s.useful.end(), [&](member_number a, member_number b) {
@@ -156,7 +159,7 @@ class placement_planner {
     });
     std::size_t voters_possible = s.keep.size();
     for (const auto& [number, usage] : usage_by_node_)
-      if (usage.node.usable() && !on_node(s.keep, number)) ++voters_possible;
+      if (usage.node.usable() && !has_member_on_node(s.keep, number)) ++voters_possible;
     const auto wanted = std::min(options_.replication, voters_possible);
     s.missing = wanted - std::min(wanted, s.keep.size());
     return s;
@@ -164,33 +167,34 @@ class placement_planner {
 
   // -- what a group needs -------------------------------------------------------------------------
 
-  void finish_or_grow(const group_view& group, const group_assessment& s) {
-    const bool moves = s.complete(options_.replication) && !s.useful.empty();
+  void plan_membership_change(const group_view& group, const group_assessment& s) {
+    const bool moves = s.has_exactly_wanted_voters(options_.replication) && !s.useful.empty();
     const auto needed = moves ? 1 : s.missing;
     if (s.useless_learners || s.useful.size() > needed) {
-      for (std::size_t i = needed; i < s.useful.size(); ++i) --usage_of(s.useful[i]).replicas;
-      return propose_members(group, group.members.voters, first_of(s.useful, needed));
+      for (std::size_t i = needed; i < s.useful.size(); ++i) --node_usage_of(s.useful[i]).replicas;
+      return propose_members(group, group.members.voters, first_n_members(s.useful, needed));
     }
-    if (moves) return finish_move(group, s);
-    if (s.missing > 0) return grow(group, s);
-    shrink(group, s);
+    if (moves) return finish_replica_move(group, s);
+    if (s.missing > 0) return add_missing_voters(group, s);
+    remove_surplus_voters(group, s);
   }
 
-  void grow(const group_view& group, const group_assessment& s) {
+  void add_missing_voters(const group_view& group, const group_assessment& s) {
     members ready;
     for (const auto learner : s.useful)
       if (group.has_caught_up(learner)) ready.push_back(learner);
     // Promote all missing voters at once: a group of two voters would stop if either of them
     // failed.
     if (ready.size() == s.missing)
-      return propose_members(group, with_dead_voters(concatenate(s.keep, ready), s), {});
-    if (!ready.empty() && replace_lost(group, s, ready)) return;
+      return propose_members(group, fill_up_with_dead_voters(concatenate(s.keep, ready), s), {});
+    if (!ready.empty() && replace_unresponsive_voters(group, s, ready)) return;
     if (s.useful.size() < s.missing) add_best_learner(group, s);
   }
 
   /// Promotes the learners that are ready, in place of voters that do not answer, without waiting
   /// for the other learners. Returns false if that is not possible.
-  bool replace_lost(const group_view& group, const group_assessment& s, const members& ready) {
+  bool replace_unresponsive_voters(const group_view& group, const group_assessment& s,
+                                   const members& ready) {
     auto others = concatenate(s.leaving, s.dead);
     std::stable_sort(others.begin(), others.end(), [&](member_number a, member_number b) {
       return group.is_active(a) > group.is_active(b);
@@ -216,30 +220,32 @@ class placement_planner {
           one.replicas, one.node.number};
     };
     for (const auto& [number, usage] : usage_by_node_) {
-      if (!usage.node.usable() || on_node(present, number)) continue;
+      if (!usage.node.usable() || has_member_on_node(present, number)) continue;
       if (best == nullptr || cost(usage) < cost(*best)) best = &usage;
     }
-    if (best != nullptr) add(group, best->node.number, action_priority::grow);
+    if (best != nullptr) plan_new_learner(group, best->node.number, action_priority::grow);
   }
 
-  void shrink(const group_view& group, const group_assessment& s) {
+  void remove_surplus_voters(const group_view& group, const group_assessment& s) {
     if (s.keep.size() > options_.replication)
-      return propose_members(group, without(s.keep, member_to_remove(s.keep)), {});
-    if (s.complete(options_.replication)) complete_groups_.push_back(&group);
-    if (!s.only_kept()) propose_members(group, with_dead_voters(s.keep, s), {});
+      return propose_members(group, without_member(s.keep, member_to_remove(s.keep)), {});
+    if (s.has_exactly_wanted_voters(options_.replication)) complete_groups_.push_back(&group);
+    if (!s.has_no_leaving_or_dead_voters())
+      propose_members(group, fill_up_with_dead_voters(s.keep, s), {});
   }
 
   /// Returns `voters` and as many dead voters as the group still needs. A dead voter without a
   /// replacement stays a member, because its node may come back.
-  members with_dead_voters(const members& voters, const group_assessment& s) const {
-    return concatenate(voters, first_of(s.dead, options_.replication - voters.size()));
+  members fill_up_with_dead_voters(const members& voters, const group_assessment& s) const {
+    return concatenate(voters, first_n_members(s.dead, options_.replication - voters.size()));
   }
 
   /// Returns the member to remove: the one that leaves the best spread over regions, then the one
   /// on the node with the most replicas.
   member_number member_to_remove(const members& all) {
     const auto cost = [&](member_number one) {
-      return std::tuple{count_same_region_pairs(without(all, one)), -usage_of(one).replicas};
+      return std::tuple{count_same_region_pairs(without_member(all, one)),
+                        -node_usage_of(one).replicas};
     };
     return *std::min_element(all.begin(), all.end(),
                              [&](member_number a, member_number b) { return cost(a) < cost(b); });
@@ -248,53 +254,54 @@ class placement_planner {
   /// Ends the move of a replica to another node. The group has enough voters and one learner, so
   /// one member is removed. That may be the learner itself if the cluster has changed since the
   /// move began.
-  void finish_move(const group_view& group, const group_assessment& s) {
+  void finish_replica_move(const group_view& group, const group_assessment& s) {
     const auto newcomer = s.useful.front();
     const auto out = member_to_remove(concatenate(s.keep, {newcomer}));
-    --usage_of(out).replicas;
+    --node_usage_of(out).replicas;
     if (out == newcomer) return propose_members(group, group.members.voters, {});
     moving_.insert({node_of(out), node_of(newcomer)});
     const bool all_here = std::all_of(s.keep.begin(), s.keep.end(),
                                       [&](member_number voter) { return group.is_active(voter); });
     if (all_here && group.has_caught_up(newcomer))
-      propose_members(group, concatenate(without(s.keep, out), {newcomer}), {});
+      propose_members(group, concatenate(without_member(s.keep, out), {newcomer}), {});
   }
 
   // -- balance between nodes ----------------------------------------------------------------------
 
-  bool may_move(const group_view& group) const {
+  bool may_move_replica(const group_view& group) const {
     return !moved_.contains(group.partition) && learners_catching_up_ < options_.learners_max &&
            std::all_of(
                group.members.voters.begin(), group.members.voters.end(),
                [&](member_number voter) { return usable(voter) && group.is_active(voter); });
   }
 
-  void move(const group_view& group, member_number from, node_number to, action_priority why) {
-    --usage_of(from).replicas;
+  void start_replica_move(const group_view& group, member_number from, node_number to,
+                          action_priority why) {
+    --node_usage_of(from).replicas;
     moving_.insert({node_of(from), to});
     moved_.insert(group.partition);
-    add(group, to, why);
+    plan_new_learner(group, to, why);
   }
 
-  void spread(const group_view& group) {
+  void spread_voters_over_regions(const group_view& group) {
     const auto& voters = group.members.voters;
-    if (!may_move(group) || count_same_region_pairs(voters) == 0) return;
+    if (!may_move_replica(group) || count_same_region_pairs(voters) == 0) return;
     // A possible move: number of pairs of members in the same region after it, replicas on the new
     // node, the new node, the member to remove. The smallest tuple is the best move.
     using candidate = std::tuple<std::size_t, std::int64_t, node_number, member_number>;
     candidate best{count_same_region_pairs(voters), 0, 0, 0};
     for (const auto& [number, usage] : usage_by_node_) {
-      if (!usage.node.usable() || on_node(voters, number)) continue;
+      if (!usage.node.usable() || has_member_on_node(voters, number)) continue;
       const auto all = concatenate(voters, {make_member_number(number, 0)});
       const auto out = member_to_remove(all);
       if (moving_.contains({node_of(out), number})) continue;
-      const auto left = count_same_region_pairs(without(all, out));
+      const auto left = count_same_region_pairs(without_member(all, out));
       if (left < std::get<0>(best) ||
           (std::get<2>(best) != 0 && candidate{left, usage.replicas, number, out} < best))
         best = {left, usage.replicas, number, out};
     }
     const auto [left, replicas, to, out] = best;
-    if (to != 0) move(group, out, to, action_priority::spread);
+    if (to != 0) start_replica_move(group, out, to, action_priority::spread);
   }
 
   void balance_replicas() {
@@ -316,29 +323,33 @@ class placement_planner {
       return;
     for (const auto* group : complete_groups_) {
       const auto& voters = group->members.voters;
-      if (!on_node(voters, from) || on_node(voters, to) || !may_move(*group)) continue;
+      if (!has_member_on_node(voters, from) || has_member_on_node(voters, to) ||
+          !may_move_replica(*group))
+        continue;
       const auto out = *std::find_if(voters.begin(), voters.end(),
                                      [&](member_number voter) { return node_of(voter) == from; });
-      if (count_same_region_pairs(concatenate(without(voters, out), {make_member_number(to, 0)})) >
+      if (count_same_region_pairs(concatenate(without_member(voters, out),
+                                              {make_member_number(to, 0)})) >
           count_same_region_pairs(voters))
         continue;
-      return move(*group, out, to, action_priority::even);
+      return start_replica_move(*group, out, to, action_priority::even);
     }
   }
 
   // -- actions ------------------------------------------------------------------------------------
 
-  void add(const group_view& group, node_number node, action_priority why) {
+  void plan_new_learner(const group_view& group, node_number node, action_priority why) {
     if (learners_catching_up_ >= options_.learners_max) return;
     ++learners_catching_up_;
     ++usage_by_node_[node].replicas;
     prioritized_actions_.push_back({why, {group.partition, group.index, add_learner{node}}});
   }
 
-  /// If the leader is not among `voters`, it first transfers its leadership to one of them.
+  /// Plans a change of the group's members. If the leader is not among `voters`, it first transfers
+  /// its leadership to one of them.
   void propose_members(const group_view& group, members voters, members learners) {
     if (std::find(voters.begin(), voters.end(), group.leader) == voters.end()) {
-      if (const auto successor = successor_among(group, voters); successor != 0) {
+      if (const auto successor = choose_next_leader(group, voters); successor != 0) {
         prioritized_actions_.push_back(
             {action_priority::finish, {group.partition, group.index, lead{successor}}});
         return;
@@ -356,7 +367,7 @@ class placement_planner {
          {group.partition, group.index, set_members{std::move(voters), std::move(learners)}}});
   }
 
-  member_number successor_among(const group_view& group, const members& voters) const {
+  member_number choose_next_leader(const group_view& group, const members& voters) const {
     for (const auto voter : voters)
       if (group.members.is_voter(voter) && usable(voter) && group.has_caught_up(voter))
         return voter;
@@ -377,7 +388,7 @@ class placement_planner {
 }  // namespace
 
 std::vector<action> next_actions(const cluster_view& view) {
-  return placement_planner{view}.actions();
+  return placement_planner{view}.plan_actions();
 }
 
 }  // namespace resalehub::placement

@@ -1,8 +1,8 @@
 #pragma once
 /// Decides which nodes hold and lead which partitions. `next_actions` is a pure function: it gets
 /// the state of the cluster and returns the next few changes. The node that leads partition 0 calls
-/// it every few ticks (controller_actor::run_cluster) and sends the actions to the partitions'
-/// leaders. A balanced cluster gets no actions.
+/// it every few ticks (controller_actor::run_placement_round) and sends the actions to the
+/// partitions' leaders. A balanced cluster gets no actions.
 ///
 /// An action contains the index of the membership for which it was decided. The leader ignores the
 /// action if the members have changed since; the next round then decides again. No action ever
@@ -32,9 +32,11 @@ struct node_view {
   node_number number = 0;
   std::string region;
   node_standing standing = node_standing::active;
-  bool reachable = false;  ///< it reported within `cluster.failure_ms`
-  bool dead = false;       ///< it did not report for `cluster.replace_after_ms`
-  bool disk_low = false;   ///< it keeps its replicas, but should lead nothing and get no new ones
+  bool reachable = false;  ///< the node reported within `cluster.failure_ms`
+  bool dead = false;       ///< the node did not report for `cluster.replace_after_ms`
+  /// The node is short of disk space: it keeps its replicas, but should lead nothing and get no new
+  /// replicas.
+  bool disk_low = false;
 
   bool usable() const {
     return standing == node_standing::active && reachable && !dead && !disk_low;
@@ -44,27 +46,30 @@ struct node_view {
 /// A leader's information about another member.
 struct member_view {
   member_number member = 0;
-  bool active = false;     ///< it answers the leader
-  bool caught_up = false;  ///< its log nearly reaches the end of the leader's
+  bool active = false;     ///< the member responds to the leader
+  bool caught_up = false;  ///< the member has nearly all of the leader's log
 };
 
 struct group_view {
   partition_number partition = 0;
   membership members;
-  member_number leader = 0;           ///< 0: unknown; the group then gets no actions
+  /// The group's leader; 0 if it is unknown, and then no actions are planned for the group.
+  member_number leader = 0;
   std::uint64_t index = 0;            ///< index of the log entry that set `members`
   std::vector<member_view> progress;  ///< the progress of each member except the leader
   std::uint64_t load = 0;             ///< requests since the leader's last report
 
-  bool is_active(member_number member) const;  ///< also true for the leader
-  /// True if it is also active; always true for the leader.
+  /// Returns true if the member responds to the leader, or is the leader.
+  bool is_active(member_number member) const;
+  /// Returns true if the member responds and has nearly all of the log, or is the leader.
   bool has_caught_up(member_number member) const;
 };
 
 struct placement_options {
-  std::size_t replication;        ///< voters of each group
+  std::size_t replication;        ///< wanted number of voters in each Raft group
   std::size_t actions_max = 16;   ///< limit on the actions that one call returns
-  std::size_t learners_max = 16;  ///< learners without a complete copy, in the whole cluster
+  /// Limit on the learners that are catching up at the same time, in the whole cluster.
+  std::size_t learners_max = 16;
   /// Leaderships are swapped only if the loads of two nodes differ by more than this percentage of
   /// the mean load.
   std::uint64_t load_skew_percent = 25;

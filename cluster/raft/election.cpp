@@ -12,7 +12,7 @@ std::uint64_t voter_position(member_number member, const membership& members) {
 
 }  // namespace
 
-int election_timeout_ticks(const election_setting& at, const membership& members,
+int election_timeout_ticks(const election_timeout_inputs& at, const membership& members,
                            std::uint64_t random) {
   const auto ticks = static_cast<std::uint64_t>(at.election_ticks);
   const bool follows =

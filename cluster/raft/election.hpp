@@ -12,16 +12,16 @@
 
 namespace resalehub {
 
-struct election_setting {
+struct election_timeout_inputs {
   std::uint64_t group;
   member_number self;
-  member_number leader;  ///< 0: unknown
+  member_number leader;  ///< the current leader; 0 if it is unknown
   int election_ticks;
 };
 
-/// Returns a value in [election_ticks, 2 * election_ticks). Without a known leader it depends only
-/// on `random`, which may be any number.
-int election_timeout_ticks(const election_setting& at, const membership& members,
+/// Returns the election timeout in ticks, in [election_ticks, 2 * election_ticks). Without a known
+/// leader it depends only on `random`, which may be any number.
+int election_timeout_ticks(const election_timeout_inputs& at, const membership& members,
                            std::uint64_t random);
 
 }  // namespace resalehub

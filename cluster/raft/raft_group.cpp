@@ -25,18 +25,18 @@ constexpr std::uint64_t inflight_messages_max = 256;
 static_assert(std::endian::native == std::endian::little,
               "integers are copied as they are in memory");
 
-class layout_writer {
+class raft_ffi_writer {
  public:
   template <class T>
-  layout_writer& put(T value) {
+  raft_ffi_writer& put(T value) {
     bytes_.append(reinterpret_cast<const char*>(&value), sizeof value);
     return *this;
   }
-  layout_writer& put_count(std::size_t count) {
+  raft_ffi_writer& put_count(std::size_t count) {
     check(count <= UINT32_MAX, "a count of the raft interface fits 32 bits");
     return put(static_cast<std::uint32_t>(count));
   }
-  layout_writer& put_sized(std::string_view value) {
+  raft_ffi_writer& put_length_prefixed(std::string_view value) {
     put_count(value.size());
     bytes_.append(value);
     return *this;
@@ -47,9 +47,9 @@ class layout_writer {
   std::string bytes_;
 };
 
-class layout_reader {
+class raft_ffi_reader {
  public:
-  layout_reader(const std::uint8_t* bytes, std::size_t size)
+  raft_ffi_reader(const std::uint8_t* bytes, std::size_t size)
       : rest_(reinterpret_cast<const char*>(bytes), size) {}
 
   template <class T>
@@ -58,7 +58,7 @@ class layout_reader {
     std::memcpy(&value, take_bytes(sizeof value).data(), sizeof value);
     return value;
   }
-  std::string_view take_sized() { return take_bytes(take<std::uint32_t>()); }
+  std::string_view take_length_prefixed() { return take_bytes(take<std::uint32_t>()); }
 
  private:
   std::string_view take_bytes(std::size_t size) {
@@ -75,14 +75,14 @@ const std::uint8_t* as_bytes(std::string_view text) {
   return reinterpret_cast<const std::uint8_t*>(text.data());
 }
 
-void put_members(layout_writer& into, const membership& members) {
+void put_members(raft_ffi_writer& into, const membership& members) {
   for (const auto* list : {&members.voters, &members.learners, &members.outgoing}) {
     into.put_count(list->size());
     for (const auto member : *list) into.put(member);
   }
 }
 
-membership take_members(layout_reader& from) {
+membership take_members(raft_ffi_reader& from) {
   membership members;
   for (auto* list : {&members.voters, &members.learners, &members.outgoing}) {
     list->resize(from.take<std::uint32_t>());
@@ -91,9 +91,9 @@ membership take_members(layout_reader& from) {
   return members;
 }
 
-std::string encode_start(const raft_group_options& options, const stored_log& stored,
+std::string encode_start_arguments(const raft_group_options& options, const stored_log& stored,
                          std::uint64_t applied) {
-  layout_writer into;
+  raft_ffi_writer into;
   into.put(options.member)
       .put(static_cast<std::uint64_t>(options.timing.election_ticks))
       .put(static_cast<std::uint64_t>(options.timing.heartbeat_ticks))
@@ -108,18 +108,19 @@ std::string encode_start(const raft_group_options& options, const stored_log& st
   put_members(into, options.members);
   into.put_count(stored.entries.size());
   for (const auto& entry : stored.entries)
-    into.put(entry.term).put(entry.type).put_sized(entry.data ? *entry.data : std::string_view());
+    into.put(entry.term).put(entry.type).put_length_prefixed(
+        entry.data ? *entry.data : std::string_view());
   return into.bytes();
 }
 
 // -- the group -----------------------------------------------------------------------------------
 
-struct core_deleter {
+struct raft_rs_handle_deleter {
   void operator()(resalehub_raft_group* core) const { resalehub_raft_free(core); }
 };
-using core_pointer = std::unique_ptr<resalehub_raft_group, core_deleter>;
+using raft_rs_handle = std::unique_ptr<resalehub_raft_group, raft_rs_handle_deleter>;
 
-std::string failure_of(const resalehub_raft_group* core) {
+std::string raft_failure_text(const resalehub_raft_group* core) {
   std::size_t size = 0;
   const auto* text = resalehub_raft_failure(core, &size);
   return {reinterpret_cast<const char*>(text), size};
@@ -127,19 +128,20 @@ std::string failure_of(const resalehub_raft_group* core) {
 
 class raft_rs_group final : public raft_group {
  public:
-  raft_rs_group(core_pointer core, const raft_group_options& options)
+  raft_rs_group(raft_rs_handle core, const raft_group_options& options)
       : core_(std::move(core)),
         election_ticks_(options.timing.election_ticks),
         uncommitted_bytes_max_(options.uncommitted_bytes_max) {
-    // The default until the caller sets a value. It differs between the members of a group and
-    // between the groups of a node, so that their elections do not start at the same time.
+    // Set a default election timeout, which holds until the caller sets a value. It differs between
+    // the members of a group and between the groups of a node, so that their elections do not start
+    // at the same time.
     set_election_ticks(election_ticks_ +
                        static_cast<int>((options.member + options.group) % election_ticks_));
   }
 
   /// Keeps the stored entries that are not applied yet in memory, because raft-rs reports committed
   /// entries only by their indexes.
-  void restore(const stored_log& stored, std::uint64_t applied) {
+  void restore_unapplied_entries(const stored_log& stored, std::uint64_t applied) {
     for (auto entry : stored.entries) {
       if (entry.index <= applied) continue;
       if (!entry.data) entry.data = std::make_shared<const std::string>();
@@ -163,7 +165,7 @@ class raft_rs_group final : public raft_group {
   }
 
   bool change_members(const membership& wanted) override {
-    layout_writer into;
+    raft_ffi_writer into;
     put_members(into, wanted);
     const auto& bytes = into.bytes();
     return resalehub_raft_change_members(core_.get(), as_bytes(bytes), bytes.size()) != 0;
@@ -194,14 +196,14 @@ class raft_rs_group final : public raft_group {
     const auto* bytes = resalehub_raft_take_ready(core_.get(), &size);
     if (size == 0) return ready;
     proposed_bytes_ = 0;
-    layout_reader from(bytes, size);
+    raft_ffi_reader from(bytes, size);
     read_state(from, ready);
     const auto committed_first = from.take<std::uint64_t>();
     const auto committed_count = from.take<std::uint64_t>();
     read_entries(from, ready);
     take_committed(committed_first, committed_count, ready.committed);
     read_messages(from, ready);
-    read_reads(from, ready);
+    decode_read_confirmations(from, ready);
     if (from.take<std::uint8_t>() != 0) ready.members = take_members(from);
     ready.need_snapshot.resize(from.take<std::uint32_t>());
     for (auto& member : ready.need_snapshot) member = from.take<member_number>();
@@ -230,7 +232,7 @@ class raft_rs_group final : public raft_group {
     std::size_t size = 0;
     const auto* bytes = resalehub_raft_members(core_.get(), &size);
     if (size == 0) return {};
-    layout_reader from(bytes, size);
+    raft_ffi_reader from(bytes, size);
     return take_members(from);
   }
   std::vector<member_progress> progress() const override {
@@ -238,7 +240,7 @@ class raft_rs_group final : public raft_group {
     const auto* bytes = resalehub_raft_progress(core_.get(), &size);
     std::vector<member_progress> others;
     if (size == 0) return others;
-    layout_reader from(bytes, size);
+    raft_ffi_reader from(bytes, size);
     others.resize(from.take<std::uint32_t>());
     for (auto& other : others) {
       other.member = from.take<member_number>();
@@ -250,12 +252,12 @@ class raft_rs_group final : public raft_group {
   }
   std::uint64_t log_bytes() const override { return resalehub_raft_log_bytes(core_.get()); }
   const std::string& failure() const override {
-    if (failure_.empty()) failure_ = failure_of(core_.get());
+    if (failure_.empty()) failure_ = raft_failure_text(core_.get());
     return failure_;
   }
 
  private:
-  static void read_state(layout_reader& from, raft_ready& ready) {
+  static void read_state(raft_ffi_reader& from, raft_ready& ready) {
     ready.number = from.take<std::uint64_t>();
     ready.must_persist = ready.number != 0;
     ready.term = from.take<std::uint64_t>();
@@ -269,7 +271,7 @@ class raft_rs_group final : public raft_group {
     hard.commit = from.take<std::uint64_t>();
   }
 
-  void read_entries(layout_reader& from, raft_ready& ready) {
+  void read_entries(raft_ffi_reader& from, raft_ready& ready) {
     const auto count = from.take<std::uint32_t>();
     ready.entries.reserve(count);
     for (std::uint32_t i = 0; i < count; ++i) {
@@ -277,22 +279,22 @@ class raft_rs_group final : public raft_group {
       entry.index = from.take<std::uint64_t>();
       entry.term = from.take<std::uint64_t>();
       entry.type = from.take<std::uint8_t>();
-      entry.data = std::make_shared<const std::string>(from.take_sized());
+      entry.data = std::make_shared<const std::string>(from.take_length_prefixed());
       track_uncommitted(entry);
       ready.entries.push_back(std::move(entry));
     }
   }
 
-  static void read_messages(layout_reader& from, raft_ready& ready) {
+  static void read_messages(raft_ffi_reader& from, raft_ready& ready) {
     const auto count = from.take<std::uint32_t>();
     ready.messages.reserve(count);
     for (std::uint32_t i = 0; i < count; ++i) {
       const auto to = from.take<std::uint64_t>();
-      ready.messages.push_back({to, std::string(from.take_sized())});
+      ready.messages.push_back({to, std::string(from.take_length_prefixed())});
     }
   }
 
-  static void read_reads(layout_reader& from, raft_ready& ready) {
+  static void decode_read_confirmations(raft_ffi_reader& from, raft_ready& ready) {
     const auto count = from.take<std::uint32_t>();
     for (std::uint32_t i = 0; i < count; ++i) {
       const auto index = from.take<std::uint64_t>();
@@ -300,8 +302,8 @@ class raft_rs_group final : public raft_group {
     }
   }
 
-  /// Adds an entry. An entry of a new leader replaces the stored one at its index and all later
-  /// ones.
+  /// Keeps an entry in memory until it is committed. An entry of a new leader replaces the stored
+  /// one at its index and all later ones.
   void track_uncommitted(const log_entry& entry) {
     while (!uncommitted_.empty() && uncommitted_.back().index >= entry.index) {
       uncommitted_bytes_ -= uncommitted_.back().data->size();
@@ -323,7 +325,7 @@ class raft_rs_group final : public raft_group {
     }
   }
 
-  core_pointer core_;
+  raft_rs_handle core_;
   int election_ticks_;
   std::uint64_t uncommitted_bytes_max_;
   /// Entries that were returned for storing, but not yet as committed.
@@ -333,7 +335,7 @@ class raft_rs_group final : public raft_group {
   mutable std::string failure_;
 };
 
-problem refuse_start(const raft_group_options& options, const std::string& why) {
+problem group_start_problem(const raft_group_options& options, const std::string& why) {
   return {code::internal, "group " + std::to_string(options.group) + " cannot start: " + why};
 }
 
@@ -349,7 +351,7 @@ std::uint64_t term_at(const stored_log& stored, std::uint64_t index) {
 }
 
 /// Returns how the applied state and the stored log contradict each other; empty if they do not.
-std::string find_mismatch(const raft_group_options& options, const stored_log& stored,
+std::string describe_log_state_mismatch(const raft_group_options& options, const stored_log& stored,
                           std::uint64_t applied) {
   const auto state_at = "the state is at entry " + std::to_string(applied);
   if (applied < stored.compacted_index)
@@ -367,7 +369,7 @@ std::string find_mismatch(const raft_group_options& options, const stored_log& s
 
 stored_log log_after_snapshot(const hard_state& hard, const applied_position& at) {
   stored_log log{};
-  log.hard = hard_after_snapshot(hard, at);
+  log.hard = hard_state_after_snapshot(hard, at);
   log.compacted_index = at.index;
   log.compacted_term = at.term;
   return log;
@@ -380,7 +382,7 @@ bool log_needs_reset(const raft_group_options& options, const stored_log& stored
   return options.applied_term != 0 && term_at(stored, applied) != options.applied_term;
 }
 
-hard_state hard_after_snapshot(const hard_state& before, const applied_position& at) {
+hard_state hard_state_after_snapshot(const hard_state& before, const applied_position& at) {
   const bool new_term = before.term < at.term;
   return {.term = std::max(before.term, at.term),
           .vote = new_term ? 0 : before.vote,
@@ -390,17 +392,18 @@ hard_state hard_after_snapshot(const hard_state& before, const applied_position&
 result<std::unique_ptr<raft_group>> raft_group::start(const raft_group_options& options,
                                                       const stored_log& stored,
                                                       std::uint64_t applied) {
-  if (const auto why = find_mismatch(options, stored, applied); !why.empty())
-    return refuse_start(options, why);
+  if (const auto why = describe_log_state_mismatch(options, stored, applied); !why.empty())
+    return group_start_problem(options, why);
   const auto log =
       log_needs_reset(options, stored, applied)
           ? log_after_snapshot(stored.hard, {.index = applied, .term = options.applied_term})
           : stored;
-  const auto start = encode_start(options, log, applied);
-  core_pointer core(resalehub_raft_start(as_bytes(start), start.size()));
-  if (const auto why = failure_of(core.get()); !why.empty()) return refuse_start(options, why);
+  const auto start = encode_start_arguments(options, log, applied);
+  raft_rs_handle core(resalehub_raft_start(as_bytes(start), start.size()));
+  if (const auto why = raft_failure_text(core.get()); !why.empty())
+    return group_start_problem(options, why);
   auto group = std::make_unique<raft_rs_group>(std::move(core), options);
-  group->restore(log, applied);
+  group->restore_unapplied_entries(log, applied);
   return std::unique_ptr<raft_group>(std::move(group));
 }
 

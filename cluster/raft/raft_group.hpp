@@ -21,14 +21,16 @@
 
 namespace resalehub {
 
-/// All members of a cluster use the same values. `cluster.tick_ms` is the length of a tick.
+/// Raft's timeouts in ticks, which must be equal on all nodes. `cluster.tick_ms` is the length of a
+/// tick.
 struct raft_timing {
   int election_ticks;   ///< the shortest election timeout; the longest is 2 * election_ticks - 1
   int heartbeat_ticks;  ///< ticks between two heartbeats of a leader
 };
 
 struct raft_group_options {
-  group_number group = 0;  ///< only for error texts and to spread elections
+  /// The group's number; used only in error texts and to vary election timeouts.
+  group_number group = 0;
   member_number member;
   /// The members after the applied entry. Empty for a replica that a leader has just added: it
   /// accepts no log entries and asks for a snapshot, which contains the members.
@@ -46,7 +48,7 @@ enum class raft_role : std::uint8_t { follower, candidate, pre_candidate, leader
 
 struct raft_message {
   member_number to;
-  std::string bytes;  ///< as encoded by raft-rs
+  std::string bytes;  ///< the message, as raft-rs has encoded it
 };
 
 /// Confirms that this member led when `read_index(context)` was called. The read may be answered
@@ -59,13 +61,14 @@ struct read_confirmation {
 /// A leader's information about another member.
 struct member_progress {
   member_number member = 0;
-  std::uint64_t matched = 0;  ///< its log equals the leader's up to this index
-  bool active = false;        ///< it sent something within the last election timeout
+  std::uint64_t matched = 0;  ///< the member's log equals the leader's up to this index
+  bool active = false;        ///< the member sent a message within the last election timeout
   bool awaits_snapshot = false;
 };
 
 struct raft_ready {
-  /// Pass it to `persisted` when everything is stored; 0 if nothing has to be.
+  /// Pass this number to `persisted` when the entries and the hard state are stored; 0 if there is
+  /// nothing to store.
   std::uint64_t number = 0;
   bool must_persist = false;  ///< there are `entries` or a `hard` state to store
   std::vector<log_entry> entries;
@@ -73,15 +76,16 @@ struct raft_ready {
   /// relies on the commit index that was stored with the entries. Not set if only the commit index
   /// has changed.
   std::optional<hard_state> hard;
-  std::vector<raft_message> messages;  ///< may be sent at once
-  std::vector<log_entry> committed;    ///< in log order; includes entries without data
-  std::optional<membership> members;   ///< set if `committed` changed them
+  std::vector<raft_message> messages;  ///< messages to send without waiting for the disk
+  /// The newly committed entries in log order, including those without data.
+  std::vector<log_entry> committed;
+  std::optional<membership> members;   ///< the new members, if a committed entry changed them
   /// Send each of these members a snapshot, then call `report_snapshot`. They lack entries that
   /// this log no longer contains.
   std::vector<member_number> need_snapshot;
   std::vector<read_confirmation> reads;
   raft_role role = raft_role::follower;
-  member_number leader = 0;  ///< 0: unknown
+  member_number leader = 0;  ///< the current leader; 0 if it is unknown
   std::uint64_t term = 0;
   std::uint64_t commit = 0;
 };
@@ -101,7 +105,7 @@ bool log_needs_reset(const raft_group_options& options, const stored_log& stored
 
 /// Returns the term, vote and commit index of a log that was reset to continue after a snapshot. In
 /// a term that the log did not know before, this member has not voted.
-hard_state hard_after_snapshot(const hard_state& before, const applied_position& at);
+hard_state hard_state_after_snapshot(const hard_state& before, const applied_position& at);
 
 class raft_group {
  public:
@@ -162,12 +166,13 @@ class raft_group {
   // -- state --------------------------------------------------------------------------------------
   virtual bool is_leader() const = 0;
   virtual std::uint64_t term() const = 0;
-  virtual std::uint64_t term_of(std::uint64_t index) const = 0;  ///< 0 if the log lacks the entry
+  /// Returns the term of the entry at `index`, or 0 if the log lacks that entry.
+  virtual std::uint64_t term_of(std::uint64_t index) const = 0;
   virtual std::uint64_t last_index() const = 0;
   /// The members after the last entry that was returned as committed.
   virtual membership members() const = 0;
-  virtual std::vector<member_progress> progress()
-      const = 0;                                ///< empty if this member does not lead
+  /// Returns the progress of the other members; empty if this member does not lead.
+  virtual std::vector<member_progress> progress() const = 0;
   virtual std::uint64_t log_bytes() const = 0;  ///< memory used by entries that are not compacted
   /// Returns the broken invariant, or an empty string. After a failure all other calls do nothing.
   virtual const std::string& failure() const = 0;

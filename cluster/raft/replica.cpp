@@ -54,7 +54,7 @@ void replica::open(stored_log stored) {
   if (options_.founder && only_member_so_far && at.index == 0 &&
       stored.compacted_index <= first_position.index) {
     at = first_position;
-    found_group(stored);
+    create_initial_group(stored);
   }
   if (member_ == 0) {
     // The node ended after a member was retired and before its rows were deleted.
@@ -71,7 +71,7 @@ void replica::open(stored_log stored) {
 
 /// Creates the group with this node as its only member. The state is synced later than the log: if
 /// a crash has lost only the state, only the state is written again.
-void replica::found_group(stored_log& stored) {
+void replica::create_initial_group(stored_log& stored) {
   if (stored.compacted_index == 0) {
     member_ = make_member_number(options_.node, 1);
     restart_log_after(first_position, stored);
@@ -97,7 +97,7 @@ raft_group_options replica::group_options(const applied_position& at) const {
 void replica::restart_log_after(const applied_position& at, stored_log& stored) {
   stored = {.member = member_,
             .retired_up_to = retired_up_to_,
-            .hard = hard_after_snapshot(stored.hard, at),
+            .hard = hard_state_after_snapshot(stored.hard, at),
             .compacted_index = at.index,
             .compacted_term = at.term,
             .entries = {}};
@@ -132,9 +132,9 @@ void replica::start_group(const stored_log& stored, const applied_position& at) 
     throw std::runtime_error(started.problem().detail);
   }
   group_ = std::move(*started);
-  draw_election_ticks(0);
+  choose_election_timeout(0);
   const auto& voters = members_.members.voters;
-  if (!members_.members.joint() && voters.size() == 1 && voters.front() == member_)
+  if (!members_.members.is_joint_consensus() && voters.size() == 1 && voters.front() == member_)
     group_->campaign();
 }
 
@@ -188,7 +188,7 @@ void replica::drop_rows() {
 }
 
 /// Called when raft-rs has found a broken invariant. Closes the replica until the node restarts.
-void replica::fail_group() {
+void replica::close_failed_group() {
   log_event(log_level::error, "raft_group_failed",
             {{"partition", options_.partition}, {"why", group_->failure()}});
   close_group();
@@ -235,8 +235,8 @@ void replica::receive(const raft_message_batch& batch) {
   // While the last chunk of a snapshot is being written, the old log must not acknowledge anything:
   // it is about to be replaced.
   if (!group_ || snapshot_in_.is_complete()) return;
-  // Only messages of the leader reset the counter: other members that were removed keep sending,
-  // too.
+  // Only messages of the leader reset `silent_ticks_`: other members that were removed keep
+  // sending, too.
   if (node_of(batch.from) == known_leader_.node) silent_ticks_ = 0;
   for (const auto& step : batch.steps) group_->step(step);
 }
@@ -271,7 +271,7 @@ std::optional<membership_ended> replica::answer_membership_query(
     const membership_query& query) const {
   if (!group_ || known_leader_.node == 0 || committed_ < log_index_when_added(query.member))
     return std::nullopt;
-  if (members_.members.holds(query.member)) return std::nullopt;
+  if (members_.members.has_member(query.member)) return std::nullopt;
   return membership_ended{.partition = options_.partition, .member = query.member};
 }
 
@@ -283,7 +283,7 @@ void replica::on_peer_disconnected(node_number peer) {
 }
 
 void replica::on_applied(const applied_notice& notice) {
-  if (pending_drops_ > 0 || !group_) snapshot_in_.discard_written(notice.chunks);
+  if (pending_drops_ > 0 || !group_) snapshot_in_.ignore_written_chunks(notice.chunks);
   if (pending_drops_ > 0) {
     // Until the applier confirms the deletion, its notices are about a former member's rows.
     if (notice.state_synced && notice.index == 0) --pending_drops_;
@@ -292,12 +292,12 @@ void replica::on_applied(const applied_notice& notice) {
   if (!group_) return;
   inconsistent_until_ = notice.inconsistent_until;
   if (notice.chunks > 0 && snapshot_in_.on_chunks_written(notice.chunks))
-    return install_snapshot(snapshot_in_.newest());
+    return install_snapshot(snapshot_in_.newest_chunk());
   if (notice.index > applied_) {
     applied_ = notice.index;
     group_->applied(applied_);
     owner_.on_applied(applied_);
-    lead_when_applied();
+    start_leading_if_caught_up();
   }
   const bool state_synced = notice.state_synced || has_bug(bug::log_compacted_too_early);
   if (state_synced && notice.index > state_synced_) compact_log(notice.index);
@@ -369,11 +369,11 @@ void replica::change_members(const replica_command& command) {
 
 void replica::process_ready() {
   while (group_ && group_->has_ready()) process(group_->take_ready());
-  if (group_ && !group_->failure().empty()) fail_group();  // a failed group has nothing ready
+  if (group_ && !group_->failure().empty()) close_failed_group();  // the loop skips a failed group
 }
 
 void replica::process(raft_ready ready) {
-  if (!group_->failure().empty()) return fail_group();
+  if (!group_->failure().empty()) return close_failed_group();
   send(ready);
   persist(ready);
   change_role(ready);
@@ -435,7 +435,7 @@ void replica::apply(raft_ready& ready) {
   if (ready.members) {
     members_ = {.members = *ready.members, .index = committed_};
     entries.members = packed(members_);
-    draw_election_ticks(ready.leader);  // election timeouts depend on the members
+    choose_election_timeout(ready.leader);  // election timeouts depend on the members
   }
   ports_.applier->submit(std::move(entries));
   owner_.on_committed(committed_);
@@ -449,11 +449,11 @@ void replica::change_role(const raft_ready& ready) {
                         .node = node_of(ready.leader),
                         .term = ready.term};
   const bool new_leader = now.node != known_leader_.node || now.term != known_leader_.term;
-  if (ready.role != role_ || new_leader) draw_election_ticks(ready.leader);
+  if (ready.role != role_ || new_leader) choose_election_timeout(ready.leader);
   role_ = ready.role;
   if (led && !is_leader()) stop_leading();
   if (!led && is_leader()) count(ports_.counters, &runtime_metrics::elections);
-  if (has_bug(bug::leads_before_applying)) lead_when_applied();
+  if (has_bug(bug::leads_before_applying)) start_leading_if_caught_up();
   if (!new_leader) return;
   known_leader_ = now;
   owner_.on_leader_changed(known_leader_);
@@ -461,7 +461,7 @@ void replica::change_role(const raft_ready& ready) {
 
 /// Starts to lead once this replica has applied everything that earlier leaders committed: a
 /// leader's entities are loaded from the applied state.
-void replica::lead_when_applied() {
+void replica::start_leading_if_caught_up() {
   if (!is_leader() || leading_ || !group_ || applied_ < inconsistent_until_) return;
   const bool behind = applied_ < committed_ || group_->term_of(applied_) != group_->term();
   if (behind && !has_bug(bug::leads_before_applying)) return;
@@ -475,7 +475,7 @@ void replica::stop_leading() {
   owner_.on_stopped_leading({code::shard_unavailable, "the leadership of this partition moved"});
 }
 
-void replica::draw_election_ticks(member_number leader) {
+void replica::choose_election_timeout(member_number leader) {
   const auto ticks = election_timeout_ticks({.group = options_.partition,
                                              .self = member_,
                                              .leader = leader,

@@ -77,9 +77,11 @@ class replica {
   /// this replica, the replica is retired.
   void receive(const membership_ended& ended);
   void on_peer_disconnected(node_number peer);
-  /// Returns the entry's index, or nothing if the group accepts none now (see raft_group).
+  /// Proposes a log entry. Returns its index, or nothing if the group accepts none now (see
+  /// raft_group).
   std::optional<std::uint64_t> propose(std::string_view bytes);
-  bool read_index(std::uint64_t context);  ///< see raft_group::read_index
+  /// Asks the group to confirm the leadership for a read. Returns false if it cannot do so now.
+  bool read_index(std::uint64_t context);
   /// Carries out a command of the controller, unless the members have changed since it was sent.
   void change_members(const replica_command& command);
   void transfer_leadership(member_number to);
@@ -94,7 +96,7 @@ class replica {
   bool has_pending_appends() const { return pending_appends_ > 0; }
   /// Returns true if lists may be read from this node's rows. Only a leader knows that its rows are
   /// complete; a follower cannot tell how far it lags behind.
-  bool readable() const { return leading_; }
+  bool can_serve_scans() const { return leading_; }
   member_number member() const { return member_; }
   /// Returns true if this member has received nothing from a leader for long. It may have been
   /// removed without noticing, so its owner asks other nodes with a `membership_query`.
@@ -111,7 +113,7 @@ class replica {
  private:
   static constexpr int leader_lost_ticks = 100;
 
-  void found_group(stored_log& stored);
+  void create_initial_group(stored_log& stored);
   raft_group_options group_options(const applied_position& at) const;
   void restart_log_after(const applied_position& at, stored_log& stored);
   void write_log_reset(std::uint64_t ready, const log_reset& reset);
@@ -126,10 +128,10 @@ class replica {
   void persist(raft_ready& ready);
   void apply(raft_ready& ready);
   void change_role(const raft_ready& ready);
-  void lead_when_applied();
+  void start_leading_if_caught_up();
   void stop_leading();
-  void draw_election_ticks(member_number leader);
-  void fail_group();
+  void choose_election_timeout(member_number leader);
+  void close_failed_group();
   void close_group();
 
   replica_options options_;
@@ -138,8 +140,9 @@ class replica {
   std::unique_ptr<raft_group> group_;
   snapshot_sender snapshots_out_;
   snapshot_receiver snapshot_in_;
-  member_number member_ = 0;         ///< 0: this node holds no replica
-  member_number retired_up_to_ = 0;  ///< members of this node up to this id never act again
+  member_number member_ = 0;         ///< this replica's member number; 0 without a replica
+  /// This node's members with numbers up to this one were removed and never vote again.
+  member_number retired_up_to_ = 0;
   stored_membership members_;
   hard_state hard_;
   raft_role role_ = raft_role::follower;
@@ -147,11 +150,14 @@ class replica {
   bool leading_ = false;  ///< the owner was notified that this replica leads
   int silent_ticks_ = 0;  ///< ticks since the last message from the leader
   int pending_appends_ = 0;
-  int stale_appends_ = 0;  ///< pending appends of an earlier group: their completion is ignored
+  /// Number of log appends that were pending when the Raft group was closed or restarted. Their
+  /// completion is ignored.
+  int stale_appends_ = 0;
   std::uint64_t committed_ = 0;
   std::uint64_t applied_ = 0;
   std::uint64_t state_synced_ = 0;        ///< the state on disk contains all entries up to this one
-  std::uint64_t inconsistent_until_ = 0;  ///< see applied_position::inconsistent_until
+  /// After an incomplete snapshot, the rows are inconsistent until this log index is applied.
+  std::uint64_t inconsistent_until_ = 0;
   bool retiring_ = false;  ///< a member's retirement is being synced; its rows still exist
   std::uint64_t pending_drops_ = 0;
 };

@@ -43,7 +43,7 @@ void snapshot_receiver::receive(snapshot_part part, std::uint64_t reached) {
     current_->newest.session = part.session;
   }
   auto& one = *current_;
-  if (part.number == one.written) return acknowledge({});  // a repetition: our answer was lost
+  if (part.number == one.written) return acknowledge({});  // resend a lost acknowledgement
   if (part.number != one.newest.number + 1) return;  // a repeated chunk that is still being written
   applier_.submit(part.chunk);
   part.chunk.rows.clear();
@@ -52,14 +52,14 @@ void snapshot_receiver::receive(snapshot_part part, std::uint64_t reached) {
 
 /// Returns how many of the chunks that were just written belong to aborted snapshots. The applier
 /// writes those first, because they were submitted first.
-std::uint32_t snapshot_receiver::subtract_aborted(std::uint32_t chunks) {
+std::uint32_t snapshot_receiver::consume_aborted_chunks(std::uint32_t chunks) {
   const auto aborted = std::min<std::uint64_t>(chunks, aborted_chunks_);
   aborted_chunks_ -= aborted;
   return static_cast<std::uint32_t>(aborted);
 }
 
 bool snapshot_receiver::on_chunks_written(std::uint32_t chunks) {
-  const auto aborted = subtract_aborted(chunks);
+  const auto aborted = consume_aborted_chunks(chunks);
   if (!current_ || aborted == chunks) return false;
   auto& one = *current_;
   one.written += chunks - aborted;

@@ -27,10 +27,13 @@ class snapshot_receiver {
   /// Call when the applier has written `chunks` more chunks. Returns true if the snapshot is
   /// complete now: the caller then restarts its log and calls `finish`.
   bool on_chunks_written(std::uint32_t chunks);
-  /// Call this instead while this node has no Raft group that could use the written chunks.
-  void discard_written(std::uint32_t chunks) { (void)subtract_aborted(chunks); }
-  void finish();  ///< tells the sender that log entries may follow
-  void abort();   ///< tells the sender that it has to start again
+  /// Call this instead of `on_chunks_written` while this node has no Raft group that could use the
+  /// written chunks.
+  void ignore_written_chunks(std::uint32_t chunks) { (void)consume_aborted_chunks(chunks); }
+  /// Completes the snapshot and notifies the sender, which continues with log entries.
+  void finish();
+  /// Aborts the snapshot and notifies the sender, which has to start again.
+  void abort();
 
   /// Answers a part that this node does not need or cannot use. The sender then ends the snapshot
   /// with this outcome.
@@ -41,14 +44,14 @@ class snapshot_receiver {
   /// must not be aborted: the applier is about to replace the state by it.
   bool is_complete() const { return current_ && current_->newest.chunk.last != 0; }
   /// The newest chunk of the current snapshot, without its rows.
-  const snapshot_chunk& newest() const { return current_->newest.chunk; }
+  const snapshot_chunk& newest_chunk() const { return current_->newest.chunk; }
 
  private:
   struct session {
     snapshot_part newest;
     std::uint64_t written = 0;  ///< number of chunks that the applier has written
   };
-  std::uint32_t subtract_aborted(std::uint32_t chunks);
+  std::uint32_t consume_aborted_chunks(std::uint32_t chunks);
   void acknowledge(std::optional<snapshot_outcome> end) const;
 
   const message_sender& sender_;

@@ -20,10 +20,10 @@ void snapshot_sender::begin(member_number from, member_number to) {
   one.part.session = entropy_.next();
   one.part.from = from;
   one.part.to = to;
-  send_next(one);
+  send_next_chunk(one);
 }
 
-void snapshot_sender::send_next(session& one) {
+void snapshot_sender::send_next_chunk(session& one) {
   one.part.chunk = one.reader->next(chunk_bytes);
   ++one.part.number;
   one.silent_ticks = 0;
@@ -44,7 +44,7 @@ void snapshot_sender::receive(const snapshot_acknowledgement& acknowledgement) {
     finished_(acknowledgement.from,
               acknowledgement.arrived ? snapshot_outcome::arrived : snapshot_outcome::failed);
   } else if (acknowledgement.number == one.part.number && one.part.chunk.last == 0) {
-    send_next(one);
+    send_next_chunk(one);
   } else {
     one.silent_ticks = 0;  // the receiver is alive and still writing
   }

@@ -43,7 +43,7 @@ class snapshot_sender {
     snapshot_part part;  ///< the last chunk that was sent, with its number and receiver
     int silent_ticks = 0;
   };
-  void send_next(session& one);
+  void send_next_chunk(session& one);
   void send(const session& one) const;
 
   keys::partition_number partition_;

@@ -8,14 +8,14 @@
 namespace resalehub {
 namespace {
 
-problem unknown_line() { return {code::not_found, "This cart has no such line."}; }
+problem unknown_line_problem() { return {code::not_found, "This cart has no such line."}; }
 
 /// Returns the cart with the current prices and problems of its listings.
 task<result<answer>> read_priced_cart(request_context& context, cart_id id) {
   auto contents = unpacked<cart::contents>(
       co_await context.send(context.query<cart::query>(id, cart::read_contents{})));
   if (!contents) co_return std::move(contents).problem();
-  auto quotes = co_await quotes_of(context, contents->lines);
+  auto quotes = co_await fetch_quotes(context, contents->lines);
   if (!quotes) co_return std::move(quotes).problem();
   answer out;
   out.bytes = cart::show_at_current_prices(*contents, *quotes);
@@ -55,8 +55,8 @@ handler_result add_item(request_context& context) {
   auto contents = unpacked<cart::contents>(
       co_await context.send(context.query<cart::query>(*id, cart::read_contents{})));
   if (!contents) co_return std::move(contents).problem();
-  const auto quote = co_await quote_of(context, *listing);
-  const auto others = co_await quotes_of(context, contents->lines);
+  const auto quote = co_await fetch_quote(context, *listing);
+  const auto others = co_await fetch_quotes(context, contents->lines);
   // Send the command even if the listing's price could not be read: if this is a retry, the cart
   // returns its first response.
   cart::add_item command{.listing = quote ? *quote : listing::quote{},
@@ -75,8 +75,8 @@ handler_result accept_price(request_context& context, cart_id id, std::uint32_t 
   if (!contents) co_return std::move(contents).problem();
   const auto found = std::find_if(contents->lines.begin(), contents->lines.end(),
                                   [&](const sale_line& one) { return one.number == line; });
-  if (found == contents->lines.end()) co_return unknown_line();
-  const auto quote = co_await quote_of(context, found->item.listing_id);
+  if (found == contents->lines.end()) co_return unknown_line_problem();
+  const auto quote = co_await fetch_quote(context, found->item.listing_id);
   if (!quote) co_return quote.problem();
   auto request = context.command<cart::command>(id, cart::accept_price{line, unit_price, *quote});
   auto changed = co_await context.send(std::move(request));
@@ -87,9 +87,9 @@ handler_result change_item(request_context& context) {
   auto id = context.path_id<cart_id>();
   if (!id) co_return std::move(id).problem();
   const auto line = cart::parse_line_number(context.path_parameters[1]);
-  if (!line) co_return unknown_line();
+  if (!line) co_return unknown_line_problem();
   const auto& body = context.body<cart::item_body>();
-  if (auto refusal = cart::shape_refusal(body)) co_return *std::move(refusal);
+  if (auto refusal = cart::check_field_combination(body)) co_return *std::move(refusal);
   if (body.unit_price) co_return co_await accept_price(context, *id, *line, body.unit_price->value);
   auto changed = co_await context.send(
       context.command<cart::command>(*id, cart::set_quantity{*line, body.quantity->value}));
@@ -100,7 +100,7 @@ handler_result remove_item(request_context& context) {
   auto id = context.path_id<cart_id>();
   if (!id) co_return std::move(id).problem();
   const auto line = cart::parse_line_number(context.path_parameters[1]);
-  if (!line) co_return unknown_line();
+  if (!line) co_return unknown_line_problem();
   auto changed =
       co_await context.send(context.command<cart::command>(*id, cart::remove_item{*line}));
   co_return co_await respond_with_cart(context, *id, std::move(changed));

@@ -23,7 +23,7 @@ task<result<checkout::start>> make_command_from_cart(const request_context& cont
   if (!contents) co_return std::move(contents).problem();
   if (contents->phase != cart::phase::open)
     co_return problem{code::invalid_transition, "This cart is completed. Open a new one."};
-  auto quotes = co_await quotes_of(context, contents->lines);
+  auto quotes = co_await fetch_quotes(context, contents->lines);
   if (!quotes) co_return std::move(quotes).problem();
   checkout::start out{.cart = id};
   for (std::size_t i = 0; i < contents->lines.size(); ++i) {
@@ -35,7 +35,7 @@ task<result<checkout::start>> make_command_from_cart(const request_context& cont
 
 task<result<checkout::start>> make_command_from_listing(const request_context& context,
                                                         listing_id id, std::int64_t quantity) {
-  auto quote = co_await quote_of(context, id);
+  auto quote = co_await fetch_quote(context, id);
   if (!quote && quote.problem().code != code::not_found) co_return std::move(quote).problem();
   checkout::start out;
   out.lines.push_back(wanted_line(id, quote ? std::optional{*quote} : std::nullopt, quantity));
@@ -55,10 +55,10 @@ task<result<checkout::start>> read_start_command(const request_context& context)
 }
 
 handler_result start_checkout(request_context& context) {
-  if (auto refusal = checkout::shape_refusal(context.body<checkout::start_body>()))
+  if (auto refusal = checkout::check_field_combination(context.body<checkout::start_body>()))
     co_return *std::move(refusal);
   const auto start = co_await read_start_command(context);
-  const checkout_id id{context.user().slot, context.repeatable_ulid("checkout")};
+  const checkout_id id{context.user().slot, context.ulid_from_idempotency_key("checkout")};
   // Send the command even if the cart or listing could not be read: a retry still gets its first
   // response, and a first attempt without lines changes nothing.
   auto request = context.command<checkout::command>(id, start ? *start : checkout::start{});
@@ -90,7 +90,7 @@ handler_result list_checkouts(request_context& context) {
                        .slot = user.slot,
                        .kind = checkout_id::kind,
                        .query = packed(checkout::query{checkout::read{}})};
-  co_return co_await respond_list(context, std::move(checkouts));
+  co_return co_await respond_with_entity_list(context, std::move(checkouts));
 }
 
 }  // namespace

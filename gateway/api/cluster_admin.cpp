@@ -81,7 +81,7 @@ std::optional<std::string> leader_name(const cluster_state& cluster, std::uint32
   return name.empty() ? std::nullopt : std::optional{std::move(name)};
 }
 
-const membership& find_members(const cluster_state& cluster, std::uint32_t partition) {
+const membership& find_partition_members(const cluster_state& cluster, std::uint32_t partition) {
   static const membership none;
   for (const auto& known : cluster.record.partitions)
     if (known.partition == partition) return known.members;
@@ -126,14 +126,16 @@ node_summary make_summary(const cluster_state& cluster, const controller::node_s
 }
 
 partition_summary make_summary(const cluster_state& cluster, std::uint32_t partition) {
-  const auto& members = find_members(cluster, partition);
+  const auto& members = find_partition_members(cluster, partition);
   return {.partition = partition,
           .leader = leader_name(cluster, partition),
           .replicas = node_names(cluster, members.voters),
           .learners = node_names(cluster, members.learners)};
 }
 
-problem unknown_node() { return {code::not_found, "The cluster has no node with this name."}; }
+problem unknown_node_problem() {
+  return {code::not_found, "The cluster has no node with this name."};
+}
 
 // -- nodes ----------------------------------------------------------------------------------------
 
@@ -153,7 +155,7 @@ handler_result send_node_command(request_context& context,
   auto before = co_await read_cluster(context);
   if (!before) co_return std::move(before).problem();
   const auto* named = find_node(*before, context.path_parameters.at(0));
-  if (named == nullptr) co_return unknown_node();
+  if (named == nullptr) co_return unknown_node_problem();
   const auto number = named->number;
   auto request =
       context.make_request(controller_id(), request_mode::command, packed(command_for(number)));
@@ -164,7 +166,7 @@ handler_result send_node_command(request_context& context,
   if (!after) co_return std::move(after).problem();
   for (const auto& node : after->record.nodes)
     if (node.number == number) co_return json_response(200, to_json(make_summary(*after, node)));
-  co_return unknown_node();
+  co_return unknown_node_problem();
 }
 
 handler_result drain_node(request_context& context) {
@@ -179,7 +181,7 @@ handler_result cancel_drain(request_context& context) {
 }
 
 handler_result remove_node(request_context& context) {
-  if (context.query_parameters.integer("dead") == 1)
+  if (context.query_parameters.integer_value("dead") == 1)
     return send_node_command(context, [](node_number node) -> controller::command {
       return controller::remove_dead{node};
     });
@@ -207,20 +209,20 @@ std::optional<std::uint32_t> parse_partition(const cluster_state& cluster, std::
   return number;
 }
 
-handler_result transfer_partition(request_context& context) {
+handler_result transfer_partition_leadership(request_context& context) {
   auto cluster = co_await read_cluster(context);
   if (!cluster) co_return std::move(cluster).problem();
   const auto partition = parse_partition(*cluster, context.path_parameters.at(0));
   if (!partition)
     co_return problem{code::not_found, "The cluster has no partition with this number."};
   const auto* node = find_node(*cluster, context.body<transfer_body>().to.value);
-  if (node == nullptr) co_return unknown_node();
+  if (node == nullptr) co_return unknown_node_problem();
   const auto leader = cluster->status.leaders.at(*partition);
   if (leader == 0)
     co_return problem{code::shard_unavailable, "The partition has no leader at the moment."};
   const auto summary = to_json(make_summary(*cluster, *partition));
   if (leader == node->number) co_return json_response(200, summary);
-  for (const auto member : find_members(*cluster, *partition).voters) {
+  for (const auto member : find_partition_members(*cluster, *partition).voters) {
     if (node_of(member) != node->number) continue;
     replica_command command;
     command.partition = static_cast<keys::partition_number>(*partition);
@@ -237,7 +239,7 @@ handler_result transfer_partition(request_context& context) {
 
 problem invalid_entity_id() { return {code::not_found, "This is not the id of an entity."}; }
 
-handler_result find_entity(request_context& context) {
+handler_result read_entity_location(request_context& context) {
   const auto id = entity_id_from_text(context.path_parameters.at(0));
   if (!id) co_return invalid_entity_id();
   auto cluster = co_await read_cluster(context);
@@ -247,7 +249,7 @@ handler_result find_entity(request_context& context) {
       .id = to_text(*id),
       .partition = partition,
       .leader = leader_name(*cluster, partition),
-      .replicas = node_names(*cluster, find_members(*cluster, partition).voters)};
+      .replicas = node_names(*cluster, find_partition_members(*cluster, partition).voters)};
   co_return json_response(200, to_json(location));
 }
 
@@ -255,8 +257,10 @@ handler_result inspect_entity(request_context& context) {
   const auto id = entity_id_from_text(context.path_parameters.at(0));
   if (!id) co_return invalid_entity_id();
   inspection wanted;
-  if (context.query_parameters.integer("history") == 1) wanted.events_max = inspected_events_max;
-  wanted.after = static_cast<std::uint64_t>(context.query_parameters.integer("after").value_or(0));
+  if (context.query_parameters.integer_value("history") == 1)
+    wanted.events_max = inspected_events_max;
+  wanted.after =
+      static_cast<std::uint64_t>(context.query_parameters.integer_value("after").value_or(0));
   auto request = context.make_request(*id, request_mode::inspect, packed(wanted));
   request.by = {};
   auto response = co_await context.send(std::move(request));
@@ -341,7 +345,7 @@ resource cluster_admin_routes() {
                        .summary = "Makes another node the leader of a partition.",
                        .description = "The response shows the partition before the change.",
                        .body = &json_body<transfer_body>,
-                       .handler = transfer_partition,
+                       .handler = transfer_partition_leadership,
                        .responses = {json_response_of<partition_summary>(
                                          200, "The node is the leader already."),
                                      json_response_of<partition_summary>(202)},
@@ -352,7 +356,7 @@ resource cluster_admin_routes() {
                .pattern = "/admin/where/{id}",
                .summary = "Returns the partition and the nodes of an entity.",
                .description = "The entity need not exist: its id alone determines the partition.",
-               .handler = find_entity,
+               .handler = read_entity_location,
                .responses = {json_response_of<entity_location>()},
                .example_values = R"({
                          "id": "lst_VF413HFM8DKN4HV8VW6KXXS31Z5N3",

@@ -14,8 +14,8 @@ namespace resalehub {
 
 struct node_summary {
   std::string node;   ///< the node's name
-  std::string state;  ///< active, draining or removed
-  bool reachable;     ///< true if the responding node is connected to it
+  std::string state;  ///< the node's state: active, draining or removed
+  bool reachable;     ///< true if the responding node is connected to the listed node
   std::string region;
   std::string http;        ///< address of the public listener
   std::string admin;       ///< address of the admin listener

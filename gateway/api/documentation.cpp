@@ -21,7 +21,7 @@ http_response make_html_page(std::string_view title, std::string_view content) {
   return out;
 }
 
-handler_result read_problem(request_context& context) {
+handler_result serve_problem_code_page(request_context& context) {
   const auto which = code_from_name(context.path_parameters.at(0));
   if (!which) co_return problem{code::not_found, "There is no problem code with this name."};
   const auto& row = code_row_of(*which);
@@ -34,7 +34,7 @@ handler_result read_problem(request_context& context) {
   co_return make_html_page(row.title, content);
 }
 
-handler_result list_problems(request_context&) {
+handler_result list_problem_codes(request_context&) {
   std::string content = "<table>";
   for (const auto& row : all_codes()) {
     const std::string name{row.name};
@@ -84,7 +84,7 @@ resource documentation_routes() {
            .summary = "Lists all problem codes as a web page.",
            .caller = access::anonymous,
            .served_on = listener::both,
-           .handler = list_problems,
+           .handler = list_problem_codes,
            .responses = {text_response_of("text/html",
                                           "<!doctype html><html lang=\"en\">...</html>")}},
           {.method = get,
@@ -93,7 +93,7 @@ resource documentation_routes() {
            .description = "The member `type` of a problem response is the address of this page.",
            .caller = access::anonymous,
            .served_on = listener::both,
-           .handler = read_problem,
+           .handler = serve_problem_code_page,
            .responses = {text_response_of("text/html",
                                           "<!doctype html><html lang=\"en\">...</html>")}},
       }};

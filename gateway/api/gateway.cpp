@@ -24,7 +24,7 @@ using loop_timer = boost::asio::basic_waitable_timer<
 /// encoded once, and each loop gets the whole batch in one task.
 class push_broadcaster final : public push_sink {
  public:
-  explicit push_broadcaster(services& shared) : shared_(shared) {}
+  explicit push_broadcaster(gateway_services& shared) : shared_(shared) {}
 
   void publish(std::vector<push> batch) override {
     std::vector<loop_state*> receivers;
@@ -44,17 +44,18 @@ class push_broadcaster final : public push_sink {
   }
 
  private:
-  services& shared_;
+  gateway_services& shared_;
 };
 
-/// The timer of recheck_until_stopped(). Use it only on its event loop.
-struct recheck_timer {
-  explicit recheck_timer(loop_executor loop) : timer(loop) {}
+/// The timer of recheck_sessions_until_stopped(). Use it only on its event loop.
+struct session_recheck_timer {
+  explicit session_recheck_timer(loop_executor loop) : timer(loop) {}
   loop_timer timer;
   bool stopped = false;
 };
 
-task<void> recheck_until_stopped(loop_state& loop, std::shared_ptr<recheck_timer> recheck) {
+task<void> recheck_sessions_until_stopped(loop_state& loop,
+                                          std::shared_ptr<session_recheck_timer> recheck) {
   boost::system::error_code ignored;  // stop() cancels the timer
   while (!recheck->stopped) {
     recheck->timer.expires_after(std::chrono::milliseconds{loop.shared.options.session_recheck_ms});
@@ -77,11 +78,11 @@ struct gateway::parts {
         admin(shared, listener::admin, api_resources(), nullptr),
         pushes(shared) {}
 
-  services shared;
+  gateway_services shared;
   request_dispatcher public_api;
   request_dispatcher admin;
   push_broadcaster pushes;
-  std::vector<std::shared_ptr<recheck_timer>> recheck_timers;
+  std::vector<std::shared_ptr<session_recheck_timer>> recheck_timers;
 };
 
 gateway::gateway(gateway_options options, gateway_ports ports, const secret_key& secret,
@@ -100,9 +101,9 @@ push_sink& gateway::pushes() { return parts_->pushes; }
 
 void gateway::start() {
   for (const auto& loop : parts_->shared.loops) {
-    auto recheck = std::make_shared<recheck_timer>(loop->executor);
+    auto recheck = std::make_shared<session_recheck_timer>(loop->executor);
     parts_->recheck_timers.push_back(recheck);
-    boost::asio::co_spawn(loop->executor, recheck_until_stopped(*loop, recheck),
+    boost::asio::co_spawn(loop->executor, recheck_sessions_until_stopped(*loop, recheck),
                           boost::asio::detached);
   }
 }

@@ -7,7 +7,8 @@
 namespace resalehub {
 namespace {
 
-/// Refuses a category that does not exist. Nothing stands for "not changed".
+/// Refuses a category that does not exist. Accepts nullopt, which means that an edit keeps the
+/// category.
 std::optional<problem> check_category(const request_context& context,
                                       const std::optional<std::string>& category) {
   if (!category || context.shared().options.categories->contains(*category)) return std::nullopt;
@@ -22,7 +23,7 @@ handler_result create_listing(request_context& context) {
   auto seller = unpacked<user::seller_status>(co_await context.send(
       context.internal_query<user::query>(context.user(), user::read_seller_status{})));
   if (!seller) co_return std::move(seller).problem();
-  const listing_id id{context.user().slot, context.repeatable_ulid("listing")};
+  const listing_id id{context.user().slot, context.ulid_from_idempotency_key("listing")};
   auto request = context.command<listing::command>(id, listing::create{body, *std::move(seller)});
   co_return to_http_response(co_await context.send(std::move(request)));
 }
@@ -50,13 +51,15 @@ handler_result list_categories(request_context& context) {
 /// The filters in the query parameters of a list. Each listing is checked twice: by its index row,
 /// which may be slightly outdated, and by its current state.
 struct listing_filter {
-  std::optional<std::string> category;  ///< with its subcategories
+  /// Matches the listings of this category and of its subcategories.
+  std::optional<std::string> category;
   std::optional<listing::condition> condition;
   std::optional<user_id> seller;
   std::optional<resalehub::currency> currency;
   std::optional<std::int64_t> price_min;
   std::optional<std::int64_t> price_max;
-  std::optional<listing::phase> status;  ///< empty: all but removed listings
+  /// Without a status filter, all listings match except removed ones.
+  std::optional<listing::phase> status;
 
   bool matches(const listing::row& one) const {
     return (!category || is_in_category(one.category)) &&
@@ -79,43 +82,44 @@ bool is_sorted_by_price(std::string_view sort) { return sort == "price" || sort 
 result<listing_filter> read_listing_filter(const request_context& context) {
   const auto& given = context.query_parameters;
   listing_filter out;
-  if (const auto category = given.word("category")) out.category = std::string{*category};
-  if (const auto condition = given.word("condition"))
+  if (const auto category = given.text_value("category")) out.category = std::string{*category};
+  if (const auto condition = given.text_value("condition"))
     out.condition = enum_from<listing::condition>(*condition);
-  if (const auto seller = given.word("seller_id")) {
+  if (const auto seller = given.text_value("seller_id")) {
     out.seller = id_from_text<user_id>(*seller);
     if (!out.seller)
       return problem{code::invalid_parameter, "The parameter seller_id must be the id of a user."}
           .at("?seller_id", code::invalid_parameter, "This is not the id of a user.");
   }
-  if (const auto name = given.word("currency")) {
+  if (const auto name = given.text_value("currency")) {
     out.currency = currency::from_text(*name);
     if (!out.currency)
       return problem{code::invalid_parameter, "The parameter currency must be a currency."}.at(
           "?currency", code::invalid_parameter, "This is not a currency of ISO 4217, as EUR is.");
   }
-  out.price_min = given.integer("price[gte]");
-  out.price_max = given.integer("price[lte]");
+  out.price_min = given.integer_value("price[gte]");
+  out.price_max = given.integer_value("price[lte]");
   // Amounts of different currencies cannot be compared.
   const bool needs_currency =
-      out.price_min || out.price_max || is_sorted_by_price(*given.word("sort"));
+      out.price_min || out.price_max || is_sorted_by_price(*given.text_value("sort"));
   if (needs_currency && !out.currency) out.currency = context.shared().options.main_currency;
   return out;
 }
 
-/// Chooses the smallest index that has the requested order.
+/// Chooses the smallest index that has the requested sort order.
 list_query choose_list_query(const listing_filter& filter, std::string_view sort) {
   list_query out{.index = {}};
   std::string group{listing::published_listings};
   if (filter.seller) {
-    group = listing::listings_of_seller(*filter.seller);
+    group = listing::seller_index_group(*filter.seller);
     out.slot = filter.seller->slot;
   } else if (filter.category && sort != "-created_at") {
-    group = listing::listings_in_category(*filter.category);
+    group = listing::category_index_group(*filter.category);
   }
   if (!is_sorted_by_price(sort)) {
     out.index =
-        sort == "-created_at" ? listing::created_index(group) : listing::published_index(group);
+        sort == "-created_at" ? listing::creation_time_index(group) :
+            listing::publication_time_index(group);
     return out;
   }
   out.index = listing::price_index(group, *filter.currency);
@@ -128,7 +132,7 @@ list_query choose_list_query(const listing_filter& filter, std::string_view sort
 }
 
 handler_result respond_listings(const request_context& context, listing_filter filter) {
-  auto listings = choose_list_query(filter, *context.query_parameters.word("sort"));
+  auto listings = choose_list_query(filter, *context.query_parameters.text_value("sort"));
   listings.kind = listing_id::kind;
   listings.query = packed(listing::query{listing::read{}});
   listings.matches_row = [filter](std::string_view value) {
@@ -143,7 +147,7 @@ handler_result respond_listings(const request_context& context, listing_filter f
                                   .price = now->details.price.value,
                                   .status = now->status});
   };
-  co_return co_await respond_list(context, std::move(listings));
+  co_return co_await respond_with_entity_list(context, std::move(listings));
 }
 
 handler_result browse_listings(request_context& context) {
@@ -157,20 +161,21 @@ handler_result list_own_listings(request_context& context) {
   auto filter = read_listing_filter(context);
   if (!filter) co_return std::move(filter).problem();
   filter->seller = context.user();
-  if (const auto status = context.query_parameters.word("status"))
+  if (const auto status = context.query_parameters.text_value("status"))
     filter->status = enum_from<listing::phase>(*status);
   co_return co_await respond_listings(context, *std::move(filter));
 }
 
-/// Returns the parameters that both lists have, and `more`.
-parameter_rows list_parameters(parameter_rows more) {
+/// Returns the query parameters that the public list and the seller's own list of listings share,
+/// followed by `more`.
+parameter_specs listing_list_query_parameters(parameter_specs more) {
   const auto amount = [](std::string_view name, std::string_view description) {
-    return parameter_row{.name = name,
+    return parameter_spec{.name = name,
                          .kind = parameter_kind::integer,
                          .description = description,
                          .high = money_amount_max};
   };
-  parameter_rows out{
+  parameter_specs out{
       {.name = "category", .description = "Only listings of this category and its subcategories."},
       {.name = "condition",
        .kind = parameter_kind::choice,
@@ -246,7 +251,7 @@ resource listing_routes() {
            .summary = "Lists the published listings of all sellers.",
            .description = "A change of a listing appears here within a second.",
            .caller = access::optional_sign_in,
-           .parameters = list_parameters(
+           .parameters = listing_list_query_parameters(
                {{.name = "seller_id", .description = "Only listings of this user."}}),
            .handler = browse_listings,
            .responses = {page_response_of<listing::view>()}},
@@ -254,7 +259,7 @@ resource listing_routes() {
            .pattern = "/v1/me/listings",
            .summary = "Lists your own listings.",
            .description = "A draft counts with the time of its creation.",
-           .parameters = list_parameters(
+           .parameters = listing_list_query_parameters(
                {{.name = "status",
                  .kind = parameter_kind::choice,
                  .description = "Only listings with this status. Without it, all but the removed "

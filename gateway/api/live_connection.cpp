@@ -30,9 +30,11 @@ constexpr std::uint16_t slow_consumer = 4430;
 constexpr std::string_view name_prefix = "live_";
 constexpr std::size_t waiting_max = 1'000;
 constexpr std::int64_t rate_errors_reset_us = 60'000'000;
-constexpr std::uint32_t replay_rows = 200;  ///< number of rows in one read request
+/// Number of stored chat messages that a replay reads with one request.
+constexpr std::uint32_t replay_rows = 200;
 constexpr std::size_t replay_messages_max = 1'000;
-constexpr std::size_t replay_bytes_max = 512 * 1024;  ///< half of the default limit for unsent data
+/// Maximum size of the messages in one replay: half of a connection's default send queue limit.
+constexpr std::size_t replay_bytes_max = 512 * 1024;
 
 /// Returns a random connection name: "live_" and 32 hexadecimal digits. The digits are also the
 /// trace id of the connection's requests.
@@ -44,14 +46,14 @@ std::string make_connection_name(entropy_port& entropy) {
   return std::string{name_prefix} + digits.data();
 }
 
-problem too_many_channels() {
+problem too_many_channels_problem() {
   return {code::limit_exceeded,
           "This connection has as many subscriptions as it may have. Unsubscribe from a channel "
           "first."};
 }
 /// The error for a channel that does not exist or that the user may not see. It is the same for
 /// both, so that it does not reveal which rooms exist.
-problem unknown_channel() {
+problem unknown_channel_problem() {
   return {code::not_found, "There is no such channel, or you may not see it."};
 }
 
@@ -60,7 +62,7 @@ problem unknown_channel() {
 namespace {
 
 template <class Id>
-std::optional<Id> id_after(std::string_view prefix, std::string_view channel) {
+std::optional<Id> parse_id_after_prefix(std::string_view prefix, std::string_view channel) {
   if (!channel.starts_with(prefix)) return std::nullopt;
   return id_from_text<Id>(channel.substr(prefix.size()));
 }
@@ -68,10 +70,10 @@ std::optional<Id> id_after(std::string_view prefix, std::string_view channel) {
 }  // namespace
 
 std::optional<room_id> room_of_channel(std::string_view channel) {
-  return id_after<room_id>("room:", channel);
+  return parse_id_after_prefix<room_id>("room:", channel);
 }
 std::optional<listing_id> listing_of_channel(std::string_view channel) {
-  return id_after<listing_id>("listing:", channel);
+  return parse_id_after_prefix<listing_id>("listing:", channel);
 }
 
 live_connection::live_connection(loop_state& loop, session_claims claims)
@@ -93,7 +95,7 @@ task<void> live_connection::receive(std::string_view text) {
   const auto message = read_envelope(text);
   if (!message) {
     send_error(id_of_invalid_message(text), {}, message.problem());
-    count_error();
+    count_invalid_message();
     co_return;
   }
   const auto* type = find_message_type(message->type.value);
@@ -109,7 +111,7 @@ task<void> live_connection::receive(std::string_view text) {
   const int status = why->status();
   if (status == 400 ||
       (status == 422 && why->code != code::limit_exceeded && why->code != code::invalid_sequence))
-    count_error();
+    count_invalid_message();
 }
 
 void live_connection::draining() {
@@ -144,9 +146,11 @@ void live_connection::deliver(const encoded_push& push) {
   sender_->send(push.text);
 }
 
-void live_connection::end(std::string_view reason) { close(unauthenticated, reason); }
+void live_connection::close_unauthenticated(std::string_view reason) {
+  close(unauthenticated, reason);
+}
 
-std::vector<channel_position> live_connection::positions() const {
+std::vector<channel_position> live_connection::channel_positions() const {
   std::vector<channel_position> out;
   for (const auto& [channel, entry] : subscriptions_)
     if (!entry.replaying) out.push_back({channel, entry.delivered});
@@ -159,9 +163,9 @@ void live_connection::catch_up(const std::string& channel, std::uint64_t last_se
   if (last_sequence > found->second.delivered) start_catching_up(channel, found->second);
 }
 
-void live_connection::report_lost(const std::string& channel) {
+void live_connection::report_lost_messages(const std::string& channel) {
   if (subscriptions_.contains(channel))
-    send_message({.type = "gap", .channel = client_name_of(channel)});
+    send_message({.type = "gap", .channel = channel_name_for_clients(channel)});
 }
 
 // -- the types of messages ------------------------------------------------------------------------
@@ -192,7 +196,7 @@ task<live_connection::refusal> live_connection::handle_hello(const live_envelope
                            std::to_string(options.subscriptions_max) + R"(,"messages_per_min":)" +
                            std::to_string(rate.permits) + "}}";
   send_message({.type = "welcome", .ref = message.message_id(), .data = data});
-  if (hello->last) co_return co_await resume_all(*hello->last, message.message_id());
+  if (hello->last) co_return co_await resume_subscriptions(*hello->last, message.message_id());
   co_return std::nullopt;
 }
 
@@ -207,7 +211,7 @@ task<live_connection::refusal> live_connection::handle_unsubscribe(const live_en
   auto data = read_data<no_data>(message);
   if (!data) co_return std::move(data).problem();
   const auto channel = message.channel();
-  if (!subscriptions_.contains(full_name(channel))) co_return unknown_channel();
+  if (!subscriptions_.contains(internal_channel_name(channel))) co_return unknown_channel_problem();
   unsubscribe(channel);
   send_message({.type = "unsubscribed", .ref = message.message_id(), .channel = channel});
   co_return std::nullopt;
@@ -217,7 +221,7 @@ task<live_connection::refusal> live_connection::handle_resume(const live_envelop
   auto data = read_data<resume_data>(message);
   if (!data) co_return std::move(data).problem();
   if (data->channels.empty()) send_message({.type = "resumed", .ref = message.message_id()});
-  co_return co_await resume_all(data->channels, message.message_id());
+  co_return co_await resume_subscriptions(data->channels, message.message_id());
 }
 
 task<live_connection::refusal> live_connection::handle_chat_send(const live_envelope& message) {
@@ -225,8 +229,9 @@ task<live_connection::refusal> live_connection::handle_chat_send(const live_enve
   if (!post) co_return std::move(post).problem();
   const auto channel = message.channel();
   const auto room = room_of_channel(channel);
-  if (!room) co_return unknown_channel();
-  const auto limit = co_await take_permit(loop_, rate_class::chat, to_text(claims_.user));
+  if (!room) co_return unknown_channel_problem();
+  const auto limit =
+      co_await take_rate_limit_permit(loop_, rate_class::chat, to_text(claims_.user));
   if (!limit.allowed) co_return rate_limited_problem(limit);
   auto request =
       make_post_message_request(loop_.shared.keys.fingerprint, *room, claims_.user, *post);
@@ -247,7 +252,7 @@ task<live_connection::refusal> live_connection::handle_chat_read(const live_enve
   if (!mark) co_return std::move(mark).problem();
   const auto channel = message.channel();
   const auto room = room_of_channel(channel);
-  if (!room) co_return unknown_channel();
+  if (!room) co_return unknown_channel_problem();
   const auto seq = static_cast<std::uint64_t>(mark->seq.value);
   auto response = co_await loop_.entities->send(
       make_request(*room, request_mode::command, packed(room::command{room::mark_read{seq}})));
@@ -268,9 +273,10 @@ task<live_connection::refusal> live_connection::handle_ping(const live_envelope&
 
 /// Subscribes to several channels and answers for each separately: an error in one does not affect
 /// the others.
-task<live_connection::refusal> live_connection::resume_all(
+task<live_connection::refusal> live_connection::resume_subscriptions(
     std::map<std::string, std::int64_t> channels, std::string_view ref) {
-  if (channels.size() > loop_.shared.options.subscriptions_max) co_return too_many_channels();
+  if (channels.size() > loop_.shared.options.subscriptions_max)
+    co_return too_many_channels_problem();
   for (const auto& [channel, last] : channels) {
     const auto why = co_await subscribe(channel, last, ref);
     if (closing_) break;
@@ -280,7 +286,7 @@ task<live_connection::refusal> live_connection::resume_all(
   co_return std::nullopt;
 }
 
-std::string live_connection::full_name(const std::string& channel) const {
+std::string live_connection::internal_channel_name(const std::string& channel) const {
   return channel == own_channel ? user_channel(claims_.user) : channel;
 }
 
@@ -289,19 +295,19 @@ std::string live_connection::full_name(const std::string& channel) const {
 task<live_connection::refusal> live_connection::subscribe(const std::string& channel,
                                                           std::optional<std::int64_t> after,
                                                           std::string_view ref) {
-  const auto key = full_name(channel);
+  const auto key = internal_channel_name(channel);
   const bool was_subscribed = subscriptions_.contains(key);
   if (!was_subscribed && subscriptions_.size() >= loop_.shared.options.subscriptions_max)
-    co_return too_many_channels();
-  refusal why = unknown_channel();
+    co_return too_many_channels_problem();
+  refusal why = unknown_channel_problem();
   const bool is_numbered = room_of_channel(channel).has_value();
   if (is_numbered || channel == own_channel || listing_of_channel(channel)) {
     auto& entry = subscriptions_[key];
     entry.replaying = true;
     ++entry.replays;
     loop_.channels.subscribe(key, shared_from_this());
-    if (is_numbered) why = co_await replay_from(channel, after, ref);
-    else why = co_await confirm_unnumbered(channel, ref);
+    if (is_numbered) why = co_await replay_room_messages(channel, after, ref);
+    else why = co_await confirm_unnumbered_subscription(channel, ref);
   }
   const bool is_forbidden = why && why->code == code::not_found;
   // A client that was already subscribed keeps its subscription if it asks for an invalid position.
@@ -313,13 +319,15 @@ task<live_connection::refusal> live_connection::subscribe(const std::string& cha
 
 /// Confirms the subscription to a channel that reports changes. The confirmation of a listing's
 /// channel contains the listing, so that the client misses no change before the first message.
-task<live_connection::refusal> live_connection::confirm_unnumbered(const std::string& channel,
+task<live_connection::refusal> live_connection::confirm_unnumbered_subscription(
+    const std::string& channel,
                                                                    std::string_view ref) {
   std::string data = R"({"head_seq":0})";
   if (const auto id = listing_of_channel(channel)) {
     auto response = co_await loop_.entities->send(
         make_request(*id, request_mode::query, packed(listing::query{listing::read{}})));
-    if (!response && response.problem().code == code::not_found) co_return unknown_channel();
+    if (!response && response.problem().code == code::not_found)
+      co_return unknown_channel_problem();
     if (!response) co_return std::move(response).problem();
     data = R"({"head_seq":0,"snapshot":)" + response->bytes + "}";
   }
@@ -327,13 +335,13 @@ task<live_connection::refusal> live_connection::confirm_unnumbered(const std::st
   co_return std::nullopt;
 }
 
-task<live_connection::refusal> live_connection::replay_from(const std::string& channel,
+task<live_connection::refusal> live_connection::replay_room_messages(const std::string& channel,
                                                             std::optional<std::int64_t> after,
                                                             std::string_view ref) {
   const auto room = *room_of_channel(channel);
   const auto head = co_await read_last_sequence(room);
   if (!head) {
-    if (head.problem().code == code::not_found) co_return unknown_channel();
+    if (head.problem().code == code::not_found) co_return unknown_channel_problem();
     co_return head.problem();
   }
   const auto start = after.value_or(static_cast<std::int64_t>(*head));
@@ -351,7 +359,7 @@ task<live_connection::refusal> live_connection::replay_from(const std::string& c
 }
 
 void live_connection::unsubscribe(const std::string& channel) {
-  const auto key = full_name(channel);
+  const auto key = internal_channel_name(channel);
   loop_.channels.unsubscribe(key, shared_from_this());
   subscriptions_.erase(key);
 }
@@ -491,7 +499,7 @@ bool live_connection::check_rate(std::string_view text) {
   return false;
 }
 
-void live_connection::count_error() {
+void live_connection::count_invalid_message() {
   if (++errors_ >= loop_.shared.options.live_errors_max) close(bad_message, "bad_message");
 }
 

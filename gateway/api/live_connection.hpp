@@ -36,11 +36,11 @@ class live_connection final : public channel_subscriber,
 
   // -- called by the channels; see channel_subscriber ---------------------------------------------
   void deliver(const encoded_push& push) override;
-  void end(std::string_view reason) override;
+  void close_unauthenticated(std::string_view reason) override;
   const session_claims& claims() const override { return claims_; }
-  std::vector<channel_position> positions() const override;
+  std::vector<channel_position> channel_positions() const override;
   void catch_up(const std::string& channel, std::uint64_t last_sequence) override;
-  void report_lost(const std::string& channel) override;
+  void report_lost_messages(const std::string& channel) override;
 
  private:
   using refusal = std::optional<problem>;  ///< the error to send to the client, if any
@@ -65,7 +65,7 @@ class live_connection final : public channel_subscriber,
   };
   struct history {
     std::vector<std::string> newest_first;  ///< JSON of the messages
-    std::uint64_t lowest = 0;               ///< number of the oldest of these messages
+    std::uint64_t lowest = 0;               ///< sequence number of the oldest message read
   };
 
   // One handler for each type of message.
@@ -77,15 +77,16 @@ class live_connection final : public channel_subscriber,
   task<refusal> handle_chat_read(const live_envelope& message);
   task<refusal> handle_ping(const live_envelope& message);
 
-  // Subscriptions. A channel has the name that the client uses; `full_name` returns the one that
-  // entities push to, which is the key in `subscriptions_`.
-  std::string full_name(const std::string& channel) const;
-  task<refusal> resume_all(std::map<std::string, std::int64_t> channels, std::string_view ref);
+  // Subscriptions. A channel has the name that the client uses; `internal_channel_name` returns the
+  // one that entities push to, which is the key in `subscriptions_`.
+  std::string internal_channel_name(const std::string& channel) const;
+  task<refusal> resume_subscriptions(std::map<std::string, std::int64_t> channels,
+                                     std::string_view ref);
   task<refusal> subscribe(const std::string& channel, std::optional<std::int64_t> after,
                           std::string_view ref);
-  task<refusal> replay_from(const std::string& channel, std::optional<std::int64_t> after,
+  task<refusal> replay_room_messages(const std::string& channel, std::optional<std::int64_t> after,
                             std::string_view ref);
-  task<refusal> confirm_unnumbered(const std::string& channel, std::string_view ref);
+  task<refusal> confirm_unnumbered_subscription(const std::string& channel, std::string_view ref);
   void unsubscribe(const std::string& channel);
   void count_forbidden_channel(const std::string& channel);
 
@@ -102,15 +103,17 @@ class live_connection final : public channel_subscriber,
   void send_message(const server_message& message);
   void send_error(std::string_view ref, std::string_view channel, const problem& why);
   bool check_rate(std::string_view text);
-  void count_error();
+  void count_invalid_message();
   void close(std::uint16_t status, std::string_view reason);
   request_envelope make_request(entity_id to, request_mode mode, std::string body) const;
 
   loop_state& loop_;
   session_claims claims_;
-  std::string name_;   ///< sent to the client as `session`, and as request id in errors
+  /// The connection's name, which the client gets as `session` and as the request id in errors.
+  std::string name_;
   std::string trace_;  ///< traceparent of all requests that this connection causes
-  std::shared_ptr<websocket_sender> sender_;  ///< null after the connection has ended
+  /// Sends messages to the client; null after the connection has ended.
+  std::shared_ptr<websocket_sender> sender_;
   std::map<std::string, subscription> subscriptions_;
   std::set<std::string> forbidden_channels_;  ///< channels that this client may not subscribe to
   bool hello_received_ = false;

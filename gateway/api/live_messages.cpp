@@ -3,7 +3,8 @@
 namespace resalehub {
 namespace {
 
-void append_member(std::string& out, std::string_view name, std::string_view text) {
+void append_json_member_unless_empty(std::string& out, std::string_view name,
+                                     std::string_view text) {
   if (text.empty()) return;
   out += ",\"";
   out += name;
@@ -13,7 +14,7 @@ void append_member(std::string& out, std::string_view name, std::string_view tex
 
 }  // namespace
 
-std::string_view client_name_of(std::string_view channel) {
+std::string_view channel_name_for_clients(std::string_view channel) {
   return channel.starts_with("user:") ? own_channel : channel;
 }
 
@@ -33,11 +34,11 @@ std::string id_of_invalid_message(std::string_view message) {
 
 std::string encode_message(const server_message& message) {
   std::string out = R"({"v":1)";
-  append_member(out, "type", message.type);
-  append_member(out, "ref", message.ref);
-  append_member(out, "ch", message.channel);
+  append_json_member_unless_empty(out, "type", message.type);
+  append_json_member_unless_empty(out, "ref", message.ref);
+  append_json_member_unless_empty(out, "ch", message.channel);
   if (message.sequence > 0) out += R"(,"seq":)" + std::to_string(message.sequence);
-  if (message.at) append_member(out, "ts", to_rfc3339(*message.at));
+  if (message.at) append_json_member_unless_empty(out, "ts", to_rfc3339(*message.at));
   out += R"(,"data":)";
   out += message.data;
   out += '}';
@@ -48,7 +49,7 @@ encoded_push encode_push(const push& one, instant now) {
   // Only chat messages are numbered without gaps. For other pushes, 0 turns off the check for gaps.
   const bool is_counted = one.type == chat_message_type;
   const auto text = encode_message({.type = one.type,
-                                    .channel = client_name_of(one.channel),
+                                    .channel = channel_name_for_clients(one.channel),
                                     .sequence = one.sequence,
                                     .at = now,
                                     .data = one.body});

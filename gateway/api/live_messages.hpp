@@ -23,7 +23,7 @@ inline constexpr std::string_view chat_message_type = "chat.message";
 inline constexpr std::string_view own_channel = "user";
 
 /// Returns the name that clients use for a channel to which entities push.
-std::string_view client_name_of(std::string_view channel);
+std::string_view channel_name_for_clients(std::string_view channel);
 
 // -- from the client ------------------------------------------------------------------------------
 
@@ -46,7 +46,8 @@ BOOST_DESCRIBE_STRUCT(live_envelope, (), (v, id, type, ch, data, seq, ref, ts))
 struct hello_data {
   std::optional<std::int64_t> epoch;
   std::optional<text<0, 200>> client;
-  std::optional<std::map<std::string, std::int64_t>> last;  ///< same as `channels` in resume_data
+  /// For each channel to resume, the number of the last message that the client has.
+  std::optional<std::map<std::string, std::int64_t>> last;
 };
 struct subscribe_data {
   std::optional<std::int64_t> after_seq;  ///< last message the client has; empty: only new ones
@@ -74,7 +75,8 @@ result<T> read_data(const live_envelope& message) {
   auto data = from_json<T>(message.data ? std::string_view{message.data->text} : "{}");
   if (data) return data;
   auto why = std::move(data).problem();
-  for (auto& one : why.errors) one.pointer.insert(0, "/data");  // pointers start at the envelope
+  // the error's JSON pointer starts at the whole message
+  for (auto& one : why.errors) one.pointer.insert(0, "/data");
   return why;
 }
 
@@ -87,7 +89,7 @@ struct server_message {
   std::string_view channel{};
   std::uint64_t sequence = 0;
   std::optional<instant> at{};
-  std::string_view data = "{}";  ///< JSON
+  std::string_view data = "{}";  ///< the payload of the message as JSON
 };
 std::string encode_message(const server_message& message);
 

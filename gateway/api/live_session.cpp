@@ -60,9 +60,9 @@ task<void> recheck_live_sessions(loop_state& loop) {
     user::session_state state{};
     const bool ended = responses[i] ? unpack(responses[i]->bytes, state) && !state.alive
                                     : responses[i].problem().code == code::not_found;
-    if (ended) connections[i]->end("session_revoked");
+    if (ended) connections[i]->close_unauthenticated("session_revoked");
     else if (connections[i]->claims().expires_at + longest <= now)
-      connections[i]->end("token_expired");
+      connections[i]->close_unauthenticated("token_expired");
   }
 }
 
@@ -76,14 +76,14 @@ struct room_subscription {
   channel_position position;
 };
 
-task<void> catch_up_once(loop_state& loop) {
+task<void> catch_up_subscriptions_once(loop_state& loop) {
   std::vector<room_subscription> subscriptions;
   std::vector<request_envelope> requests;
   for (const auto& connection : loop.channels.connections())
-    for (auto& position : connection->positions()) {
+    for (auto& position : connection->channel_positions()) {
       const auto room = room_of_channel(position.channel);
       if (!room) {
-        connection->report_lost(position.channel);
+        connection->report_lost_messages(position.channel);
         continue;
       }
       request_envelope request;
@@ -107,10 +107,10 @@ task<void> catch_up_once(loop_state& loop) {
   }
 }
 
-task<void> catch_up_until_done(loop_state& loop) {
+task<void> catch_up_subscriptions_until_done(loop_state& loop) {
   do {
     loop.catch_up_again = false;
-    co_await catch_up_once(loop);
+    co_await catch_up_subscriptions_once(loop);
   } while (loop.catch_up_again);
   loop.catching_up = false;
 }
@@ -120,14 +120,16 @@ task<void> catch_up_until_done(loop_state& loop) {
 void catch_up_channels(loop_state& loop) {
   loop.catch_up_again = true;
   if (std::exchange(loop.catching_up, true)) return;
-  boost::asio::co_spawn(loop.executor, catch_up_until_done(loop), boost::asio::detached);
+  boost::asio::co_spawn(loop.executor, catch_up_subscriptions_until_done(loop),
+                        boost::asio::detached);
 }
 
 // -- connecting -----------------------------------------------------------------------------------
 
 namespace {
 
-/// Passes the events of a WebSocket to its live_connection. The channels own that object, too.
+/// Passes the events of a WebSocket to its live_connection. Shares ownership of the connection with
+/// the subscribed channels.
 class live_session final : public websocket_handler {
  public:
   explicit live_session(std::shared_ptr<live_connection> connection)
@@ -163,7 +165,7 @@ handler_result create_ticket(request_context& context) {
 task<result<websocket_accepted>> accept_live_connection(request_context& context) {
   const auto& request = context.request;
   const auto given = read_parameters(request.query, context.row.parameters);
-  const auto ticket = given ? given->word("ticket") : std::nullopt;
+  const auto ticket = given ? given->text_value("ticket") : std::nullopt;
   const bool has_ticket = ("&" + request.query).find("&ticket=") != std::string::npos;
   if (!given && has_ticket) co_return given.problem();
   if (!ticket)

@@ -1,6 +1,7 @@
 #pragma once
 /// Reports whether the node is ready, and the metrics of all its components. It is created before
-/// the node and reports "not ready" until attach(). Any thread may call it, except where noted.
+/// the node and reports "not ready" until attach_node(). Any thread may call it, except where
+/// noted.
 
 #include <atomic>
 
@@ -13,7 +14,8 @@ namespace resalehub {
 class node_monitor final : public node_status {
  public:
   // -- called at start, before the listeners open -------------------------------------------------
-  void attach_node(const node& running);  ///< `running` must outlive the last request
+  /// Starts reporting the node's readiness and metrics. The node must outlive the last request.
+  void attach_node(const node& running);
   void add_metrics(const metric_list& more);
 
   /// Makes GET /readyz return 503, so that load balancers choose other nodes.

@@ -8,12 +8,12 @@ namespace {
 
 handler_result list_orders(request_context& context) {
   const auto& user = context.user();
-  const bool as_seller = context.query_parameters.word("role") == "seller";
+  const bool as_seller = context.query_parameters.text_value("role") == "seller";
   list_query orders{.index = as_seller ? user::sales_index(user) : order::buyer_orders_index(user),
                     .slot = user.slot,
                     .kind = order_id::kind,
                     .query = packed(order::query{order::read{}})};
-  co_return co_await respond_list(context, std::move(orders));
+  co_return co_await respond_with_entity_list(context, std::move(orders));
 }
 
 }  // namespace

@@ -13,7 +13,8 @@ namespace resalehub {
 namespace {
 
 constexpr std::string_view listing_path = "/listings/";
-constexpr std::size_t description_bytes_max = 200;  ///< messengers show about this much
+/// Maximum length of a page's description: link previews in messengers show about 200 bytes.
+constexpr std::size_t description_bytes_max = 200;
 constexpr std::uint32_t sitemap_listings_max = 1000;
 
 // The pages load nothing from other servers, and no other site can show them in a frame. React sets
@@ -44,7 +45,7 @@ std::string site_address(const http_request& request) {
 
 std::string price_text(const money& price) {
   auto digits = std::to_string(price.amount);
-  const auto decimals = static_cast<std::size_t>(price.currency.exponent());
+  const auto decimals = static_cast<std::size_t>(price.currency.decimal_places());
   if (digits.size() <= decimals) digits.insert(0, decimals + 1 - digits.size(), '0');
   if (decimals > 0) digits.insert(digits.size() - decimals, ".");
   return digits + " " + price.currency.text();
@@ -111,15 +112,15 @@ http_response page_response(const http_request& request, int status,
   return out;
 }
 
-/// Returns the path of the drawing that stands for the pictures of a category such as "bikes.city",
+/// Returns the path of the placeholder picture for a category such as "bikes.city",
 /// or nothing.
-std::string picture_path_of(std::string_view category) {
+std::string category_picture_path(std::string_view category) {
   const auto path = "/pictures/" + std::string{category.substr(0, category.find('.'))} + ".png";
   return find_web_file(path) == nullptr ? std::string{} : path;
 }
 
-/// Returns the page of a listing, with status 404 if there is no such listing for everybody. While
-/// the listing cannot be read, the page has no description.
+/// Returns the page of a listing, with status 404 if the listing does not exist or is not public.
+/// While the listing cannot be read, the page has no description.
 task<http_response> listing_page(loop_state& loop, const http_request& request) {
   const auto id =
       id_from_text<listing_id>(std::string_view{request.path}.substr(listing_path.size()));
@@ -140,14 +141,14 @@ task<http_response> listing_page(loop_state& loop, const http_request& request) 
   page_head head{
       .title = details.title.value + " · " + price_text(details.price.value),
       .description = std::string{utf8_prefix(details.description.value, description_bytes_max)},
-      .picture_path = picture_path_of(details.category.value)};
+      .picture_path = category_picture_path(details.category.value)};
   co_return page_response(request, 200, head);
 }
 
 /// Lists the newest listings for search engines, which read this file again and again.
 task<http_response> sitemap_response(loop_state& loop, const http_request& request) {
   scan newest;
-  newest.index = listing::published_index(listing::published_listings);
+  newest.index = listing::publication_time_index(listing::published_listings);
   newest.to = std::string(64, '\xff');
   newest.limit = sitemap_listings_max;
   newest.deadline = loop.shared.deadline();

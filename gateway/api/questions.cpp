@@ -11,8 +11,8 @@ using question::question_id;
 handler_result ask_question(request_context& context) {
   const auto listing = context.path_id<listing_id>();
   if (!listing) co_return listing.problem();
-  const auto quote = co_await quote_of(context, *listing);
-  const question_id id{listing->slot, context.repeatable_ulid("question")};
+  const auto quote = co_await fetch_quote(context, *listing);
+  const question_id id{listing->slot, context.ulid_from_idempotency_key("question")};
   question::submit command{.details = {.id = id,
                                        .listing_id = *listing,
                                        .seller_id = quote ? quote->seller_id : user_id{},
@@ -29,15 +29,15 @@ handler_result ask_question(request_context& context) {
 handler_result list_questions(request_context& context) {
   const auto listing = context.path_id<listing_id>();
   if (!listing) co_return listing.problem();
-  // Like all parameters, the cursor is checked first.
+  // Refuse an invalid cursor before reading the listing, as for any other invalid parameter.
   if (auto page = page_request_of(context); !page) co_return std::move(page).problem();
-  if (const auto quote = co_await quote_of(context, *listing); !quote) co_return quote.problem();
+  if (const auto quote = co_await fetch_quote(context, *listing); !quote) co_return quote.problem();
   // The list leaves out questions that the caller may not see: they answer with not_found.
   list_query questions{.index = question::listing_questions_index(*listing),
                        .slot = listing->slot,
                        .kind = question_id::kind,
                        .query = packed(question::query{question::read{}})};
-  co_return co_await respond_list(context, std::move(questions));
+  co_return co_await respond_with_entity_list(context, std::move(questions));
 }
 
 }  // namespace

@@ -29,7 +29,8 @@ namespace {
 
 /// Returns the members of the room that the body asks for. `seller` is empty if the room exists: it
 /// is not needed then, and the listing may have been removed since.
-task<result<room::subject>> subject_of_listing(request_context& context, const id_text& written) {
+task<result<room::subject>> room_subject_for_listing(request_context& context,
+                                                     const id_text& written) {
   const auto listing = parse_id<listing_id>(written);
   if (!listing) co_return listing.problem();
   room::subject subject{.listing = *listing, .buyer = context.user(), .seller = {}};
@@ -37,18 +38,20 @@ task<result<room::subject>> subject_of_listing(request_context& context, const i
   auto existing = co_await context.send(context.query<room::query>(id, room::read{}));
   if (existing) co_return subject;
   if (existing.problem().code != code::not_found) co_return std::move(existing).problem();
-  const auto quote = co_await quote_of(context, *listing);
+  const auto quote = co_await fetch_quote(context, *listing);
   if (!quote) co_return quote.problem();
   subject.seller = quote->seller_id;
   const auto limit =
-      co_await take_permit(context.loop, rate_class::room_opening, to_text(context.user()));
+      co_await take_rate_limit_permit(context.loop, rate_class::room_opening,
+                                      to_text(context.user()));
   if (!limit.allowed) co_return rate_limited_problem(limit);
   co_return subject;
 }
 
 /// The buyer and the seller of an order may always write to each other, so this does not read the
 /// listing. The number of orders limits the number of these rooms.
-task<result<room::subject>> subject_of_order(request_context& context, const id_text& written) {
+task<result<room::subject>> room_subject_for_order(request_context& context,
+                                                   const id_text& written) {
   const auto id = parse_id<order_id>(written);
   if (!id) co_return id.problem();
   auto response = co_await context.send(context.query<order::query>(*id, order::read{}));
@@ -61,10 +64,10 @@ task<result<room::subject>> subject_of_order(request_context& context, const id_
 
 handler_result open_room(request_context& context) {
   const auto& body = context.body<room::open_body>();
-  if (auto refusal = room::shape_refusal(body)) co_return *std::move(refusal);
+  if (auto refusal = room::check_field_combination(body)) co_return *std::move(refusal);
   result<room::subject> subject = room::subject{};
-  if (body.order_id) subject = co_await subject_of_order(context, *body.order_id);
-  else subject = co_await subject_of_listing(context, *body.listing_id);
+  if (body.order_id) subject = co_await room_subject_for_order(context, *body.order_id);
+  else subject = co_await room_subject_for_listing(context, *body.listing_id);
   if (!subject) co_return std::move(subject).problem();
   const auto id = subject->order ? room::derive_id(subject->buyer, *subject->order)
                                  : room::derive_id(subject->buyer, *subject->listing);
@@ -75,21 +78,22 @@ handler_result open_room(request_context& context) {
 // -- the list of rooms ----------------------------------------------------------------------------
 
 /// The rooms of one page, as they are now.
-struct current_rooms {
-  std::vector<std::pair<instant, std::string>> by_time;  ///< time of the last message, and the JSON
+struct refreshed_room_page {
+  /// For each room, the time of its last message and the room as JSON; newest first.
+  std::vector<std::pair<instant, std::string>> by_time;
   std::uint64_t unread_total = 0;
 };
 
 /// Reads the rooms of a page of the list. The list may be up to `room::report_interval` old, so its
-/// total is corrected by what the rooms say.
-task<result<current_rooms>> read_rooms(const request_context& context,
+/// total of unread messages is corrected with the rooms' current counts.
+task<result<refreshed_room_page>> read_rooms(const request_context& context,
                                        const room_list::page& listed) {
   static const std::string read_room = packed(room::query{room::read{}});
   std::vector<request_envelope> queries;
   for (const auto& one : listed.entries)
     queries.push_back(context.make_request(one.room_id, request_mode::query, read_room));
   auto responses = co_await context.loop.entities->send_all(std::move(queries));
-  current_rooms out;
+  refreshed_room_page out;
   out.unread_total = listed.unread_total;
   for (std::size_t i = 0; i < responses.size(); ++i) {
     if (!responses[i]) co_return std::move(responses[i]).problem();
@@ -115,9 +119,9 @@ handler_result list_rooms(request_context& context) {
   std::vector<std::string> items;
   for (auto& [at, json] : rooms->by_time) items.push_back(std::move(json));
   std::string last_key;
-  if (listed->has_more) last_key = room_list::position_of(listed->entries.back());
+  if (listed->has_more) last_key = room_list::sort_key_of(listed->entries.back());
   auto out = list_response(context, items, last_key);
-  out.body.pop_back();  // the closing brace
+  out.body.pop_back();  // remove the JSON's closing brace to append another member
   out.body += R"(,"unread_total":)" + std::to_string(rooms->unread_total) + "}";
   co_return out;
 }
@@ -163,8 +167,8 @@ handler_result mark_room_read(request_context& context) {
 handler_result list_messages(request_context& context) {
   auto id = context.path_id<room_id>();
   if (!id) co_return std::move(id).problem();
-  const auto after = context.query_parameters.integer("after_seq");
-  const auto before = context.query_parameters.integer("before_seq");
+  const auto after = context.query_parameters.integer_value("after_seq");
+  const auto before = context.query_parameters.integer_value("before_seq");
   if (after && before)
     co_return problem{code::invalid_parameter, "Send either after_seq or before_seq, not both."};
   // Check the cursor before the membership, as other routes check their parameters first.
@@ -178,7 +182,7 @@ handler_result list_messages(request_context& context) {
   } else {
     messages.from = row_key::ascending(static_cast<std::uint64_t>(after.value_or(0)) + 1);
   }
-  co_return co_await respond_rows(context, std::move(messages), [](listed_row& row) {
+  co_return co_await respond_with_index_rows(context, std::move(messages), [](listed_row& row) {
     return result<std::string>{std::move(row.value)};
   });
 }
@@ -189,7 +193,7 @@ resource room_routes() {
   using enum http_method;
   using api = entity_routes<room_id, room::command, room::query, room::view>;
   const auto sequence = [](std::string_view name, std::string_view description) {
-    return parameter_row{.name = name,
+    return parameter_spec{.name = name,
                          .kind = parameter_kind::integer,
                          .description = description,
                          .high = 9'007'199'254'740'991};

@@ -13,7 +13,7 @@ struct capture_view {
 };
 BOOST_DESCRIBE_STRUCT(capture_view, (), (id, amount, checkout_id))
 
-result<std::string> capture_json(listed_row& row) {
+result<std::string> captured_payment_to_json(listed_row& row) {
   sandbox_charge::capture_row captured;
   const auto id = row_key::id_at_end<charge_id>(row.key);
   if (!id || !unpack(row.value, captured))
@@ -24,7 +24,8 @@ result<std::string> capture_json(listed_row& row) {
 
 handler_result list_captures(request_context& context) {
   list_query captures{.index = std::string{sandbox_charge::captures_index}};
-  co_return co_await respond_rows(context, std::move(captures), capture_json);
+  co_return co_await respond_with_index_rows(context, std::move(captures),
+                                             captured_payment_to_json);
 }
 
 }  // namespace

@@ -36,7 +36,7 @@ struct cookie_session_view {
 BOOST_DESCRIBE_STRUCT(cookie_session_view, (), (user, csrf_token, expires_in))
 
 /// Describes a response that is a `session_view` or a `cookie_session_view`.
-success_response session_response(int status, std::string_view description) {
+success_response describe_session_response(int status, std::string_view description) {
   return {.status = status,
           .schema =
               [](schema_registry& schemas) {
@@ -76,7 +76,7 @@ problem invalid_refresh_token() {
 }
 
 /// Returns what the user entity stores about the client that signs in.
-user::client client_of(const request_context& context) {
+user::client client_info_of_request(const request_context& context) {
   constexpr std::size_t user_agent_size_max = 200;
   user::client out;
   for (const char c : context.request.field("user-agent").value_or(""))
@@ -91,7 +91,7 @@ user::client client_of(const request_context& context) {
 
 enum class token_transport { response_body, cookies };
 
-token_transport transport_of(std::optional<bool> cookie) {
+token_transport choose_token_transport(std::optional<bool> cookie) {
   return cookie.value_or(false) ? token_transport::cookies : token_transport::response_body;
 }
 
@@ -131,14 +131,14 @@ result<http_response> make_session_response(const request_context& context,
 }
 
 /// The refresh token of a request, which is in its body or in a cookie.
-struct sent_refresh_token {
+struct request_refresh_token {
   token_transport transport;
   session_claims claims;
 };
 
 /// Fails with unauthenticated if the token is missing, invalid or has expired, and with forbidden
 /// if it comes from a cookie and the request has no CSRF token.
-result<sent_refresh_token> read_sent_refresh_token(const request_context& context) {
+result<request_refresh_token> read_request_refresh_token(const request_context& context) {
   const auto& shared = context.shared();
   const auto& in_body = context.body<user::refresh_body>().refresh_token;
   const auto in_cookie = cookie_of(context.request, refresh_cookie);
@@ -147,10 +147,10 @@ result<sent_refresh_token> read_sent_refresh_token(const request_context& contex
                                          in_body ? std::string_view{in_body->value} : *in_cookie);
   const milliseconds lifetime{shared.options.refresh_lifetime_s * 1000};
   if (!claims || shared.now() >= claims->issued_at + lifetime) return invalid_refresh_token();
-  if (in_body) return sent_refresh_token{token_transport::response_body, *claims};
+  if (in_body) return request_refresh_token{token_transport::response_body, *claims};
   if (auto refusal = check_csrf_token(shared.keys.csrf, context.request, *claims))
     return *std::move(refusal);
-  return sent_refresh_token{token_transport::cookies, *claims};
+  return request_refresh_token{token_transport::cookies, *claims};
 }
 
 /// Returns the response to a request whose refresh token was refused. Cookies with a token that is
@@ -177,13 +177,14 @@ handler_result sign_up(request_context& context) {
   const auto address = profile.email.value;
   user::sign_up command{.profile = std::move(profile),
                         .password_hash = *std::move(hash),
-                        .client = client_of(context)};
+                        .client = client_info_of_request(context)};
   auto request =
       context.command<user::command>(user::id_for_signup(context.key, address), std::move(command));
   // Two people who sign up are both anonymous and may have chosen the same key.
   request.id = derive_request_id("signup", context.key, address);
   auto response = co_await context.send(std::move(request));
-  co_return make_session_response(context, std::move(response), 201, transport_of(body.cookie));
+  co_return make_session_response(context, std::move(response), 201,
+                                  choose_token_transport(body.cookie));
 }
 
 /// Returns the credentials of the account with this e-mail address. If there is no such account,
@@ -205,7 +206,7 @@ task<result<user::credentials>> fetch_credentials(const request_context& context
 
 handler_result login(request_context& context) {
   const auto& body = context.body<user::login_body>();
-  const auto client = client_of(context);
+  const auto client = client_info_of_request(context);
   auto account = co_await fetch_credentials(context, body.email.value, client.device);
   if (!account) co_return std::move(account).problem();
   // The route's own rate limit counts requests by client address. This one counts attempts to sign
@@ -213,9 +214,9 @@ handler_result login(request_context& context) {
   // apply: others who guess the password must not keep the person out.
   if (!account->is_known_device) {
     const auto email = email_claim::normalize_email(body.email.value);
-    // The '=' keeps the keys apart from client addresses.
+    // The prefix '=' keeps rate limit keys of e-mail addresses apart from those of IP addresses.
     const auto bucket = "=" + (email ? *email : body.email.value);
-    const auto limit = co_await take_permit(context.loop, rate_class::login, bucket);
+    const auto limit = co_await take_rate_limit_permit(context.loop, rate_class::login, bucket);
     if (!limit.allowed) co_return rate_limited_problem(limit);
   }
   auto matches =
@@ -224,18 +225,19 @@ handler_result login(request_context& context) {
   if (!*matches) co_return wrong_password();
   auto request = context.command<user::command>(account->user_id, user::open_session{client});
   auto response = co_await context.send(std::move(request));
-  co_return make_session_response(context, std::move(response), 200, transport_of(body.cookie));
+  co_return make_session_response(context, std::move(response), 200,
+                                  choose_token_transport(body.cookie));
 }
 
 // -- tokens ---------------------------------------------------------------------------------------
 
 handler_result refresh_session(request_context& context) {
-  const auto sent = read_sent_refresh_token(context);
+  const auto sent = read_request_refresh_token(context);
   if (!sent) co_return refuse_refresh_token(context, sent.problem());
   const auto& claims = sent->claims;
   const user::refresh command{.session = claims.session,
                               .generation = claims.generation,
-                              .device = client_of(context).device};
+                              .device = client_info_of_request(context).device};
   auto response =
       co_await context.send(context.command<user::command>(claims.user, user::refresh{command}));
   if (!response && (response.problem().code == code::session_revoked ||
@@ -248,7 +250,7 @@ handler_result refresh_session(request_context& context) {
 }
 
 handler_result logout(request_context& context) {
-  const auto sent = read_sent_refresh_token(context);
+  const auto sent = read_request_refresh_token(context);
   if (!sent) co_return refuse_refresh_token(context, sent.problem());
   const auto& claims = sent->claims;
   auto response = co_await context.send(
@@ -338,7 +340,8 @@ resource session_routes() {
            .rate = rate_class::sign_up,
            .body = &json_body<user::signup_body>,
            .handler = sign_up,
-           .responses = {session_response(201, "The new user and the tokens of a session.")},
+           .responses =
+               {describe_session_response(201, "The new user and the tokens of a session.")},
            .problems = {code::already_exists}},
           {.method = post,
            .pattern = "/v1/auth/login",
@@ -349,7 +352,8 @@ resource session_routes() {
            .rate = rate_class::login,
            .body = &json_body<user::login_body>,
            .handler = login,
-           .responses = {session_response(200, "The user and the tokens of a new session.")},
+           .responses =
+               {describe_session_response(200, "The user and the tokens of a new session.")},
            .problems = {code::unauthenticated}},
           {.method = post,
            .pattern = "/v1/auth/refresh",
@@ -362,7 +366,8 @@ resource session_routes() {
            .caller = access::anonymous,
            .body = &refresh_body,
            .handler = refresh_session,
-           .responses = {session_response(200, "The user and the next tokens of the session.")},
+           .responses =
+               {describe_session_response(200, "The user and the next tokens of the session.")},
            .problems = {code::unauthenticated, code::session_revoked, code::forbidden}},
           {.method = post,
            .pattern = "/v1/auth/logout",

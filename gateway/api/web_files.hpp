@@ -6,11 +6,11 @@
 namespace resalehub {
 
 struct web_file {
-  std::string_view path;  ///< "/index.html", "/assets/index-B1x9.js"
+  std::string_view path;  ///< URL path of the file, such as "/index.html"
   std::string_view content_type;
   std::string_view tag;  ///< ETag with its quotes; it changes with the content
   std::string_view content;
-  std::string_view gzipped;  ///< empty if compressing does not make the file smaller
+  std::string_view gzipped;  ///< the content compressed with gzip; empty if that is no smaller
 };
 
 /// Returns the file at this path of the web site, or null.

@@ -17,8 +17,8 @@
 namespace resalehub {
 
 struct access_token_rules {
-  std::string issuer;    ///< claim `iss`
-  std::string audience;  ///< claim `aud`
+  std::string issuer;    ///< value of the JWT claim `iss`
+  std::string audience;  ///< value of the JWT claim `aud`
   std::int64_t lifetime_s;
   std::int64_t clock_skew_s = 30;  ///< how much the clocks of two nodes may differ
 };
@@ -58,7 +58,7 @@ class access_tokens {
   std::array<std::uint8_t, 32> public_key_{};
   std::array<std::uint8_t, 64> private_key_{};
   std::string key_id_;
-  std::string header_;  ///< first part of every token, with the dot after it
+  std::string header_;  ///< the encoded JWT header and the dot, with which every token begins
 };
 
 }  // namespace resalehub

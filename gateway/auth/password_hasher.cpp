@@ -19,15 +19,17 @@ using awaitable_token = boost::asio::use_awaitable_t<loop_executor>;
 
 class argon2_hasher final : public password_hasher {
  public:
-  explicit argon2_hasher(const password_rules& rules) : rules_(rules), threads_(rules.threads) {
+  explicit argon2_hasher(const password_hashing_options& rules) : rules_(rules),
+      threads_(rules.threads) {
     check(sodium_init() >= 0, "libsodium starts");
     unknown_account_hash_ = compute_hash("a password that no account has");
   }
 
   task<result<std::string>> hash(std::string password) override {
     std::string out;
-    if (!co_await run([&] { out = compute_hash(password); })) co_return overloaded();
-    if (out.empty()) co_return overloaded();
+    if (!co_await run_on_hashing_thread([&] { out = compute_hash(password); }))
+      co_return queue_full_problem();
+    if (out.empty()) co_return queue_full_problem();
     co_return out;
   }
 
@@ -38,12 +40,12 @@ class argon2_hasher final : public password_hasher {
     const auto work = [&] {
       same = crypto_pwhash_str_verify(expected.c_str(), password.data(), password.size()) == 0;
     };
-    if (!co_await run(work)) co_return overloaded();
+    if (!co_await run_on_hashing_thread(work)) co_return queue_full_problem();
     co_return same&& account_exists;
   }
 
  private:
-  static problem overloaded() {
+  static problem queue_full_problem() {
     problem full{code::overloaded, "Too many users are signing in. Try again in a moment."};
     full.retry_after_ms = 1000;
     return full;
@@ -59,7 +61,7 @@ class argon2_hasher final : public password_hasher {
 
   /// Runs `work` on a hashing thread and resumes the caller on its loop. Returns false without
   /// running it if the queue is full.
-  task<bool> run(std::function<void()> work) {
+  task<bool> run_on_hashing_thread(std::function<void()> work) {
     if (queued_.fetch_add(1) >= rules_.queue_max) {
       queued_.fetch_sub(1);
       co_return false;
@@ -81,7 +83,7 @@ class argon2_hasher final : public password_hasher {
     co_return true;
   }
 
-  password_rules rules_;
+  password_hashing_options rules_;
   std::string unknown_account_hash_;
   std::atomic<std::size_t> queued_{0};
   boost::asio::thread_pool threads_;
@@ -89,7 +91,7 @@ class argon2_hasher final : public password_hasher {
 
 }  // namespace
 
-std::unique_ptr<password_hasher> make_argon2_hasher(const password_rules& rules) {
+std::unique_ptr<password_hasher> make_argon2_hasher(const password_hashing_options& rules) {
   return std::make_unique<argon2_hasher>(rules);
 }
 

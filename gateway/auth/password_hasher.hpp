@@ -13,7 +13,7 @@
 
 namespace resalehub {
 
-struct password_rules {
+struct password_hashing_options {
   std::uint64_t passes;
   std::uint64_t memory_kib;
   std::size_t threads;
@@ -30,6 +30,6 @@ class password_hasher {
   virtual task<result<bool>> matches(std::string password, std::string hash) = 0;
 };
 
-std::unique_ptr<password_hasher> make_argon2_hasher(const password_rules& rules);
+std::unique_ptr<password_hasher> make_argon2_hasher(const password_hashing_options& rules);
 
 }  // namespace resalehub

@@ -19,7 +19,7 @@ enum class rate_class : std::uint8_t {
   login,
   chat,
   room_opening,
-  live,  ///< messages of one WebSocket connection
+  live,  ///< limits the messages of one WebSocket connection
 };
 inline constexpr std::size_t rate_class_count = 8;
 constexpr std::size_t rate_class_index(rate_class which) { return static_cast<std::size_t>(which); }
@@ -59,7 +59,7 @@ class rate_limiter {
   rate_rules rules_;
   std::size_t generation_max_;
   buckets young_;
-  buckets old_;  ///< replaced by `young_` when that has generation_max_ buckets
+  buckets old_;  ///< The less recently used buckets. When `young_` is full, it replaces them.
 };
 
 /// Return the values of the headers RateLimit-Policy and RateLimit

@@ -41,7 +41,7 @@ class session_cache {
   std::array<std::uint8_t, 16> hash_key_;
   std::size_t generation_max_;
   generation young_;
-  generation old_;  ///< replaced by `young_` when that has generation_max_ entries
+  generation old_;  ///< The less recently used sessions. When `young_` is full, it replaces them.
 };
 
 }  // namespace resalehub

@@ -13,7 +13,7 @@
 namespace resalehub {
 
 struct ticket_content {
-  session_claims claims;  ///< of the access token; `issued_at` is not set
+  session_claims claims;  ///< the claims of the access token; `issued_at` is not set
   request_id use;         ///< id of the request that redeems the ticket
 };
 

@@ -23,12 +23,12 @@ std::size_t append_to_body(char* bytes, std::size_t, std::size_t count, void* in
   return count;
 }
 
-using field_list = std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)>;
+using curl_header_list = std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)>;
 
-field_list to_field_list(const std::vector<std::string>& fields) {
+curl_header_list to_curl_header_list(const std::vector<std::string>& fields) {
   // Send no Expect header: with it, curl waits a second for "100 Continue" before it sends a large
   // body.
-  field_list list{curl_slist_append(nullptr, "Expect:"), &curl_slist_free_all};
+  curl_header_list list{curl_slist_append(nullptr, "Expect:"), &curl_slist_free_all};
   for (const auto& field : fields) curl_slist_append(list.get(), field.c_str());
   return list;
 }
@@ -47,7 +47,7 @@ std::string failure_reason(CURL* curl, CURLcode error, const client_request& req
 }
 
 CURL* new_curl_handle() {
-  // Initialises the library once. The variable makes this safe when threads create clients.
+  // Initialises the library once. The static variable makes the initialisation thread-safe.
   static const auto library = curl_global_init(CURL_GLOBAL_DEFAULT);
   auto* curl = library == CURLE_OK ? curl_easy_init() : nullptr;
   check(curl != nullptr, "libcurl can be initialised");
@@ -60,8 +60,8 @@ http_client::http_client() : curl_(new_curl_handle(), &curl_easy_cleanup) {}
 
 result<client_response> http_client::send(const client_request& request) {
   auto* curl = curl_.get();
-  curl_easy_reset(curl);  // the options of the last request; connections stay open
-  const auto fields = to_field_list(request.fields);
+  curl_easy_reset(curl);  // clears the options of the last request; connections stay open
+  const auto fields = to_curl_header_list(request.fields);
   response_body body{.bytes = {}, .bytes_max = request.response_bytes_max};
 
   curl_easy_setopt(curl, CURLOPT_URL, request.url.c_str());

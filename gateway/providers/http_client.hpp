@@ -14,13 +14,13 @@
 namespace resalehub {
 
 struct client_request {
-  std::string method;               ///< such as "GET"
-  std::string url;                  ///< http or https
+  std::string method;               ///< HTTP method, such as "GET"
+  std::string url;                  ///< URL with the scheme http or https
   std::vector<std::string> fields;  ///< header fields, such as "Content-Type: application/json"
   std::string body;
-  /// For the whole request, from the name lookup to the last byte.
+  /// Time limit for the whole request, from the name lookup to the last byte.
   milliseconds timeout;
-  std::size_t response_bytes_max;  ///< a larger body is an error
+  std::size_t response_bytes_max;  ///< the request fails if the response body is larger
 };
 
 struct client_response {
@@ -38,7 +38,7 @@ class http_client {
   result<client_response> send(const client_request& request);
 
  private:
-  std::unique_ptr<void, void (*)(void*)> curl_;  ///< a CURL*
+  std::unique_ptr<void, void (*)(void*)> curl_;  ///< the libcurl handle (a CURL*)
 };
 
 }  // namespace resalehub

@@ -23,7 +23,8 @@ task<result<std::optional<session_claims>>> recheck_session(loop_state& loop,
   auto* cached = loop.sessions.find(token, shared.now());
   if (cached == nullptr) co_return session_revoked_problem();
   const auto claims = cached->claims;
-  // Set the time before asking, so that other requests with this token do not ask as well.
+  // Mark the session as checked before querying the user entity, so that concurrent requests with
+  // this token do not query it as well.
   cached->checked_us = shared.ports.clock.monotonic_us();
   auto active = co_await is_session_active(loop, claims);
   if (active && *active) co_return std::optional{claims};
@@ -62,7 +63,8 @@ namespace {
 
 /// Returns the session of an access token. Its result is optional only because recheck_session()
 /// returns the same type.
-task<result<std::optional<session_claims>>> session_of(loop_state& loop, std::string_view token) {
+task<result<std::optional<session_claims>>> session_of_access_token(loop_state& loop,
+                                                                    std::string_view token) {
   const auto& shared = loop.shared;
   const std::int64_t now_us = shared.ports.clock.monotonic_us();
   const auto* cached = loop.sessions.find(token, shared.now());
@@ -93,7 +95,7 @@ task<result<std::optional<session_claims>>> authenticate(loop_state& loop,
   const bool is_cookie = signs_in_by_cookie(request);
   if (is_cookie) *token = cookie_of(request, access_cookie);
   if (!*token) co_return std::optional<session_claims>{};
-  auto session = co_await session_of(loop, **token);
+  auto session = co_await session_of_access_token(loop, **token);
   if (!session || !is_cookie) co_return session;
   if (auto refusal = check_csrf_token(loop.shared.keys.csrf, request, **session))
     co_return *std::move(refusal);

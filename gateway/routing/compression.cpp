@@ -13,7 +13,7 @@ namespace {
 constexpr std::size_t compressed_body_bytes_min = 1024;
 
 std::optional<std::string> gzip(std::string_view text) {
-  constexpr int gzip_format = 16;  // added to the size of the window; see zlib.h
+  constexpr int gzip_format = 16;  // adding 16 to the window bits makes zlib write gzip
   z_stream stream{};
   if (deflateInit2(&stream, Z_BEST_SPEED, Z_DEFLATED, MAX_WBITS + gzip_format, MAX_MEM_LEVEL,
                    Z_DEFAULT_STRATEGY) != Z_OK)

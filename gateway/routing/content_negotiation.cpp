@@ -21,7 +21,7 @@ std::string lower(std::string_view text) {
 }
 
 /// Removes the text up to the next `separator` from the front of `rest` and returns it, trimmed.
-std::string_view next_part(std::string_view& rest, char separator) {
+std::string_view take_until_separator(std::string_view& rest, char separator) {
   const auto end = rest.find(separator);
   const auto part = trimmed(rest.substr(0, end));
   rest.remove_prefix(end == std::string_view::npos ? rest.size() : end + 1);
@@ -43,7 +43,7 @@ int quality_of(std::string_view text) {
 
 /// Returns how specifically a media range matches application/json: from 0 (not at all) to 3
 /// (exactly).
-int specificity_of(std::string_view range) {
+int json_media_range_specificity(std::string_view range) {
   if (range == "application/json") return 3;
   if (range == "application/*") return 2;
   return range == "*/*" ? 1 : 0;
@@ -57,11 +57,11 @@ std::optional<problem> check_content_type(const http_request& request) {
   const auto type = request.field("content-type");
   if (!type) return refused;
   auto rest = *type;
-  if (lower(next_part(rest, ';')) != "application/json") return refused;
+  if (lower(take_until_separator(rest, ';')) != "application/json") return refused;
   while (!rest.empty()) {
-    const auto parameter = lower(next_part(rest, ';'));
+    const auto parameter = lower(take_until_separator(rest, ';'));
     const auto name = parameter.substr(0, parameter.find('='));
-    // No space before "=": RFC 9110, 5.6.6.
+    // A media type parameter must have no space before "=": RFC 9110, 5.6.6.
     if (name.find_first_of(" \t") != std::string::npos) return refused;
     if (name != "charset") continue;
     if (parameter != "charset=utf-8" && parameter != "charset=\"utf-8\"") return refused;
@@ -77,13 +77,13 @@ std::optional<problem> check_accept(const http_request& request) {
     if (name != "accept") continue;
     std::string_view ranges = value;
     while (!ranges.empty()) {
-      auto rest = next_part(ranges, ',');
+      auto rest = take_until_separator(ranges, ',');
       if (rest.empty()) continue;
       has_range = true;
-      const int closeness = specificity_of(lower(next_part(rest, ';')));
+      const int closeness = json_media_range_specificity(lower(take_until_separator(rest, ';')));
       int wanted = 1000;
       while (!rest.empty()) {
-        const auto parameter = lower(next_part(rest, ';'));
+        const auto parameter = lower(take_until_separator(rest, ';'));
         if (parameter.starts_with("q=")) wanted = quality_of(parameter.substr(2));
       }
       if (closeness < closest || closeness == 0) continue;
@@ -102,9 +102,9 @@ bool accepts_gzip(const http_request& request) {
     if (name != "accept-encoding") continue;
     std::string_view codings = value;
     while (!codings.empty()) {
-      auto rest = next_part(codings, ',');
-      const auto coding = lower(next_part(rest, ';'));
-      const auto weight = lower(next_part(rest, ';'));
+      auto rest = take_until_separator(codings, ',');
+      const auto coding = lower(take_until_separator(rest, ';'));
+      const auto weight = lower(take_until_separator(rest, ';'));
       if (coding != "gzip" && coding != "*") continue;
       quality = weight.starts_with("q=") ? quality_of(std::string_view{weight}.substr(2)) : 1000;
       if (coding == "gzip") return quality > 0;
@@ -118,7 +118,7 @@ namespace {
 /// Removes the first entity tag (RFC 9110, 8.8.3) of a list from `rest` and returns it with its
 /// quotes, without the W/ of a weak tag. Returns nullopt at the end of the list and if the tag is
 /// malformed; then `rest` is not empty.
-std::optional<std::string_view> next_tag(std::string_view& rest) {
+std::optional<std::string_view> take_next_etag(std::string_view& rest) {
   rest.remove_prefix(std::min(rest.find_first_not_of(" \t,"), rest.size()));
   // A proxy that compresses responses makes their tags weak.
   const auto tag = rest.substr(rest.starts_with("W/") ? 2 : 0);
@@ -132,7 +132,7 @@ std::optional<std::string_view> next_tag(std::string_view& rest) {
 }
 
 /// Returns the version in a tag such as "v3" with its quotes, or unknown_version.
-std::uint64_t version_in(std::string_view tag) {
+std::uint64_t version_in_etag(std::string_view tag) {
   std::uint64_t version = 0;
   if (tag.starts_with("\"v")) std::from_chars(tag.data() + 2, tag.data() + tag.size() - 1, version);
   return "\"v" + std::to_string(version) + "\"" == tag ? version : unknown_version;
@@ -148,8 +148,8 @@ result<std::optional<std::uint64_t>> expected_version_of(const http_request& req
   if (trimmed(rest) == "*," || rest.empty()) return std::optional<std::uint64_t>{};
   // Versions only grow, so only the highest one in the list can be the current version.
   std::optional<std::uint64_t> highest;
-  while (const auto tag = next_tag(rest)) {
-    const auto version = version_in(*tag);
+  while (const auto tag = take_next_etag(rest)) {
+    const auto version = version_in_etag(*tag);
     if (!highest || *highest == unknown_version ||
         (version != unknown_version && version > *highest))
       highest = version;
@@ -165,7 +165,7 @@ bool matches_if_none_match(const http_request& request, std::string_view tag) {
     if (name != "if-none-match") continue;
     if (trimmed(value) == "*") return true;
     std::string_view rest = value;
-    while (const auto one = next_tag(rest))
+    while (const auto one = take_next_etag(rest))
       if (*one == tag) return true;
   }
   return false;

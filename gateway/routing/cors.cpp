@@ -13,7 +13,7 @@ constexpr std::string_view exposed_headers =
 constexpr std::string_view preflight_max_age_s = "600";
 
 /// Returns the request's origin if it is one of the configured ones.
-std::optional<std::string_view> listed_origin(const gateway_options& options,
+std::optional<std::string_view> request_origin_if_allowed(const gateway_options& options,
                                               const http_request& request) {
   const auto origin = request.field("origin");
   const auto& listed = options.origins;
@@ -26,7 +26,7 @@ std::optional<std::string_view> listed_origin(const gateway_options& options,
 
 bool is_origin_allowed(const gateway_options& options, const http_request& request) {
   if (request.count("origin") == 0) return true;
-  if (!options.origins.empty()) return listed_origin(options, request).has_value();
+  if (!options.origins.empty()) return request_origin_if_allowed(options, request).has_value();
   const auto origin = request.field("origin");
   const auto host = request.field("host");
   return origin && host &&
@@ -37,7 +37,7 @@ void add_cors_headers(const gateway_options& options, const http_request& reques
                       http_response& response) {
   if (options.origins.empty()) return;
   response.fields.emplace_back("Vary", "Origin");
-  const auto origin = listed_origin(options, request);
+  const auto origin = request_origin_if_allowed(options, request);
   if (!origin) return;
   response.fields.emplace_back("Access-Control-Allow-Origin", *origin);
   response.fields.emplace_back("Access-Control-Expose-Headers", exposed_headers);
@@ -48,7 +48,7 @@ std::optional<http_response> preflight_response(const gateway_options& options,
                                                 std::string_view methods) {
   const bool is_preflight =
       request.method == http_method::options && request.count("access-control-request-method") == 1;
-  if (!is_preflight || !listed_origin(options, request)) return std::nullopt;
+  if (!is_preflight || !request_origin_if_allowed(options, request)) return std::nullopt;
   http_response out;
   out.status = 204;
   out.fields.emplace_back("Access-Control-Allow-Methods", methods);

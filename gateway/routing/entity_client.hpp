@@ -33,23 +33,26 @@ class entity_client final : public response_sink,
   using completion =
       boost::asio::async_result<boost::asio::use_awaitable_t<loop_executor>, void()>::handler_type;
   /// A coroutine that waits for the responses to one or more requests.
-  struct waiting_requests {
-    explicit waiting_requests(completion next) : resume(std::move(next)) {}
+  struct waiting_coroutine {
+    explicit waiting_coroutine(completion next) : resume(std::move(next)) {}
     completion resume;
-    std::vector<result<answer>>* responses = nullptr;  ///< a variable of the waiting coroutine
+    /// Points to the variable in which the waiting coroutine receives the responses.
+    std::vector<result<answer>>* responses = nullptr;
     std::size_t missing = 0;
   };
   struct pending_request {
-    std::shared_ptr<waiting_requests> group;
-    std::size_t index = 0;  ///< position of its response in `responses` of the group
+    std::shared_ptr<waiting_coroutine> group;
+    std::size_t index = 0;  ///< position of the request's response in the coroutine's `responses`
   };
   struct pending_scan {
     completion resume;
-    result<std::vector<listed_row>>* rows = nullptr;  ///< a variable of the waiting coroutine
+    /// Points to the variable in which the waiting coroutine receives the scanned rows.
+    result<std::vector<listed_row>>* rows = nullptr;
   };
 
   entity_client(loop_executor loop, entity_router& entities) : loop_(loop), entities_(entities) {}
-  void start(std::vector<request_envelope>& requests, std::vector<result<answer>>& responses,
+  void start_requests(std::vector<request_envelope>& requests,
+                      std::vector<result<answer>>& responses,
              completion next);
   void complete_requests(std::vector<response_envelope>& batch);
   void complete_scan(scan_response& response);
@@ -57,8 +60,10 @@ class entity_client final : public response_sink,
   loop_executor loop_;
   entity_router& entities_;
   std::uint64_t last_ticket_ = 0;
-  std::unordered_map<std::uint64_t, pending_request> pending_requests_;  ///< by ticket
-  std::unordered_map<std::uint64_t, pending_scan> pending_scans_;        ///< by ticket
+  /// The requests that await a response, by their ticket number.
+  std::unordered_map<std::uint64_t, pending_request> pending_requests_;
+  /// The index scans that await a response, by their ticket number.
+  std::unordered_map<std::uint64_t, pending_scan> pending_scans_;
 };
 
 }  // namespace resalehub

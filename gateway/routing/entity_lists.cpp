@@ -32,7 +32,7 @@ task<std::optional<problem>> append_entities(const request_context& context, con
 
 /// Returns a scan of the `rows` rows after `last_key` in the index, or of its first rows if there
 /// is no `last_key`.
-scan scan_after(const request_context& context, const list_query& list,
+scan make_scan_after_key(const request_context& context, const list_query& list,
                 const std::optional<std::string>& last_key, std::size_t rows) {
   scan out;
   out.index = list.index;
@@ -63,7 +63,7 @@ class row_reader {
   task<result<std::vector<listed_row>>> next(std::size_t count) {
     std::vector<listed_row> out;
     while (out.size() < count) {
-      if (buffer_.empty() && (is_at_end_ || is_exhausted())) break;
+      if (buffer_.empty() && (is_at_end_ || is_scan_budget_used_up())) break;
       if (buffer_.empty()) {
         if (auto refusal = co_await scan(count)) co_return *std::move(refusal);
         continue;
@@ -83,9 +83,9 @@ class row_reader {
  private:
   static constexpr std::size_t scan_rows_max = 1'000;
 
-  bool is_exhausted() const {
+  bool is_scan_budget_used_up() const {
     return rows_read_ >= context_.shared().options.list_rows_max ||
-           context_.shared().ports.clock.steady() >= stop_at_;
+           context_.shared().ports.clock.steady_now() >= stop_at_;
   }
 
   /// Most lists are read with one small scan. If few rows match, the scans grow.
@@ -93,7 +93,7 @@ class row_reader {
     const auto left = context_.shared().options.list_rows_max - rows_read_;
     scan_rows_ = std::min({std::max(wanted + 1, 4 * scan_rows_), scan_rows_max, left});
     auto rows = co_await context_.loop.entities->scan_index(
-        scan_after(context_, list_, last_key_, scan_rows_));
+        make_scan_after_key(context_, list_, last_key_, scan_rows_));
     if (!rows) co_return std::move(rows).problem();
     rows_read_ += rows->size();
     is_at_end_ = rows->size() < scan_rows_;
@@ -114,7 +114,7 @@ class row_reader {
 
 }  // namespace
 
-handler_result respond_list(const request_context& context, list_query list) {
+handler_result respond_with_entity_list(const request_context& context, list_query list) {
   auto wanted = page_request_of(context);
   if (!wanted) co_return std::move(wanted).problem();
   row_reader reader{context, list, std::move(wanted->after)};
@@ -140,12 +140,12 @@ handler_result respond_list(const request_context& context, list_query list) {
   co_return list_response(context, items, more && last_key ? *last_key : std::string{});
 }
 
-handler_result respond_rows(const request_context& context, list_query list,
+handler_result respond_with_index_rows(const request_context& context, list_query list,
                             result<std::string> (*to_item)(listed_row& row)) {
   auto wanted = page_request_of(context);
   if (!wanted) co_return std::move(wanted).problem();
   auto rows = co_await context.loop.entities->scan_index(
-      scan_after(context, list, wanted->after, wanted->limit + 1));
+      make_scan_after_key(context, list, wanted->after, wanted->limit + 1));
   if (!rows) co_return std::move(rows).problem();
   const bool more = rows->size() > wanted->limit;
   if (more) rows->resize(wanted->limit);

@@ -14,24 +14,24 @@
 namespace resalehub {
 
 /// The query parameters that every route with a list has.
-inline constexpr parameter_row limit_parameter{.name = "limit",
+inline constexpr parameter_spec limit_parameter{.name = "limit",
                                                .kind = parameter_kind::integer,
                                                .description = "How many items a page may have.",
                                                .low = 1,
                                                .high = 100,
                                                .default_value = "20"};
-inline constexpr parameter_row cursor_parameter{
+inline constexpr parameter_spec cursor_parameter{
     .name = "cursor",
     .kind = parameter_kind::opaque,
     .description = "`page.next_cursor` of the previous page. Leave it out for the first page."};
 
 struct list_query {
   std::string index;
-  std::string from{};  ///< first key; empty: from the start
-  std::string to{};    ///< key after the last one; empty: to the end
+  std::string from{};  ///< first index key to read; empty: from the start of the index
+  std::string to{};    ///< index key before which reading stops; empty: to the end of the index
   bool descending = false;
   std::optional<slot_number> slot{};  ///< slot that stores the index; empty: merge all partitions
-  // For respond_list():
+  // Only respond_with_entity_list() uses the following members.
   kind_prefix kind{};   ///< each key ends with the id of an entity of this kind
   std::string query{};  ///< packed query that each entity answers with its JSON
   /// Return whether an index row, or an entity's JSON, belongs to the list. Empty: all do.
@@ -40,11 +40,11 @@ struct list_query {
 };
 
 /// Responds with one page of the list: the JSON of the entities whose ids are in the index rows.
-handler_result respond_list(const request_context& context, list_query list);
+handler_result respond_with_entity_list(const request_context& context, list_query list);
 
 /// Responds with one page of the index rows themselves, for lists whose items are not entities.
 /// `to_item` turns a row into JSON.
-handler_result respond_rows(const request_context& context, list_query list,
+handler_result respond_with_index_rows(const request_context& context, list_query list,
                             result<std::string> (*to_item)(listed_row& row));
 
 }  // namespace resalehub

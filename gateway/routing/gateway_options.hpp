@@ -22,7 +22,7 @@ struct gateway_options {
   bool secure_cookies;  ///< browsers send the cookies over TLS only
   std::int64_t
       session_recheck_ms;  ///< a sign-out on another node takes effect within twice this time
-  password_rules passwords;
+  password_hashing_options passwords;
 
   std::int64_t request_deadline_ms;
   std::int64_t reservation_ms;  ///< how long a checkout reserves its items
@@ -30,7 +30,7 @@ struct gateway_options {
   /// Limit for the rows read to fill one page of a filtered list.
   std::size_t list_rows_max = 20'000;
   std::shared_ptr<const category_tree> categories;
-  currency main_currency;  ///< for price filters of requests that name no currency
+  currency main_currency;  ///< currency for price filters of requests that name no currency
 
   rate_rules rates;
   std::size_t rate_buckets_max;
@@ -39,11 +39,13 @@ struct gateway_options {
   std::int64_t ticket_lifetime_s;
   std::vector<std::string>
       origins;  ///< web sites that may call the API; empty: only the host itself
-  std::vector<std::string> blocked_words;  ///< a question with one of them is rejected
+  /// A question about a listing is rejected if it contains a blocked word.
+  std::vector<std::string> blocked_words;
   std::size_t subscriptions_max;
   std::int64_t heartbeat_ms;  ///< interval of WebSocket pings, as it is reported to clients
   bool log_requests;
-  std::string admin_token;       ///< empty: the admin listener requires none
+  /// Bearer token that the admin listener requires. If it is empty, no token is required.
+  std::string admin_token;
   std::int64_t live_errors_max;  ///< invalid messages after which a live connection is closed
 };
 

@@ -9,7 +9,7 @@
 namespace resalehub {
 namespace {
 
-rate_rules rates_of(const options& set) {
+rate_rules rate_rules_from_options(const options& set) {
   rate_rules rates{};
   auto put = [&](rate_class which, std::int64_t permits, std::int64_t window_s) {
     rates[rate_class_index(which)] = {.permits = permits, .window_s = window_s};
@@ -62,7 +62,7 @@ gateway_options gateway_options_of(const options& set) {
       .reservation_ms = set.checkout_hold_ms->count(),
       .categories = std::make_shared<const category_tree>(*std::move(categories)),
       .main_currency = *main_currency,
-      .rates = rates_of(set),
+      .rates = rate_rules_from_options(set),
       .rate_buckets_max = set.limits_callers_tracked,
       .token_cache_max = set.auth_token_cache,
       .ticket_lifetime_s = set.limits_websocket_ticket_ms->count() / 1000,

@@ -21,7 +21,7 @@ result<std::string> idempotency_key_of(const http_request& request);
 /// What makes an idempotency key unique: a request is a retry of another one only if all these
 /// members and the key are equal.
 struct idempotency_scope {
-  entity_id caller;  ///< none: anonymous
+  entity_id caller;  ///< the signed-in user; none for an anonymous request
   std::string_view method;
   std::string_view pattern;
   std::string_view path;

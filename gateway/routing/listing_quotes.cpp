@@ -4,12 +4,12 @@
 
 namespace resalehub {
 
-task<result<listing::quote>> quote_of(const request_context& context, listing_id id) {
+task<result<listing::quote>> fetch_quote(const request_context& context, listing_id id) {
   co_return unpacked<listing::quote>(
       co_await context.send(context.query<listing::query>(id, listing::read_quote{})));
 }
 
-task<result<std::vector<std::optional<listing::quote>>>> quotes_of(
+task<result<std::vector<std::optional<listing::quote>>>> fetch_quotes(
     const request_context& context, const std::vector<sale_line>& lines) {
   static const std::string read_quote = packed(listing::query{listing::read_quote{}});
   std::vector<request_envelope> queries;

@@ -12,12 +12,12 @@
 
 namespace resalehub {
 
-/// Fails with not_found for a draft or removed listing.
-task<result<listing::quote>> quote_of(const request_context& context, listing_id id);
+/// Reads a listing's current price and stock. Fails with not_found for a draft or removed listing.
+task<result<listing::quote>> fetch_quote(const request_context& context, listing_id id);
 
 /// Returns the quotes in the order of the lines; a quote is empty for a listing that no longer
 /// exists.
-task<result<std::vector<std::optional<listing::quote>>>> quotes_of(
+task<result<std::vector<std::optional<listing::quote>>>> fetch_quotes(
     const request_context& context, const std::vector<sale_line>& lines);
 
 /// Chooses the response to a command that was sent even if its quote could not be read. `facts` is

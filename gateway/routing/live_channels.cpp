@@ -40,7 +40,7 @@ void live_channels::publish(const encoded_pushes& batch) {
 void live_channels::end_session(const user_id& user, std::uint64_t session) {
   for (const auto& connection : connections())
     if (connection->claims().user == user && connection->claims().session == session)
-      connection->end("session_revoked");
+      connection->close_unauthenticated("session_revoked");
 }
 
 }  // namespace resalehub

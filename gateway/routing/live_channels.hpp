@@ -27,7 +27,7 @@ using encoded_pushes = std::vector<encoded_push>;
 
 struct channel_position {
   std::string channel;
-  std::uint64_t delivered = 0;  ///< the last sequence that was sent to the client
+  std::uint64_t delivered = 0;  ///< number of the last message that was sent to the client
 };
 
 /// The functions of a live connection that live_channels and its callers use.
@@ -36,15 +36,15 @@ class channel_subscriber {
   virtual ~channel_subscriber() = default;
   virtual void deliver(const encoded_push& push) = 0;
   /// Closes the connection because its session or access token has ended.
-  virtual void end(std::string_view reason) = 0;
+  virtual void close_unauthenticated(std::string_view reason) = 0;
   virtual const session_claims& claims() const = 0;
   /// Returns the position of each subscribed channel. Leaves out channels whose missed messages are
   /// still being sent.
-  virtual std::vector<channel_position> positions() const = 0;
+  virtual std::vector<channel_position> channel_positions() const = 0;
   /// Sends the client the messages of the channel that it has missed, up to `last_sequence`.
   virtual void catch_up(const std::string& channel, std::uint64_t last_sequence) = 0;
   /// Tells the client that messages of a channel without numbers may have been lost.
-  virtual void report_lost(const std::string& channel) = 0;
+  virtual void report_lost_messages(const std::string& channel) = 0;
 };
 
 class live_channels {

@@ -9,7 +9,7 @@
 namespace resalehub {
 namespace {
 
-bool is_strict(rate_class which) {
+bool is_rate_counted_node_wide(rate_class which) {
   switch (which) {
     case rate_class::none:
     case rate_class::read:
@@ -25,30 +25,32 @@ bool is_strict(rate_class which) {
 
 /// Takes a permit on the loop that runs this coroutine. Not a lambda, because g++ 12 miscompiles
 /// those: see request_handler.
-task<rate_limit_result> take_permit_here(loop_state& loop, rate_class which, std::string bucket) {
+task<rate_limit_result> take_rate_permit_on_this_loop(loop_state& loop, rate_class which,
+                                                      std::string bucket) {
   co_return loop.limits.take_from_bucket(which, bucket, loop.shared.ports.clock.monotonic_us());
 }
 
 }  // namespace
 
-loop_state& services::loop_of(const loop_executor& executor) const {
+loop_state& gateway_services::loop_of(const loop_executor& executor) const {
   for (const auto& loop : loops)
     if (loop->executor == executor) return *loop;
   fail("a request runs on one of the gateway's loops");
 }
 
-loop_state::loop_state(services& all, loop_executor loop)
+loop_state::loop_state(gateway_services& all, loop_executor loop)
     : shared(all),
       executor(loop),
       entities(entity_client::create(loop, all.ports.entities)),
       sessions(all.keys.fingerprint, all.options.token_cache_max),
       limits(all.options.rates, all.options.rate_buckets_max) {}
 
-task<rate_limit_result> take_permit(loop_state& loop, rate_class which, std::string_view bucket) {
+task<rate_limit_result> take_rate_limit_permit(loop_state& loop, rate_class which,
+                                               std::string_view bucket) {
   auto& first = loop.shared.first_loop();
-  if (!is_strict(which) || &first == &loop)
+  if (!is_rate_counted_node_wide(which) || &first == &loop)
     co_return loop.limits.take_from_bucket(which, bucket, loop.shared.ports.clock.monotonic_us());
-  auto work = take_permit_here(first, which, std::string{bucket});
+  auto work = take_rate_permit_on_this_loop(first, which, std::string{bucket});
   co_return co_await boost::asio::co_spawn(first.executor, std::move(work),
                                            boost::asio::use_awaitable_t<loop_executor>{});
 }
@@ -60,7 +62,8 @@ problem rate_limited_problem(const rate_limit_result& limit) {
   return out;
 }
 
-void end_session_on_all_loops(services& shared, const user_id& user, std::uint64_t session) {
+void end_session_on_all_loops(gateway_services& shared, const user_id& user,
+                              std::uint64_t session) {
   for (const auto& loop : shared.loops)
     boost::asio::post(loop->executor, [state = loop.get(), user, session] {
       state->sessions.remove_session(user, session);

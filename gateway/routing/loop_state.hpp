@@ -1,7 +1,7 @@
 #pragma once
-/// The gateway's state: `services` is shared by all loops and does not change after start, except
-/// for members that say otherwise; each loop has a `loop_state` of its own, which only that loop
-/// touches. What must be counted exactly for the whole node is counted on the first loop.
+/// The gateway's state: `gateway_services` is shared by all loops and does not change after start,
+/// except for members that say otherwise; each loop has a `loop_state` of its own, which only that
+/// loop touches. What must be counted exactly for the whole node is counted on the first loop.
 
 #include <deque>
 #include <functional>
@@ -34,7 +34,7 @@ struct gateway_ports {
   cluster_admin* cluster = nullptr;  ///< null: the node has no admin listener
 };
 
-struct services {
+struct gateway_services {
   gateway_options options;
   gateway_ports ports;
   secrets keys;
@@ -47,35 +47,38 @@ struct services {
   instant now() const { return ports.clock.now(); }
   /// Returns the time at which a request that arrives now times out.
   steady_instant deadline() const {
-    return ports.clock.steady() + milliseconds{options.request_deadline_ms};
+    return ports.clock.steady_now() + milliseconds{options.request_deadline_ms};
   }
 };
 
 struct loop_state {
-  loop_state(services& shared, loop_executor loop);
+  loop_state(gateway_services& shared, loop_executor loop);
 
-  services& shared;
+  gateway_services& shared;
   loop_executor executor;
   std::shared_ptr<entity_client> entities;
   session_cache sessions;
   rate_limiter limits;
   live_channels channels;
   name_cache names;
-  std::deque<std::shared_ptr<const encoded_pushes>> waiting_pushes;  ///< see publish_pushes()
+  /// Batches of pushes that wait until the display names in them are looked up.
+  std::deque<std::shared_ptr<const encoded_pushes>> waiting_pushes;
   bool catching_up = false;     ///< catch_up_channels() is running
   bool catch_up_again = false;  ///< run catch_up_channels() again when it has finished
 };
 
-/// Takes one permit from a bucket of this class; `bucket` is a user id or an address. The strict
-/// classes are counted on the first loop, so that a client cannot multiply its limit by opening
-/// connections to several loops; all other classes are counted on the request's own loop.
-task<rate_limit_result> take_permit(loop_state& loop, rate_class which, std::string_view bucket);
+/// Takes one permit from a bucket of this class; `bucket` is a user id or an address. Sign-ups,
+/// logins, chat messages and new rooms are counted on the first loop, so that a client cannot
+/// multiply its limit by opening connections to several loops; all other classes are counted on the
+/// request's own loop.
+task<rate_limit_result> take_rate_limit_permit(loop_state& loop, rate_class which,
+                                               std::string_view bucket);
 
 /// Returns the problem (status 429) for a refused permit, with the time to wait.
 problem rate_limited_problem(const rate_limit_result& limit);
 
 /// Drops a session's cached tokens and closes its live connections on every loop. Call from any
 /// loop.
-void end_session_on_all_loops(services& shared, const user_id& user, std::uint64_t session);
+void end_session_on_all_loops(gateway_services& shared, const user_id& user, std::uint64_t session);
 
 }  // namespace resalehub

@@ -37,12 +37,12 @@ them.
 std::string quoted(std::string_view text) { return to_json(std::string{text}); }
 
 /// Appends `item` to the members of a JSON array or object.
-void append(std::string& list, std::string_view item) {
+void append_comma_separated(std::string& list, std::string_view item) {
   if (!list.empty()) list += ',';
   list += item;
 }
 
-std::string lower_name(http_method method) {
+std::string lower_case_method_name(http_method method) {
   std::string out{name_of(method)};
   for (auto& c : out) c = static_cast<char>(c + ('a' - 'A'));
   return out;
@@ -50,7 +50,7 @@ std::string lower_name(http_method method) {
 
 /// Returns the function name for client generators, such as "get_v1_listings_id".
 std::string operation_id(const route& row) {
-  std::string out = lower_name(row.method);
+  std::string out = lower_case_method_name(row.method);
   for (const char c : row.pattern) {
     const bool plain = (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '_';
     if (plain) out += c;
@@ -62,7 +62,7 @@ std::string operation_id(const route& row) {
 
 // -- parameters -----------------------------------------------------------------------------------
 
-std::string schema_of(const parameter_row& row) {
+std::string schema_of(const parameter_spec& row) {
   std::string out;
   switch (row.kind) {
     case parameter_kind::word: out = R"({"type":"string","minLength":1)"; break;
@@ -71,7 +71,7 @@ std::string schema_of(const parameter_row& row) {
       std::string_view rest = row.choices;
       while (true) {
         const auto bar = rest.find('|');
-        append(names, quoted(rest.substr(0, bar)));
+        append_comma_separated(names, quoted(rest.substr(0, bar)));
         if (bar == std::string_view::npos) break;
         rest.remove_prefix(bar + 1);
       }
@@ -106,24 +106,25 @@ std::string parameters_of(const route& row, const resource& group) {
   std::string_view rest = row.pattern;
   for (auto open = rest.find('{'); open != std::string_view::npos; open = rest.find('{')) {
     const auto end = rest.find('}', open);
-    append(out, path_parameter_of(rest.substr(open + 1, end - open - 1), group));
+    append_comma_separated(out, path_parameter_of(rest.substr(open + 1, end - open - 1), group));
     rest.remove_prefix(end);
   }
   for (const auto& one : row.parameters)
-    append(out, R"({"in":"query","name":)" + quoted(one.name) + R"(,"description":)" +
+    append_comma_separated(out,
+                           R"({"in":"query","name":)" + quoted(one.name) + R"(,"description":)" +
                     quoted(one.description) + R"(,"schema":)" + schema_of(one) + "}");
   if (row.key == idempotency_key::required)
-    append(out,
+    append_comma_separated(out,
            R"({"in":"header","name":"Idempotency-Key","required":true,"description":)"
            R"("A new value for each operation, such as a UUID. A retry sends the same value.",)"
            R"("schema":{"type":"string","minLength":1,"maxLength":255}})");
   if (row.accepts_if_match() && row.method != http_method::get)
-    append(out,
+    append_comma_separated(out,
            R"({"in":"header","name":"If-Match","description":)"
            R"("The ETag of the version that you have seen. If the resource has changed since, )"
            R"(nothing happens and the response is 412.","schema":{"type":"string"}})");
   if (row.supports_if_none_match)
-    append(out, R"({"in":"header","name":"If-None-Match","description":)"
+    append_comma_separated(out, R"({"in":"header","name":"If-None-Match","description":)"
                 R"("The ETag of the version that you have. If it is still the current one, the )"
                 R"(response is 304 without a body.","schema":{"type":"string"}})");
   return out;
@@ -132,12 +133,12 @@ std::string parameters_of(const route& row, const resource& group) {
 // -- bodies and responses -------------------------------------------------------------------------
 
 /// Returns {"application/json":{"schema":...,"example":...}}
-std::string content_of(std::string_view media_type, const std::string& schema,
+std::string media_type_content_json(std::string_view media_type, const std::string& schema,
                        const std::string& example) {
   return "{" + quoted(media_type) + R"(:{"schema":)" + schema + R"(,"example":)" + example + "}}";
 }
 
-std::string_view default_description(int status) {
+std::string_view default_status_description(int status) {
   switch (status) {
     case 101: return "The connection is now a WebSocket.";
     case 200: return "The current state of the resource.";
@@ -153,7 +154,7 @@ std::string responses_of(const route& row, const resource& group, schema_registr
   for (const auto& one : row.responses) {
     std::string text =
         R"({"description":)" +
-        quoted(one.description.empty() ? default_description(one.status) : one.description);
+        quoted(one.description.empty() ? default_status_description(one.status) : one.description);
     if (one.schema != nullptr) {
       const auto schema = one.schema(schemas);
       const bool is_json = one.media_type == "application/json";
@@ -162,7 +163,7 @@ std::string responses_of(const route& row, const resource& group, schema_registr
               ? example_for(schema, schemas, {row.example_values, group.example_values})
           : is_json ? std::string{one.example}
                     : quoted(one.example);
-      text += R"(,"content":)" + content_of(one.media_type, schema, example);
+      text += R"(,"content":)" + media_type_content_json(one.media_type, schema, example);
     }
     by_status[one.status] = text + "}";
   }
@@ -181,7 +182,7 @@ std::string responses_of(const route& row, const resource& group, schema_registr
                         R"({"$ref":"#/components/schemas/problem"}}}})";
   std::string out;
   for (const auto& [status, text] : by_status)
-    append(out, "\"" + std::to_string(status) + "\":" + text);
+    append_comma_separated(out, "\"" + std::to_string(status) + "\":" + text);
   return out;
 }
 
@@ -195,7 +196,7 @@ std::string operation_of(const route& row, const resource& group, schema_registr
     const auto example = example_for(schema, schemas, {row.example_values, group.example_values});
     out += std::string{R"(,"requestBody":{"required":)"} +
            (row.body->may_be_absent ? "false" : "true") + R"(,"content":)" +
-           content_of("application/json", schema, example) + "}";
+           media_type_content_json("application/json", schema, example) + "}";
   }
   switch (row.caller) {
     case access::anonymous: out += R"(,"security":[])"; break;
@@ -240,7 +241,7 @@ constexpr std::string_view problem_schema = R"({
 std::vector<code> problem_codes_of(const route& row) {
   std::set<code> out{row.problems.begin(), row.problems.end()};
   if (row.responses.front().media_type == "application/json") out.insert(code::not_acceptable);
-  // The server refuses these before it looks for the route.
+  // Every route can return these HTTP protocol errors: the server detects them before routing.
   out.insert({code::malformed_request, code::ambiguous_framing, code::malformed_chunk,
               code::trailers_not_allowed, code::missing_host, code::request_timeout,
               code::payload_too_large, code::uri_too_long, code::header_fields_too_large,
@@ -251,12 +252,12 @@ std::vector<code> problem_codes_of(const route& row) {
   if (row.caller != access::anonymous)
     out.insert({code::unauthenticated, code::token_expired, code::session_revoked});
   if (row.caller != access::anonymous && row.method != http_method::get)
-    out.insert(code::forbidden);  // a browser's request without CSRF token
+    out.insert(code::forbidden);  // returned if a browser's request lacks the CSRF token
   if (row.served_on != listener::public_api) out.insert(code::unauthenticated);
   if (row.rate_limit() != rate_class::none) out.insert(code::rate_limited);
   if (!row.parameters.empty()) out.insert({code::invalid_parameter});
   if (std::any_of(row.parameters.begin(), row.parameters.end(),
-                  [](const parameter_row& one) { return one.name == "cursor"; }))
+                  [](const parameter_spec& one) { return one.name == "cursor"; }))
     out.insert({code::invalid_cursor, code::cursor_expired});
   if (row.pattern.find('{') != std::string_view::npos) out.insert(code::not_found);
   if (row.key == idempotency_key::required)
@@ -288,19 +289,19 @@ std::string openapi_document(const std::vector<resource>& resources, listener se
     for (const auto& row : group.routes) {
       if (row.served_on != served_on && row.served_on != listener::both) continue;
       has_routes = true;
-      append(by_path[row.pattern],
-             "\"" + lower_name(row.method) + "\":" + operation_of(row, group, schemas));
+      append_comma_separated(by_path[row.pattern],
+             "\"" + lower_case_method_name(row.method) + "\":" + operation_of(row, group, schemas));
     }
     if (has_routes)
-      append(tags, R"({"name":)" + quoted(group.name) + R"(,"description":)" +
+      append_comma_separated(tags, R"({"name":)" + quoted(group.name) + R"(,"description":)" +
                        quoted(group.description) + "}");
   }
   std::string paths;
   for (const auto& [pattern, operations] : by_path)
-    append(paths, quoted(pattern) + ":{" + operations + "}");
+    append_comma_separated(paths, quoted(pattern) + ":{" + operations + "}");
   std::string components = R"("problem":)" + std::string{problem_schema};
   for (const auto& [name, schema] : schemas.components())
-    append(components, quoted(name) + ":" + schema);
+    append_comma_separated(components, quoted(name) + ":" + schema);
   const std::string title =
       served_on == listener::admin ? "Resale Hub: admin listener" : "Resale Hub";
   return R"({"openapi":"3.1.0","info":{"version":"1","title":)" + quoted(title) +

@@ -11,7 +11,8 @@ namespace {
 
 using json = nlohmann::ordered_json;
 
-constexpr std::string_view id_digits = "VF413HFM8DKN4HV8VW6KXXS31Z5N3";  ///< the part after "lst_"
+/// The characters that follow the prefix (such as "lst_") in every example id.
+constexpr std::string_view id_digits = "VF413HFM8DKN4HV8VW6KXXS31Z5N3";
 
 json parse(std::string_view text) {
   auto out = json::parse(text, nullptr, false);
@@ -35,7 +36,7 @@ class example_maker {
   }
 
   json make(const std::string& name, const json& schema) const {
-    if (schema.contains("$ref")) return make(name, referenced(schema["$ref"]));
+    if (schema.contains("$ref")) return make(name, resolve_schema_reference(schema["$ref"]));
     const auto type = schema.value("type", json{});
     const auto pattern = schema.value("pattern", std::string{});
     if (pattern.ends_with("{25}$")) return example_id(pattern);
@@ -56,7 +57,7 @@ class example_maker {
   }
 
  private:
-  json referenced(const std::string& reference) const {
+  json resolve_schema_reference(const std::string& reference) const {
     const auto found = schemas_.components().find(reference.substr(reference.rfind('/') + 1));
     check(found != schemas_.components().end(), "every referenced schema is a component");
     return parse(found->second);

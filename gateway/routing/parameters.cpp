@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::size_t word_size_max = 200;
 
-int hex_of(char digit) {
+int value_of_hex_digit(char digit) {
   if (digit >= '0' && digit <= '9') return digit - '0';
   if (digit >= 'a' && digit <= 'f') return digit - 'a' + 10;
   if (digit >= 'A' && digit <= 'F') return digit - 'A' + 10;
@@ -39,7 +39,7 @@ std::string join_choices(std::string_view choices) {
   return out;
 }
 
-bool is_choice(std::string_view value, std::string_view choices) {
+bool is_one_of_choices(std::string_view value, std::string_view choices) {
   while (true) {
     const auto bar = choices.find('|');
     if (choices.substr(0, bar) == value) return true;
@@ -48,7 +48,7 @@ bool is_choice(std::string_view value, std::string_view choices) {
   }
 }
 
-std::optional<problem> check_parameter(const parameter_row& row, std::string_view value) {
+std::optional<problem> check_parameter(const parameter_spec& row, std::string_view value) {
   switch (row.kind) {
     case parameter_kind::word: {
       const bool visible = std::none_of(value.begin(), value.end(), [](char c) {
@@ -66,7 +66,7 @@ std::optional<problem> check_parameter(const parameter_row& row, std::string_vie
                                                " unchanged, as the server returned it.");
       return std::nullopt;
     case parameter_kind::choice:
-      if (!is_choice(value, row.choices))
+      if (!is_one_of_choices(value, row.choices))
         return parameter_problem(row.name, "The parameter " + std::string{row.name} +
                                                " must be one of " + join_choices(row.choices) +
                                                ".");
@@ -95,8 +95,8 @@ std::optional<std::string> percent_decode(std::string_view text, url_part where)
       out += text[i];
     } else {
       if (i + 2 >= text.size()) return std::nullopt;
-      const int high = hex_of(text[i + 1]);
-      const int low = hex_of(text[i + 2]);
+      const int high = value_of_hex_digit(text[i + 1]);
+      const int low = value_of_hex_digit(text[i + 2]);
       if (high < 0 || low < 0) return std::nullopt;
       out += static_cast<char>(high * 16 + low);
       i += 2;
@@ -126,7 +126,7 @@ std::string percent_encode(std::string_view text) {
   return out;
 }
 
-result<parameters> read_parameters(std::string_view query, const parameter_rows& rows) {
+result<parameters> read_parameters(std::string_view query, const parameter_specs& rows) {
   parameters out;
   while (!query.empty()) {
     const auto end = query.find('&');
@@ -140,37 +140,37 @@ result<parameters> read_parameters(std::string_view query, const parameter_rows&
     if (!name || !value)
       return problem{code::malformed_request, "The query is not percent-encoded UTF-8."};
     const auto row = std::find_if(rows.begin(), rows.end(),
-                                  [&](const parameter_row& r) { return r.name == *name; });
+                                  [&](const parameter_spec& r) { return r.name == *name; });
     if (row == rows.end())
       return problem{code::unknown_parameter,
                      "This address does not have one of the query parameters: see errors."}
           .at("?" + std::string{utf8_prefix(*name, word_size_max)}, code::unknown_parameter,
               "This address has no such parameter. Leave it out.");
-    if (out.word(*name))
+    if (out.text_value(*name))
       return parameter_problem(*name, "Give the parameter " + *name + " only once.");
-    // HTML forms send fields that were left empty.
+    // An empty parameter counts as missing, because HTML forms also send their empty fields.
     if (value->empty()) continue;
     if (auto refusal = check_parameter(*row, *value)) return *std::move(refusal);
     out.given_.emplace_back(*name, *value);
   }
   for (const auto& row : rows)
-    if (!row.default_value.empty() && !out.word(row.name))
+    if (!row.default_value.empty() && !out.text_value(row.name))
       out.given_.emplace_back(row.name, row.default_value);
   return out;
 }
 
-std::optional<std::string_view> parameters::word(std::string_view name) const {
+std::optional<std::string_view> parameters::text_value(std::string_view name) const {
   for (const auto& [known, value] : given_)
     if (known == name) return value;
   return std::nullopt;
 }
 
-std::optional<std::int64_t> parameters::integer(std::string_view name) const {
-  const auto text = word(name);
+std::optional<std::int64_t> parameters::integer_value(std::string_view name) const {
+  const auto text = text_value(name);
   return text ? integer_from(*text) : std::nullopt;
 }
 
-std::string parameters::scope() const {
+std::string parameters::canonical_filters() const {
   auto sorted = given_;
   std::sort(sorted.begin(), sorted.end());
   std::string out;

@@ -17,41 +17,41 @@ namespace resalehub {
 inline constexpr std::size_t opaque_size_max = 2048;
 
 enum class parameter_kind : std::uint8_t {
-  word,     ///< 1 to 200 characters, no control characters
+  word,     ///< a text of 1 to 200 characters, no control characters
   opaque,   ///< a cursor or ticket that the server issued: only its length is checked here
-  choice,   ///< one of `choices`
-  integer,  ///< `low` to `high`
+  choice,   ///< the value must be one of the parameter's `choices`
+  integer,  ///< a whole number from `low` to `high`, inclusive
 };
 
-struct parameter_row {
+struct parameter_spec {
   std::string_view name;
   parameter_kind kind = parameter_kind::word;
   std::string_view description;
-  std::string_view choices{};  ///< separated by '|'
+  std::string_view choices{};  ///< the allowed values, separated by '|'
   std::int64_t low = 0;
   std::int64_t high = 0;
-  std::string_view default_value{};  ///< used if the request does not have the parameter
+  std::string_view default_value{};  ///< value used if the request does not have the parameter
 };
-using parameter_rows = std::vector<parameter_row>;
+using parameter_specs = std::vector<parameter_spec>;
 
 /// The parameters of one request, checked against the rows of its route, with defaults filled in.
 class parameters {
  public:
-  std::optional<std::string_view> word(std::string_view name) const;
-  std::optional<std::int64_t> integer(std::string_view name) const;
+  std::optional<std::string_view> text_value(std::string_view name) const;
+  std::optional<std::int64_t> integer_value(std::string_view name) const;
   /// Returns the filters and the sort order of a list as one text; a cursor is valid only for this
   /// text. The order of the parameters does not matter, and `cursor` and `limit` are left out.
-  std::string scope() const;
+  std::string canonical_filters() const;
   /// Returns the query string of the next page: all parameters, with this cursor instead of theirs.
   std::string query_with_cursor(std::string_view cursor) const;
 
-  friend result<parameters> read_parameters(std::string_view query, const parameter_rows& rows);
+  friend result<parameters> read_parameters(std::string_view query, const parameter_specs& rows);
 
  private:
   std::vector<std::pair<std::string, std::string>> given_;
 };
 
-result<parameters> read_parameters(std::string_view query, const parameter_rows& rows);
+result<parameters> read_parameters(std::string_view query, const parameter_specs& rows);
 
 /// The part of a URL from which a text comes: a '+' stands for a space in a query, and for itself
 /// in a path.

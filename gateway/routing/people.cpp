@@ -20,13 +20,13 @@ namespace {
 constexpr std::string_view before_id = R"({"id":")";
 constexpr std::string_view after_id = R"(","display_name":")";
 constexpr std::string_view unnamed = R"(","display_name":""})";
-constexpr std::size_t id_size = 33;  ///< "usr_" and 29 characters
+constexpr std::size_t id_size = 33;  ///< length of a user id: "usr_" and 29 characters
 
-/// How long a response waits for names. Without them it is still useful.
+/// Timeout for looking up display names. After it, the response is sent without the names.
 constexpr milliseconds wait_max{1'000};
 
 struct unnamed_person {
-  std::size_t name_at;  ///< where the name belongs
+  std::size_t name_at;  ///< offset in the JSON at which the display name is inserted
   user_id id;
 };
 
@@ -52,7 +52,7 @@ task<void> look_up_names(loop_state& loop, std::vector<user_id> missing) {
     request.to = id;
     request.mode = request_mode::query;
     request.body = query;
-    request.deadline = loop.shared.ports.clock.steady() + wait_max;
+    request.deadline = loop.shared.ports.clock.steady_now() + wait_max;
     requests.push_back(std::move(request));
   }
   const auto responses = co_await loop.entities->send_all(std::move(requests));
@@ -109,7 +109,8 @@ task<std::string> fill_in_names(loop_state& loop, std::string json) {
   for (const auto& one : people) {
     const auto* name = loop.names.find(one.id, loop.shared.now());
     if (name == nullptr) continue;
-    out.append(json, copied, one.name_at - 1 - copied);  // up to the opening quotation mark
+    // Copy the JSON up to the opening quotation mark of the empty display name.
+    out.append(json, copied, one.name_at - 1 - copied);
     write_json(out, *name);
     copied = one.name_at + 1;
   }
@@ -117,7 +118,7 @@ task<std::string> fill_in_names(loop_state& loop, std::string json) {
   co_return out;
 }
 
-void forget_name_on_all_loops(services& shared, const user_id& user) {
+void forget_name_on_all_loops(gateway_services& shared, const user_id& user) {
   for (const auto& loop : shared.loops)
     boost::asio::post(loop->executor, [state = loop.get(), user] { state->names.remove(user); });
 }

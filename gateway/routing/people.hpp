@@ -18,7 +18,7 @@
 namespace resalehub {
 
 struct loop_state;
-struct services;
+struct gateway_services;
 
 /// Names that were looked up in the last seconds.
 class name_cache {
@@ -47,7 +47,7 @@ bool has_unnamed_people(std::string_view json);
 task<std::string> fill_in_names(loop_state& loop, std::string json);
 
 /// Makes the loops of this node look up the name again. Call from any loop.
-void forget_name_on_all_loops(services& shared, const user_id& user);
+void forget_name_on_all_loops(gateway_services& shared, const user_id& user);
 
 /// Sends a batch of pushes to the subscribers of their channels. Batches are sent in the order of
 /// the calls, also if the names of one have to be looked up first.

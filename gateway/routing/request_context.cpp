@@ -9,7 +9,7 @@ namespace {
 
 /// A cursor is valid only for the list, filters, order and caller that it was issued for.
 std::string cursor_scope(const request_context& context) {
-  return context.request.path + "?" + context.query_parameters.scope() + "#" +
+  return context.request.path + "?" + context.query_parameters.canonical_filters() + "#" +
          to_text(context.caller_id());
 }
 
@@ -32,7 +32,7 @@ request_envelope request_context::make_request(entity_id to, request_mode mode,
   return out;
 }
 
-ulid request_context::repeatable_ulid(std::string_view purpose) const {
+ulid request_context::ulid_from_idempotency_key(std::string_view purpose) const {
   const auto& bytes = idempotent_request.bytes;
   return derive_ulid(purpose, {reinterpret_cast<const char*>(bytes.data()), bytes.size()});
 }
@@ -41,7 +41,7 @@ namespace {
 
 /// Returns the last member "version" of an entity's JSON. No text of a user can look like it,
 /// because quotation marks in texts are escaped.
-std::optional<std::uint64_t> version_in_json(std::string_view json) {
+std::optional<std::uint64_t> version_in_entity_json(std::string_view json) {
   constexpr std::string_view name = R"("version":)";
   const auto at = json.rfind(name);
   if (at == std::string_view::npos) return std::nullopt;
@@ -67,12 +67,12 @@ handler_result send_to_entity(request_context& context, kind_prefix kind, reques
                      ? context.make_request(to, mode, std::move(packed_message))
                      : context.packed_command(to, std::move(packed_message));
   auto response = co_await context.send(std::move(request));
-  if (response) use_shown_version(context, *response);
+  if (response) use_json_version_as_etag(context, *response);
   co_return to_http_response(std::move(response));
 }
 
-void use_shown_version(request_context& context, answer& response) {
-  const auto shown = version_in_json(response.bytes);
+void use_json_version_as_etag(request_context& context, answer& response) {
+  const auto shown = version_in_entity_json(response.bytes);
   if (!shown || *shown == response.version) return;
   response.version = *shown;
   context.is_version_exact = false;
@@ -100,8 +100,9 @@ result<http_response> to_http_response(result<answer>&& from) {
 
 result<page_request> page_request_of(const request_context& context) {
   page_request out;
-  out.limit = static_cast<std::size_t>(context.query_parameters.integer("limit").value_or(20));
-  if (const auto cursor = context.query_parameters.word("cursor")) {
+  out.limit =
+      static_cast<std::size_t>(context.query_parameters.integer_value("limit").value_or(20));
+  if (const auto cursor = context.query_parameters.text_value("cursor")) {
     auto last_key = read_cursor(context.shared().keys.cursor, cursor_scope(context), *cursor,
                                 context.shared().now());
     if (!last_key) return std::move(last_key).problem();

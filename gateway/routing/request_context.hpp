@@ -20,12 +20,14 @@ struct request_context {
   const route& row;
   loop_state& loop;
   std::vector<std::string> path_parameters{};
-  std::optional<session_claims> caller{};  ///< empty: anonymous
+  std::optional<session_claims> caller{};  ///< the caller's session; empty if not signed in
   bool has_dead_cookies = false;  ///< the request's cookies belong to a session that has ended
   parameters query_parameters{};
-  std::shared_ptr<const void> parsed_body{};  ///< read it with `body()`
+  /// The parsed request body. Handlers read it with `body()`.
+  std::shared_ptr<const void> parsed_body{};
   std::string key{};                          ///< the Idempotency-Key, if the route requires one
-  request_id idempotent_request{};  ///< derived from `key`; none if the route requires no key
+  /// The request id derived from the Idempotency-Key; none if the route requires no key.
+  request_id idempotent_request{};
   std::uint64_t fingerprint = 0;    ///< hash of the body; 0 without an Idempotency-Key
   std::optional<std::uint64_t> expected_version{};  ///< version in the header If-Match
   steady_instant deadline{};
@@ -33,7 +35,7 @@ struct request_context {
   /// the client has this version.
   bool is_version_exact = true;
 
-  services& shared() const { return loop.shared; }
+  gateway_services& shared() const { return loop.shared; }
   entity_id caller_id() const {
     return caller ? static_cast<entity_id>(caller->user) : entity_id{};
   }
@@ -55,7 +57,7 @@ struct request_context {
 
   /// Returns an id for an entity that this request creates. A retry with the same Idempotency-Key
   /// gets the same id.
-  ulid repeatable_ulid(std::string_view purpose) const;
+  ulid ulid_from_idempotency_key(std::string_view purpose) const;
 
   // -- requests to entities ----------------------------------------------------------------------
 
@@ -98,7 +100,7 @@ handler_result send_to_entity(request_context& context, kind_prefix kind, reques
 
 /// Makes the version in the entity's JSON its ETag. It can be lower than the number of events: the
 /// version of a listing does not count reservations.
-void use_shown_version(request_context& context, answer& response);
+void use_json_version_as_etag(request_context& context, answer& response);
 
 // -- responses -----------------------------------------------------------------------------------
 

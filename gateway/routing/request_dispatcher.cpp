@@ -25,13 +25,14 @@ task<std::optional<problem>> check_access(request_context& context) {
     // have got a new one meanwhile.
     context.has_dead_cookies = signs_in_by_cookie(context.request) &&
                                (why == code::session_revoked || why == code::unauthenticated);
-    // Everybody may see the pages of such a route, also with an old token.
+    // If sign-in is optional, treat a caller with an expired or revoked token as anonymous.
     const bool has_ended = why == code::token_expired || why == code::session_revoked;
     if (context.row.caller == access::optional_sign_in && (has_ended || context.has_dead_cookies))
       co_return std::nullopt;
     // A forged token costs the server a signature check, so limit refused tokens per address.
     const auto limit =
-        co_await take_permit(context.loop, rate_class::read, context.request.remote_address);
+        co_await take_rate_limit_permit(context.loop, rate_class::read,
+                                        context.request.remote_address);
     co_return limit.allowed ? std::move(caller).problem() : rate_limited_problem(limit);
   }
   context.caller = *std::move(caller);
@@ -141,7 +142,7 @@ void add_route_headers(const request_context& context, const rate_limit_result& 
 
 }  // namespace
 
-request_dispatcher::request_dispatcher(services& shared, listener served_on,
+request_dispatcher::request_dispatcher(gateway_services& shared, listener served_on,
                                        const std::vector<resource>& resources, page_handler pages)
     : shared_(shared), listener_(served_on), matcher_(resources, served_on), pages_(pages) {}
 
@@ -193,7 +194,8 @@ task<std::optional<http_response>> request_dispatcher::find_page(
   const bool is_read = request.method == http_method::get || request.method == http_method::head;
   if (pages_ == nullptr || !is_read) co_return std::nullopt;
   auto& loop = shared_.loop_of(co_await boost::asio::this_coro::executor);
-  const auto limit = co_await take_permit(loop, rate_class::read, request.remote_address);
+  const auto limit =
+      co_await take_rate_limit_permit(loop, rate_class::read, request.remote_address);
   if (!limit.allowed) co_return to_response(rate_limited_problem(limit), request);
   co_return co_await pages_(loop, request);
 }
@@ -226,7 +228,7 @@ task<std::optional<problem>> request_dispatcher::check_request(request_context& 
   // branches: see request_handler.
   const auto bucket =
       context.caller ? to_text(context.caller->user) : context.request.remote_address;
-  limit = co_await take_permit(context.loop, context.row.rate_limit(), bucket);
+  limit = co_await take_rate_limit_permit(context.loop, context.row.rate_limit(), bucket);
   if (!limit.allowed) co_return rate_limited_problem(limit);
   if (auto refusal = check_headers_and_parameters(context)) co_return refusal;
   co_return read_body(context);
@@ -246,7 +248,7 @@ std::optional<problem> request_dispatcher::check_admin_token(const http_request&
 
 // -- WebSocket ------------------------------------------------------------------------------------
 
-bool request_dispatcher::is_websocket(std::string_view path) const {
+bool request_dispatcher::is_websocket_path(std::string_view path) const {
   return matcher_.find_websocket(path) != nullptr;
 }
 
@@ -262,7 +264,7 @@ task<result<websocket_accepted>> request_dispatcher::accept_websocket(http_reque
 
 task<upgrade_result> request_dispatcher::upgrade(http_request& request) {
   const auto* row = matcher_.find_websocket(request.path);
-  check(row != nullptr, "the server upgrades only paths for which is_websocket() is true");
+  check(row != nullptr, "the server upgrades only paths for which is_websocket_path() is true");
   auto accepted = co_await accept_websocket(request, *row);
   if (accepted) co_return upgrade_result{*std::move(accepted)};
   auto response = to_response(accepted.problem(), request);

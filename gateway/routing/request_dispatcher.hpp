@@ -18,12 +18,13 @@ using page_handler = task<std::optional<http_response>> (*)(loop_state& loop,
 class request_dispatcher final : public http_application {
  public:
   /// The references must outlive the dispatcher. `pages` may be null.
-  request_dispatcher(services& shared, listener served_on, const std::vector<resource>& resources,
+  request_dispatcher(gateway_services& shared, listener served_on,
+                     const std::vector<resource>& resources,
                      page_handler pages);
 
   task<http_response> respond(http_request& request) override;
   void add_common_headers(const http_request& request, http_response& response) const override;
-  bool is_websocket(std::string_view path) const override;
+  bool is_websocket_path(std::string_view path) const override;
   task<upgrade_result> upgrade(http_request& request) override;
   void on_response(const access_log_entry& entry) override;
 
@@ -34,7 +35,7 @@ class request_dispatcher final : public http_application {
   task<std::optional<problem>> check_request(request_context& context, rate_limit_result& limit);
   task<result<websocket_accepted>> accept_websocket(http_request& request, const route& row);
 
-  services& shared_;
+  gateway_services& shared_;
   listener listener_;
   route_matcher matcher_;
   page_handler pages_;

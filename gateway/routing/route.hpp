@@ -48,7 +48,8 @@ struct body_type {
 struct success_response {
   int status = 200;
   std::string (*schema)(schema_registry& schemas) = nullptr;  ///< null: the response has no body
-  std::string_view description{};  ///< empty: the usual meaning of the status
+  /// Text for the API document. If it is empty, the default text of the status is used.
+  std::string_view description{};
   std::string_view media_type = "application/json";
   std::string_view example{};  ///< empty: an example is made from the schema
 };
@@ -68,7 +69,7 @@ using websocket_acceptor = task<result<websocket_accepted>> (*)(request_context&
 
 struct route {
   http_method method;
-  std::string_view pattern;  ///< "/v1/listings/{id}"
+  std::string_view pattern;  ///< pattern of the path, such as "/v1/listings/{id}"
   std::string_view summary;  ///< what the operation does, as a sentence: "Puts a listing on sale."
   /// Further notes for the API document: who may call the route, what a retry does, what the
   /// response means.
@@ -77,8 +78,9 @@ struct route {
   access caller = access::signed_in;
   listener served_on = listener::public_api;
   idempotency_key key = idempotency_key::no;
-  std::optional<rate_class> rate{};  ///< empty: `read` for GET, `write` for the other methods
-  parameter_rows parameters{};       ///< query parameters that the route accepts
+  /// The route's rate limit class. The default is `read` for GET and `write` for other methods.
+  std::optional<rate_class> rate{};
+  parameter_specs parameters{};       ///< query parameters that the route accepts
   const body_type* body = nullptr;   ///< null: the route takes no body
 
   request_handler handler = nullptr;
@@ -106,15 +108,16 @@ struct route {
 };
 
 struct path_parameter {
-  std::string_view name;  ///< "id" for "{id}" in the pattern
+  std::string_view name;  ///< the parameter's name: "id" for "{id}" in the pattern
   std::string_view description;
 };
 
 /// The routes of one kind of resource and what they have in common in the API document.
 struct resource {
-  std::string_view name;  ///< heading of the group: "Listings"
+  std::string_view name;  ///< heading of the routes in the API document, such as "Listings"
   std::string_view description;
-  std::vector<path_parameter> path_parameters{};  ///< one for every "{...}" in the patterns
+  /// Describes each "{...}" placeholder in the path patterns of the routes.
+  std::vector<path_parameter> path_parameters{};
   /// A JSON object with values for the examples in the API document. A field of a request or
   /// response body shows the value of the member with the same name; null leaves an optional field
   /// out. Times, money and ids of entities need no value.

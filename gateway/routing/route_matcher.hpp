@@ -13,7 +13,8 @@ namespace resalehub {
 struct matched_route {
   const route* row = nullptr;                ///< null: the path exists, but not with this method
   std::vector<std::string> path_parameters;  ///< percent-decoded values of "{...}", in order
-  std::string allowed_methods;               ///< for the Allow header, when `row` is null
+  /// The methods that the path supports, for the Allow header if no route has the request's method.
+  std::string allowed_methods;
 };
 
 class route_matcher {

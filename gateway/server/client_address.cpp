@@ -16,7 +16,7 @@ ip::address_v6 to_v6(const ip::address& address) {
   return ip::make_address_v6(ip::v4_mapped, address.to_v4());
 }
 
-bool has_prefix(const ip::address_v6& address, const ip::address_v6& first, int prefix_bits) {
+bool is_in_network(const ip::address_v6& address, const ip::address_v6& first, int prefix_bits) {
   const auto given = address.to_bytes();
   const auto wanted = first.to_bytes();
   for (std::size_t i = 0; i < given.size() && prefix_bits > 0; ++i, prefix_bits -= 8) {
@@ -33,7 +33,7 @@ std::string_view trimmed(std::string_view text) {
 }
 
 /// Appends the parts of a list such as "a, b;c" that stand between separators.
-void append_parts(std::string_view list, char separator, std::vector<std::string_view>& out) {
+void split_list_into(std::string_view list, char separator, std::vector<std::string_view>& out) {
   while (!list.empty()) {
     const auto end = std::min(list.find(separator), list.size());
     if (const auto part = trimmed(list.substr(0, end)); !part.empty()) out.push_back(part);
@@ -55,21 +55,21 @@ std::optional<ip::address> read_address(std::string_view text) {
   return address;
 }
 
-/// What one header says about the way of the request: the addresses that it passed, the client's
-/// first, and the protocol between client and first proxy.
-struct proxy_report {
+/// The contents of the Forwarded or X-Forwarded-* headers: the addresses that the request passed,
+/// the client's first, and the protocol between client and first proxy.
+struct forwarding_chain {
   std::vector<std::string_view> addresses;
   std::string_view protocol;
 };
 
-proxy_report read_forwarded(const http_request& request) {
-  proxy_report out;
+forwarding_chain read_forwarded(const http_request& request) {
+  forwarding_chain out;
   std::vector<std::string_view> elements;
   for (const auto& [name, value] : request.fields)
-    if (name == "forwarded") append_parts(value, ',', elements);
+    if (name == "forwarded") split_list_into(value, ',', elements);
   for (const auto element : elements) {
     std::vector<std::string_view> pairs;
-    append_parts(element, ';', pairs);
+    split_list_into(element, ';', pairs);
     for (const auto pair : pairs) {
       const auto equals = std::min(pair.find('='), pair.size());
       const auto name = pair.substr(0, equals);
@@ -81,10 +81,10 @@ proxy_report read_forwarded(const http_request& request) {
   return out;
 }
 
-proxy_report read_x_forwarded(const http_request& request) {
-  proxy_report out;
+forwarding_chain read_x_forwarded(const http_request& request) {
+  forwarding_chain out;
   for (const auto& [name, value] : request.fields) {
-    if (name == "x-forwarded-for") append_parts(value, ',', out.addresses);
+    if (name == "x-forwarded-for") split_list_into(value, ',', out.addresses);
     if (name == "x-forwarded-proto") out.protocol = trimmed(value);
   }
   return out;
@@ -130,7 +130,7 @@ result<trusted_proxies> trusted_proxies::parse(const std::vector<std::string>& e
 bool trusted_proxies::contains(const ip::address& address) const {
   const auto wanted = to_v6(address);
   return std::any_of(networks_.begin(), networks_.end(), [&](const network& one) {
-    return has_prefix(wanted, one.first, one.prefix_bits);
+    return is_in_network(wanted, one.first, one.prefix_bits);
   });
 }
 
@@ -139,8 +139,8 @@ void apply_proxy_headers(const trusted_proxies& proxies, http_request& request) 
   if (!peer || !proxies.contains(*peer)) return;
   const auto forwarded = read_forwarded(request);
   const auto x_forwarded = read_x_forwarded(request);
-  // Many proxies set one of the headers and pass on the other one as the client sent it. If they
-  // disagree, believe neither.
+  // Many proxies set either Forwarded or X-Forwarded-For and pass on the other one as the client
+  // sent it. If they disagree, believe neither.
   const bool has_both = !forwarded.addresses.empty() && !x_forwarded.addresses.empty();
   const auto client = find_client(
       proxies, forwarded.addresses.empty() ? x_forwarded.addresses : forwarded.addresses);

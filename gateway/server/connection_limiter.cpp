@@ -21,10 +21,12 @@ std::optional<connection_slot> connection_limiter::try_acquire(const std::string
 void connection_limiter::release(std::string address) {
   boost::asio::dispatch(
       accepting_loop_,
-      [limiter = shared_from_this(), address = std::move(address)] { limiter->remove(address); });
+      [limiter = shared_from_this(), address = std::move(address)] {
+        limiter->decrement_counts(address);
+      });
 }
 
-void connection_limiter::remove(const std::string& address) {
+void connection_limiter::decrement_counts(const std::string& address) {
   auto found = by_address_.find(address);
   if (--found->second == 0) by_address_.erase(found);
   --total_;

@@ -45,7 +45,7 @@ class connection_limiter : public std::enable_shared_from_this<connection_limite
  private:
   friend class connection_slot;
   void release(std::string address);
-  void remove(const std::string& address);
+  void decrement_counts(const std::string& address);
 
   loop_executor accepting_loop_;
   std::size_t connections_max_;

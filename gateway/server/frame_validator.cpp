@@ -64,11 +64,11 @@ bool frame_validator::accept_header_byte(unsigned char byte, std::int64_t now_us
       header_bytes_due_ = payload_left_ == 126 ? 2 : payload_left_ == 127 ? 8 : 0;
       phase_ = phase::extended_length;
       if (header_bytes_due_ > 0) payload_left_ = 0;
-      else finish_length();
+      else finish_length_field();
       break;
     case phase::extended_length:
       payload_left_ = payload_left_ << 8 | byte;
-      if (--header_bytes_due_ == 0) finish_length();
+      if (--header_bytes_due_ == 0) finish_length_field();
       break;
     case phase::mask:
       mask_[4 - header_bytes_due_] = byte;
@@ -81,7 +81,7 @@ bool frame_validator::accept_header_byte(unsigned char byte, std::int64_t now_us
   return true;
 }
 
-void frame_validator::finish_length() {
+void frame_validator::finish_length_field() {
   header_bytes_due_ = masked_ ? 4 : 0;
   phase_ = masked_ ? phase::mask : phase::payload;
 }

@@ -17,7 +17,7 @@ namespace resalehub {
 /// Why a frame was refused: code and reason for the close frame that the client gets.
 struct protocol_violation {
   std::uint16_t code;
-  std::string_view reason;  ///< a string literal
+  std::string_view reason;  ///< text of the close frame; must be a string literal
 };
 
 class frame_validator {
@@ -36,7 +36,7 @@ class frame_validator {
   bool accept_header_byte(unsigned char byte, std::int64_t now_us);
   bool start_frame(unsigned char byte, std::int64_t now_us);
   bool count_control_frame(std::int64_t now_us);
-  void finish_length();
+  void finish_length_field();
   std::size_t skip_payload(std::string_view bytes);
   bool finish_frame();
   bool refuse(std::uint16_t code, std::string_view reason);
@@ -50,7 +50,7 @@ class frame_validator {
   std::uint8_t header_bytes_due_ = 0;  ///< bytes still to come of the extended length or the mask
   std::uint8_t mask_[4] = {};
   std::uint64_t payload_left_ = 0;
-  std::uint32_t fragments_ = 0;  ///< of the current message
+  std::uint32_t fragments_ = 0;  ///< number of fragments received of the current message
   std::uint32_t controls_ = 0;   ///< pings and pongs in the second that began at controls_since_us_
   std::int64_t controls_since_us_ = 0;
   std::string close_payload_;

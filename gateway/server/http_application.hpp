@@ -66,7 +66,8 @@ struct access_log_entry {
   int status;
   std::size_t received_bytes;
   std::size_t sent_bytes;
-  std::int64_t took_us;  ///< from the last byte of the request to the first byte of the response
+  /// Time from the last byte of the request to the first byte of the response.
+  std::int64_t took_us;
 };
 
 class http_application {
@@ -80,10 +81,10 @@ class http_application {
   virtual task<http_response> respond(http_request& request) = 0;
 
   /// Returns whether a GET of this path is a WebSocket handshake. Other methods go to respond().
-  virtual bool is_websocket(std::string_view path) const = 0;
+  virtual bool is_websocket_path(std::string_view path) const = 0;
 
   /// Checks origin, ticket and subprotocol of a WebSocket handshake. The server has already checked
-  /// that the handshake is well-formed. Called only for paths for which is_websocket() returns
+  /// that the handshake is well-formed. Called only for paths for which is_websocket_path() returns
   /// true.
   virtual task<upgrade_result> upgrade(http_request& request) = 0;
 

@@ -16,9 +16,11 @@ struct http_limits {
   std::size_t header_block_bytes;
   std::size_t header_fields;
   std::size_t body_bytes;
-  std::size_t chunk_extension_bytes = 256;  ///< limit for all chunks of a body together
+  /// Size limit for the chunk extensions of all chunks of one body together.
+  std::size_t chunk_extension_bytes = 256;
   std::vector<std::string> host_names;      ///< hosts that the Host header may name; empty: any
-  trusted_proxies proxies{};                ///< they tell the addresses of clients
+  /// Reverse proxies that are trusted to report the client's address.
+  trusted_proxies proxies{};
 
   /// Time limit for receiving a request's head, and for a TLS handshake.
   std::int64_t header_ms;
@@ -32,7 +34,7 @@ struct http_limits {
   std::size_t requests_per_connection;
   std::size_t connections;
   std::size_t connections_per_address;
-  /// Limit for new connections; further ones wait in the kernel's queue.
+  /// Limit for new connections per second; further ones wait in the kernel's queue.
   std::size_t connections_per_second;
 
   std::size_t websocket_message_bytes;

@@ -13,7 +13,7 @@ constexpr std::int64_t retry_after_ms_default = 1000;
 
 /// Returns the member "effect" of an error response: "none" if the failed request certainly changed
 /// nothing, else "unknown". A meta entry "effect" of the problem takes precedence.
-std::string_view effect_of(const problem& why, http_method method) {
+std::string_view failed_request_effect(const problem& why, http_method method) {
   for (const auto& entry : why.meta)
     if (const auto* known = std::get_if<std::string>(&entry.value); known && entry.name == "effect")
       return *known;
@@ -118,7 +118,7 @@ http_response to_response(const problem& why, const http_request& request) {
     response.fields.emplace_back(
         "Retry-After", std::to_string(std::max<std::int64_t>(1, (*wait_ms + 999) / 1000)));
   }
-  if (row.status >= 500) write_member(out, "effect", effect_of(why, request.method));
+  if (row.status >= 500) write_member(out, "effect", failed_request_effect(why, request.method));
   if (!why.errors.empty()) write_errors(out, why.errors);
   if (!why.meta.empty()) write_meta(out, why.meta);
   out += '}';

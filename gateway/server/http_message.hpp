@@ -18,14 +18,16 @@ std::string_view name_of(http_method method);
 
 struct http_request {
   http_method method = http_method::get;
-  std::string path;   ///< percent-encoded, without the query
-  std::string query;  ///< percent-encoded, without the '?'
+  std::string path;   ///< the URL's path, percent-encoded, without the query
+  std::string query;  ///< the URL's query, percent-encoded, without the '?'
   /// Headers in the order received; names in lower case.
   std::vector<std::pair<std::string, std::string>> fields;
   std::string body;
-  std::string remote_address;  ///< the client's, or that of its proxy unless that one is trusted
-  bool uses_tls = false;       ///< between the client and this node, or its trusted proxy
-  std::string request_id;      ///< assigned by the server
+  /// The client's IP address. Behind a proxy that is not trusted, this is the proxy's address.
+  std::string remote_address;
+  /// True if the client uses TLS to connect to this node or to a trusted proxy.
+  bool uses_tls = false;
+  std::string request_id;      ///< unique id that the server assigns to the request
   std::string trace;           ///< trace context as a traceparent header; set by request_dispatcher
 
   /// Returns the value of a header, or nullopt if the header is missing or repeated. `name` is in

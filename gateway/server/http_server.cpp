@@ -23,7 +23,7 @@ using loop_timer =
     asio::basic_waitable_timer<std::chrono::steady_clock,
                                asio::wait_traits<std::chrono::steady_clock>, loop_executor>;
 
-/// Wait after a failed accept: probably no file descriptor is free.
+/// How long to pause after a failed accept: probably no file descriptor is free.
 constexpr milliseconds accept_error_pause{100};
 constexpr std::chrono::seconds files_check_every{5};
 /// Limit for connections that are being sent a 503. Further ones are closed without a response.
@@ -31,7 +31,7 @@ constexpr std::size_t rejections_max = 128;
 
 /// Returns the key under which connections per client are counted: an IPv4 address, or the first 64
 /// bits of an IPv6 address, because a client can choose the rest.
-std::string address_group(const asio::ip::address& address) {
+std::string client_limit_key(const asio::ip::address& address) {
   if (address.is_v4()) return address.to_string();
   auto v6 = address.to_v6();
   if (v6.is_v4_mapped()) return asio::ip::make_address_v4(asio::ip::v4_mapped, v6).to_string();
@@ -41,7 +41,7 @@ std::string address_group(const asio::ip::address& address) {
 }
 
 std::string display_address(const asio::ip::address& address) {
-  if (address.is_v6() && address.to_v6().is_v4_mapped()) return address_group(address);
+  if (address.is_v6() && address.to_v6().is_v4_mapped()) return client_limit_key(address);
   return address.to_string();
 }
 
@@ -135,7 +135,7 @@ class connection_acceptor : public std::enable_shared_from_this<connection_accep
     if (!error) socket.set_option(tcp::no_delay(true), error);
     if (error) return;  // the client has already disconnected
     auto& metrics = loop->metrics();
-    const auto client = address_group(peer.address());
+    const auto client = client_limit_key(peer.address());
     // All clients behind a trusted proxy share its address.
     const bool is_proxy = loop->limits().proxies.contains(peer.address());
     auto slot = limiter_->try_acquire(client, is_proxy);
@@ -167,7 +167,8 @@ class connection_acceptor : public std::enable_shared_from_this<connection_accep
   reloadable_tls_context tls_context_;
   std::vector<std::shared_ptr<session_loop>> session_loops_;
   std::shared_ptr<connection_limiter> limiter_;
-  std::shared_ptr<connection_limiter> rejection_limiter_;  ///< limits the 503 sent at once
+  /// Limits how many rejected connections are being sent a 503 at the same time.
+  std::shared_ptr<connection_limiter> rejection_limiter_;
   std::int64_t second_ends_us_ = 0;
   std::size_t accepted_in_second_ = 0;
 };

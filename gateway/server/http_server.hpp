@@ -19,12 +19,12 @@ namespace resalehub {
 class connection_acceptor;
 
 struct http_server_parts {
-  loop_group& loops;  ///< this and the next three members must outlive the server
+  loop_group& loops;  ///< loops, application, clock and entropy must outlive the server
   http_application& application;
   clock_port& clock;
   entropy_port& entropy;
   http_limits limits;
-  tls_files tls = {};  ///< empty: HTTP without TLS
+  tls_files tls = {};  ///< certificate and key files; if empty, the server uses plain HTTP
 };
 
 class http_server {

@@ -19,7 +19,7 @@ namespace {
 
 namespace asio = boost::asio;
 
-/// When responses of this size are queued, write them.
+/// Queued responses are written to the socket as soon as they exceed this size.
 constexpr std::size_t queued_bytes_max = 64 * 1024;
 constexpr std::size_t body_read_bytes = 32 * 1024;
 constexpr std::string_view continue_bytes = "HTTP/1.1 100 Continue\r\n\r\n";
@@ -61,9 +61,9 @@ task<void> http_session::run(std::shared_ptr<http_session>) {
     enter_phase(phase::idle, loop_->limits().idle_ms);
     auto [error] = co_await socket_.async_wait(tcp_socket::wait_read, as_error);
     if (error || expired_ || !open_) break;
-    co_await serve();
+    co_await serve_requests();
   }
-  if (lingers_) co_await linger();
+  if (lingers_) co_await wait_for_client_close();
   boost::system::error_code ignored;
   socket_.close(ignored);
 }
@@ -77,10 +77,10 @@ task<void> http_session::send_overloaded(std::shared_ptr<http_session>) {
                              workspace_->request));
   try_flush();
   loop_->return_workspace(std::move(workspace_));
-  co_await linger();
+  co_await wait_for_client_close();
 }
 
-/// Closes the connection if the handshake fails or takes too long.
+/// Performs the TLS handshake. Closes the connection if it fails or takes too long.
 task<void> http_session::perform_tls_handshake() {
   enter_phase(phase::tls_handshake, loop_->limits().header_ms);
   auto direction = tcp_socket::wait_read;
@@ -96,7 +96,7 @@ task<void> http_session::perform_tls_handshake() {
 }
 
 /// Serves requests until the connection is idle or ends.
-task<void> http_session::serve() {
+task<void> http_session::serve_requests() {
   workspace_ = loop_->borrow_workspace();
   for (bool more = true; more && receive();) {
     while (open_) {
@@ -108,7 +108,7 @@ task<void> http_session::serve() {
     }
     if (!try_flush()) co_await flush();
     more = open_ && workspace_->has_begun_request();
-    if (more) more = co_await await_more();
+    if (more) more = co_await await_rest_of_request();
   }
   loop_->return_workspace(std::move(workspace_));
 }
@@ -116,7 +116,7 @@ task<void> http_session::serve() {
 /// Waits until the client has read the last response and closed the connection, but at most
 /// limits.linger_ms. Closing a socket that has unread bytes resets the connection, and the client
 /// would lose the response.
-task<void> http_session::linger() {
+task<void> http_session::wait_for_client_close() {
   boost::system::error_code error;
   socket_.shutdown_send(error);
   enter_phase(phase::lingering, loop_->limits().linger_ms);
@@ -152,7 +152,7 @@ bool http_session::receive() {
 
 /// Waits for the rest of a request. Returns false if it does not arrive in time or the connection
 /// fails.
-task<bool> http_session::await_more() {
+task<bool> http_session::await_rest_of_request() {
   const auto& limits = loop_->limits();
   phase_ = workspace_->in_body ? phase::body : phase::head;
   deadline_us_ = workspace_->started_us +
@@ -183,11 +183,11 @@ http_session::parse_step http_session::parse() {
     case head_outcome::refused: return refuse(work.head.refusal());
     case head_outcome::complete: break;
   }
-  fill_request();
+  copy_head_to_request();
   const auto& head = work.head.head();
   work.body.start(head);
   work.in.consume(head.size);  // the head's views stay valid until the next receive()
-  if (!head.has_body()) return finish_request();
+  if (!head.has_body()) return classify_complete_request();
   work.in_body = true;
   work.started_us = loop_->now_us();
   if (head.expects_continue) work.out += continue_bytes;
@@ -204,20 +204,20 @@ http_session::parse_step http_session::parse_body() {
     case body_outcome::complete: break;
   }
   work.in_body = false;
-  return finish_request();
+  return classify_complete_request();
 }
 
-http_session::parse_step http_session::finish_request() {
+http_session::parse_step http_session::classify_complete_request() {
   request_complete_us_ = loop_->now_us();
   const auto& request = workspace_->request;
   bool handshake =
-      request.method == http_method::get && loop_->application().is_websocket(request.path);
+      request.method == http_method::get && loop_->application().is_websocket_path(request.path);
   return handshake ? parse_step::handshake : parse_step::request;
 }
 
 /// Copies the head into the request. The previous request's strings are overwritten, not replaced,
 /// so that they keep their memory.
-void http_session::fill_request() {
+void http_session::copy_head_to_request() {
   const auto& head = workspace_->head.head();
   auto& request = workspace_->request;
   request.method = head.method;
@@ -243,7 +243,7 @@ http_session::parse_step http_session::refuse(const request_refusal& refusal) {
   auto& work = *workspace_;
   auto& request = work.request;
   request_complete_us_ = loop_->now_us();
-  if (!work.in_body) {  // fill_request() has not run: copy what the parser has read
+  if (!work.in_body) {  // copy_head_to_request() has not run: copy what the parser has read
     request = {};
     request.method = work.head.head().method;
     request.remote_address = remote_address_;

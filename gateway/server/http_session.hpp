@@ -52,18 +52,18 @@ class http_session final : public server_session,
   task<void> run(std::shared_ptr<http_session> self);
   task<void> send_overloaded(std::shared_ptr<http_session> self);
   task<void> perform_tls_handshake();
-  task<void> serve();
-  task<bool> await_more();
+  task<void> serve_requests();
+  task<bool> await_rest_of_request();
   task<void> respond();
   task<void> upgrade();
   task<void> flush();
-  task<void> linger();
+  task<void> wait_for_client_close();
 
   bool receive();
   parse_step parse();
   parse_step parse_body();
-  parse_step finish_request();
-  void fill_request();
+  parse_step classify_complete_request();
+  void copy_head_to_request();
   parse_step refuse(const request_refusal& refusal);
   void queue_response(http_response&& response);
   void queue_timeout_response();

@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::uint8_t size_digits_max = 16;  // hexadecimal digits of a 64-bit number
 
-bool may_be_quoted(char byte) {
+bool is_allowed_in_quotes(char byte) {
   auto code = static_cast<unsigned char>(byte);
   return byte == '\t' || (code >= 0x20 && code != 0x7F);
 }
@@ -27,7 +27,7 @@ void body_reader::start(const request_head& head) {
 }
 
 body_reader::progress body_reader::read(std::string_view bytes, std::string& body) {
-  if (framing_ != body_framing::chunked) return read_length(bytes, body);
+  if (framing_ != body_framing::chunked) return read_fixed_length(bytes, body);
   std::size_t taken = 0;
   while (taken < bytes.size() && phase_ < phase::complete) {
     if (phase_ == phase::content) {
@@ -44,7 +44,7 @@ body_reader::progress body_reader::read(std::string_view bytes, std::string& bod
   return {phase_ == phase::refused ? body_outcome::refused : body_outcome::need_more, taken};
 }
 
-body_reader::progress body_reader::read_length(std::string_view bytes, std::string& body) {
+body_reader::progress body_reader::read_fixed_length(std::string_view bytes, std::string& body) {
   auto part = std::min<std::uint64_t>(remaining_, bytes.size());
   body.append(bytes.substr(0, part));
   remaining_ -= part;
@@ -66,7 +66,7 @@ void body_reader::expect_byte(char byte, char wanted, phase next) {
 void body_reader::parse_byte(char byte) {
   switch (phase_) {
     case phase::size_start:
-    case phase::size: return scan_size(byte);
+    case phase::size: return scan_chunk_size(byte);
     case phase::extension_start:
     case phase::extension_name:
     case phase::extension_gap:
@@ -80,7 +80,7 @@ void body_reader::parse_byte(char byte) {
       return phase_ == phase::content ? finish_chunk_size() : void();
     case phase::content_return: return expect_byte(byte, '\r', phase::content_feed);
     case phase::content_feed: return expect_byte(byte, '\n', phase::size_start);
-    case phase::last_start: return start_last(byte);
+    case phase::last_start: return scan_after_last_chunk(byte);
     case phase::last_feed: return expect_byte(byte, '\n', phase::complete);
     case phase::content:
     case phase::complete:
@@ -90,7 +90,7 @@ void body_reader::parse_byte(char byte) {
 
 // -- the line before a chunk ---
 
-void body_reader::scan_size(char byte) {
+void body_reader::scan_chunk_size(char byte) {
   if (phase_ == phase::size_start) {
     remaining_ = 0;
     size_digits_ = 0;
@@ -139,12 +139,12 @@ void body_reader::scan_extension(char byte) {
       return;
     case phase::extension_token: return is_token_byte(byte) ? void() : end_extension(byte);
     case phase::extension_quoted:
-      if (!may_be_quoted(byte)) break;
+      if (!is_allowed_in_quotes(byte)) break;
       if (byte == '"') phase_ = phase::extension_end;
       if (byte == '\\') phase_ = phase::extension_escape;
       return;
     case phase::extension_escape:
-      if (!may_be_quoted(byte)) break;
+      if (!is_allowed_in_quotes(byte)) break;
       phase_ = phase::extension_quoted;
       return;
     case phase::extension_end: return end_extension(byte);
@@ -181,7 +181,7 @@ void body_reader::finish_chunk_size() {
 
 // -- after the last chunk ---
 
-void body_reader::start_last(char byte) {
+void body_reader::scan_after_last_chunk(char byte) {
   if (byte == '\r') phase_ = phase::last_feed;
   else if (is_token_byte(byte)) refuse(code::trailers_not_allowed, "Trailers are not supported.");
   else refuse(code::malformed_chunk, "The last chunk is malformed.");

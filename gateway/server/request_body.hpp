@@ -23,7 +23,7 @@ class body_reader {
 
   struct progress {
     body_outcome outcome;
-    std::size_t taken;  ///< how many of the bytes belong to the body
+    std::size_t taken;  ///< number of input bytes that were consumed as part of the body
   };
   /// Parses the next received bytes and appends their content to `body`. Stops at the end of the
   /// body. An empty body is complete at the first call, even if `bytes` is empty.
@@ -54,13 +54,13 @@ class body_reader {
     refused,
   };
 
-  progress read_length(std::string_view bytes, std::string& body);
+  progress read_fixed_length(std::string_view bytes, std::string& body);
   void parse_byte(char byte);
-  void scan_size(char byte);
+  void scan_chunk_size(char byte);
   void scan_extension(char byte);
   void end_extension(char byte);
   void finish_chunk_size();
-  void start_last(char byte);
+  void scan_after_last_chunk(char byte);
   void expect_byte(char byte, char wanted, phase next);
   void refuse(code why, std::string_view detail);
 

@@ -25,18 +25,18 @@ constexpr std::array<std::uint8_t, 256> make_byte_classes() {
 }
 constexpr auto byte_classes = make_byte_classes();
 
-bool is_allowed(char byte, std::uint8_t where) {
+bool is_in_byte_class(char byte, std::uint8_t where) {
   return (byte_classes[static_cast<unsigned char>(byte)] & where) != 0;
 }
 
-// The parser accepts any digit in place of each 1, so that a wrong version gets an error of its
-// own.
+// The parser accepts any digit in place of each 1 of "HTTP/1.1", so that a wrong version gets an
+// error of its own.
 constexpr std::string_view version_pattern = "HTTP/1.1";
 constexpr std::uint8_t leading_lines_max = 4;
 
 }  // namespace
 
-bool is_token_byte(char byte) { return is_allowed(byte, in_token); }
+bool is_token_byte(char byte) { return is_in_byte_class(byte, in_token); }
 
 bool is_token(std::string_view text) {
   return !text.empty() && std::all_of(text.begin(), text.end(), is_token_byte);
@@ -73,12 +73,12 @@ void head_reader::parse_next(std::string_view bytes) {
   char byte = bytes[position_];
   bool in_line = phase_ >= phase::method && phase_ <= phase::version;
   bool line_ends = version_digits_ == version_pattern.size() && byte == '\r';
-  if (in_line && position_ >= limit_end() && !line_ends)
+  if (in_line && position_ >= size_limit_offset() && !line_ends)
     return refuse(code::uri_too_long, "The request line is too long.");
-  if (phase_ >= phase::field_start && position_ >= limit_end())
+  if (phase_ >= phase::field_start && position_ >= size_limit_offset())
     return refuse(code::header_fields_too_large, "The headers are too large.");
   switch (phase_) {
-    case phase::leading: return scan_leading(byte);
+    case phase::leading: return skip_leading_empty_line(byte);
     case phase::leading_feed: return expect_line_feed(byte, phase::leading);
     case phase::method: return scan_method(bytes);
     case phase::target_start:
@@ -88,12 +88,12 @@ void head_reader::parse_next(std::string_view bytes) {
       expect_line_feed(byte, phase::field_start);
       return phase_ == phase::field_start ? finish_request_line(bytes) : void();
     case phase::field_start: return start_field(byte);
-    case phase::name: return scan_name(bytes);
+    case phase::name: return scan_header_name(bytes);
     case phase::value_start:
-    case phase::value: return scan_value(bytes);
+    case phase::value: return scan_header_value(bytes);
     case phase::value_feed:
       expect_line_feed(byte, phase::field_start);
-      return phase_ == phase::field_start ? finish_value(bytes) : void();
+      return phase_ == phase::field_start ? finish_header_value(bytes) : void();
     case phase::last_feed:
       expect_line_feed(byte, phase::complete);
       return phase_ == phase::complete ? finish_head(bytes) : void();
@@ -102,7 +102,7 @@ void head_reader::parse_next(std::string_view bytes) {
   }
 }
 
-std::size_t head_reader::limit_end() const {
+std::size_t head_reader::size_limit_offset() const {
   return phase_ < phase::field_start ? request_line_at_ + limits_.request_line_bytes
                                      : headers_at_ + limits_.header_block_bytes;
 }
@@ -115,7 +115,7 @@ void head_reader::expect_line_feed(char byte, phase next) {
 
 // -- the request line ---
 
-void head_reader::scan_leading(char byte) {
+void head_reader::skip_leading_empty_line(char byte) {
   if (byte == '\r') {
     if (++leading_lines_ > leading_lines_max)
       return refuse(code::malformed_request, "There are too many empty lines before the request.");
@@ -128,7 +128,7 @@ void head_reader::scan_leading(char byte) {
 }
 
 void head_reader::scan_method(std::string_view bytes) {
-  auto end = std::min(bytes.size(), limit_end());
+  auto end = std::min(bytes.size(), size_limit_offset());
   while (position_ < end && is_token_byte(bytes[position_])) ++position_;
   if (position_ == end) return;
   if (bytes[position_] != ' ' || position_ == request_line_at_)
@@ -139,7 +139,7 @@ void head_reader::scan_method(std::string_view bytes) {
 }
 
 void head_reader::scan_target(std::string_view bytes) {
-  auto end = std::min(bytes.size(), limit_end());
+  auto end = std::min(bytes.size(), size_limit_offset());
   auto rest = bytes.substr(position_, end > position_ ? end - position_ : 0);
   position_ += static_cast<std::uint32_t>(target_scan_.validate_next(rest));
   if (position_ > target_at_) phase_ = phase::target;
@@ -195,8 +195,8 @@ void head_reader::start_field(char byte) {
   phase_ = phase::name;
 }
 
-void head_reader::scan_name(std::string_view bytes) {
-  auto end = std::min(bytes.size(), limit_end());
+void head_reader::scan_header_name(std::string_view bytes) {
+  auto end = std::min(bytes.size(), size_limit_offset());
   while (position_ < end && is_token_byte(bytes[position_])) ++position_;
   if (position_ == end) return;
   if (bytes[position_] != ':' || position_ == name_at_)
@@ -207,8 +207,8 @@ void head_reader::scan_name(std::string_view bytes) {
   phase_ = phase::value_start;
 }
 
-void head_reader::scan_value(std::string_view bytes) {
-  auto end = std::min(bytes.size(), limit_end());
+void head_reader::scan_header_value(std::string_view bytes) {
+  auto end = std::min(bytes.size(), size_limit_offset());
   if (phase_ == phase::value_start) {
     while (position_ < end && ascii::is_blank(bytes[position_])) ++position_;
     if (position_ == end) return;
@@ -216,7 +216,7 @@ void head_reader::scan_value(std::string_view bytes) {
     phase_ = phase::value;
   }
   unsigned char seen = 0;
-  while (position_ < end && is_allowed(bytes[position_], in_value))
+  while (position_ < end && is_in_byte_class(bytes[position_], in_value))
     seen |= static_cast<unsigned char>(bytes[position_++]);
   has_non_ascii_ = has_non_ascii_ || seen >= 0x80;
   if (position_ == end) return;
@@ -226,7 +226,7 @@ void head_reader::scan_value(std::string_view bytes) {
   phase_ = phase::value_feed;
 }
 
-void head_reader::finish_value(std::string_view bytes) {
+void head_reader::finish_header_value(std::string_view bytes) {
   auto end = position_ - 2;
   while (end > value_at_ && ascii::is_blank(bytes[end - 1])) --end;
   spans_.push_back({name_at_, name_size_, value_at_, end - value_at_, has_non_ascii_});
@@ -239,7 +239,7 @@ void head_reader::finish_head(std::string_view bytes) {
   head_.size = position_;
   for (const auto& span : spans_) {
     auto name = bytes.substr(span.name_at, span.name_size);
-    if (span.has_non_ascii && is_used_by_server(name))
+    if (span.has_non_ascii && is_header_read_by_gateway(name))
       return refuse(code::malformed_request,
                     "A standard header contains characters other than ASCII.");
     head_.fields.push_back({name, bytes.substr(span.value_at, span.value_size)});

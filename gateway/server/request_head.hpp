@@ -19,7 +19,7 @@ namespace resalehub {
 enum class body_framing : std::uint8_t { none, length, chunked };
 
 struct field_view {
-  std::string_view name;  ///< in upper and lower case as the client sent it
+  std::string_view name;  ///< the header's name, in the letter case that the client sent
   std::string_view value;
 };
 
@@ -36,7 +36,8 @@ struct request_head {
   std::uint64_t content_length = 0;
   bool keeps_alive = true;
   bool expects_continue = false;
-  bool upgrades_to_websocket = false;  ///< the headers Upgrade and Connection both ask for it
+  /// True if the headers Upgrade and Connection both ask for a WebSocket upgrade.
+  bool upgrades_to_websocket = false;
 
   bool has_body() const {
     return framing == body_framing::chunked ||
@@ -47,7 +48,7 @@ struct request_head {
 /// Why the head or the body of a request is refused.
 struct request_refusal {
   resalehub::code code = resalehub::code::malformed_request;
-  std::string_view detail;  ///< a string literal, sent to the client
+  std::string_view detail;  ///< error text for the client; must be a string literal
   /// Whether to close the connection, because the start of the next request is unknown.
   bool close = true;
 };
@@ -96,19 +97,19 @@ class head_reader {
   };
 
   void parse_next(std::string_view bytes);
-  void scan_leading(char byte);
+  void skip_leading_empty_line(char byte);
   void scan_method(std::string_view bytes);
   void scan_target(std::string_view bytes);
   void scan_version(char byte);
   void finish_request_line(std::string_view bytes);
   void start_field(char byte);
-  void scan_name(std::string_view bytes);
-  void scan_value(std::string_view bytes);
-  void finish_value(std::string_view bytes);
+  void scan_header_name(std::string_view bytes);
+  void scan_header_value(std::string_view bytes);
+  void finish_header_value(std::string_view bytes);
   void finish_head(std::string_view bytes);
   void expect_line_feed(char byte, phase next);
   void refuse(code why, std::string_view detail);
-  std::size_t limit_end() const;
+  std::size_t size_limit_offset() const;
 
   const http_limits& limits_;
   phase phase_ = phase::leading;
@@ -122,8 +123,8 @@ class head_reader {
   std::uint8_t leading_lines_ = 0;
   std::uint8_t version_digits_ = 0;
   char version_major_ = '1';
-  bool has_non_ascii_ = false;  ///< in the current header value
-  target_scan target_scan_;
+  bool has_non_ascii_ = false;  ///< the header value being parsed contains a non-ASCII byte
+  target_validator target_scan_;
   std::vector<field_span> spans_;
   request_head head_;
   request_refusal refusal_;

@@ -10,7 +10,7 @@ namespace {
 using refusal = std::optional<request_refusal>;
 
 /// The headers that the checks need, collected in one pass.
-struct known_fields {
+struct header_summary {
   std::size_t host_count = 0, length_count = 0, coding_count = 0, authorization_count = 0;
   std::string_view host, length, coding;
   bool has_close = false, has_keep_alive = false, has_upgrade = false;
@@ -18,7 +18,7 @@ struct known_fields {
   bool expects_continue = false, encoded_content = false;
 };
 
-void collect_connection_options(known_fields& known, std::string_view list) {
+void collect_connection_options(header_summary& known, std::string_view list) {
   for_each_element(list, [&](std::string_view element) {
     if (equal_ignoring_case(element, "close")) known.has_close = true;
     if (equal_ignoring_case(element, "keep-alive")) known.has_keep_alive = true;
@@ -31,7 +31,7 @@ void collect_connection_options(known_fields& known, std::string_view list) {
   });
 }
 
-void collect_field(known_fields& known, const field_view& field) {
+void collect_field(header_summary& known, const field_view& field) {
   const auto& [name, value] = field;
   switch (name.size()) {  // skips most other headers without comparing strings
     case 4:
@@ -72,7 +72,7 @@ void collect_field(known_fields& known, const field_view& field) {
 
 // -- framing ---
 
-refusal check_transfer_encoding(request_head& head, const known_fields& known) {
+refusal check_transfer_encoding(request_head& head, const header_summary& known) {
   request_refusal ambiguous{code::ambiguous_framing,
                             "Transfer-Encoding does not define where the body ends."};
   if (known.length_count > 0)
@@ -99,7 +99,7 @@ refusal check_transfer_encoding(request_head& head, const known_fields& known) {
   return ambiguous;
 }
 
-refusal check_content_length(request_head& head, const known_fields& known) {
+refusal check_content_length(request_head& head, const header_summary& known) {
   if (known.length_count > 1 || known.length.find(',') != std::string_view::npos)
     return request_refusal{code::ambiguous_framing, "There is more than one Content-Length."};
   auto text = known.length;
@@ -120,7 +120,7 @@ refusal check_content_length(request_head& head, const known_fields& known) {
 
 // -- host, method, content ---
 
-refusal check_host(const request_head& head, const known_fields& known) {
+refusal check_host(const request_head& head, const header_summary& known) {
   if (known.host_count == 0 && head.version_minor > 0)
     return request_refusal{code::missing_host, "HTTP/1.1 requires a Host header."};
   if (known.host_count > 1)
@@ -130,7 +130,7 @@ refusal check_host(const request_head& head, const known_fields& known) {
   return std::nullopt;
 }
 
-refusal check_authority(const request_head& head, const known_fields& known,
+refusal check_host_is_served(const request_head& head, const header_summary& known,
                         const http_limits& limits) {
   // The host of an absolute target replaces the Host header (RFC 9112 section 3.2.2).
   auto authority = head.target.authority.empty() ? known.host : head.target.authority;
@@ -156,7 +156,7 @@ refusal check_method(const request_head& head) {
   return std::nullopt;
 }
 
-refusal check_content(const request_head& head, const known_fields& known,
+refusal check_body_and_auth_headers(const request_head& head, const header_summary& known,
                       const http_limits& limits) {
   if (known.unknown_expectation && head.version_minor > 0)
     return request_refusal{code::expectation_failed,
@@ -195,7 +195,7 @@ refusal check_method_supported(http_method method, std::string_view name) {
   return request_refusal{code::not_implemented, "This method is unknown."};
 }
 
-bool is_used_by_server(std::string_view name) {
+bool is_header_read_by_gateway(std::string_view name) {
   constexpr std::array<std::string_view, 9> names{
       "host",   "authorization", "transfer-encoding", "connection", "upgrade", "idempotency-key",
       "origin", "if-match",      "traceparent"};
@@ -205,7 +205,7 @@ bool is_used_by_server(std::string_view name) {
 }
 
 std::optional<request_refusal> validate_head(request_head& head, const http_limits& limits) {
-  known_fields known;
+  header_summary known;
   for (const auto& field : head.fields) collect_field(known, field);
   if (known.bad_connection)
     return request_refusal{code::malformed_request, "The Connection field is malformed."};
@@ -219,8 +219,8 @@ std::optional<request_refusal> validate_head(request_head& head, const http_limi
   head.upgrades_to_websocket = known.names_websocket && known.has_upgrade && !one_zero;
   why = check_host(head, known);
   if (!why) why = check_method(head);
-  if (!why) why = check_authority(head, known, limits);
-  if (!why) why = check_content(head, known, limits);
+  if (!why) why = check_host_is_served(head, known, limits);
+  if (!why) why = check_body_and_auth_headers(head, known, limits);
   return why;
 }
 

@@ -18,7 +18,7 @@ std::optional<request_refusal> check_method_supported(http_method method, std::s
 std::optional<request_refusal> validate_head(request_head& head, const http_limits& limits);
 
 /// Returns whether the gateway reads this header. Such headers must be ASCII.
-bool is_used_by_server(std::string_view name);
+bool is_header_read_by_gateway(std::string_view name);
 
 /// Calls `visit(element)` for each element of a comma-separated list. Removes spaces around the
 /// elements and skips empty ones.

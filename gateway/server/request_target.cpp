@@ -56,13 +56,13 @@ bool equal_ignoring_case(std::string_view a, std::string_view b) {
 
 // -- characters ---
 
-std::size_t target_scan::validate_next(std::string_view bytes) {
+std::size_t target_validator::validate_next(std::string_view bytes) {
   for (std::size_t i = 0; i < bytes.size(); ++i)
     if (!accept_byte(static_cast<unsigned char>(bytes[i]))) return i;
   return bytes.size();
 }
 
-bool target_scan::accept_byte(unsigned char byte) {
+bool target_validator::accept_byte(unsigned char byte) {
   if (escape_digits_ > 0) {
     int digit = ascii::hex_value(byte);
     if (digit < 0) return false;
@@ -102,7 +102,7 @@ target_parts split_path_and_query(std::string_view text, target_parts parts) {
   return parts;
 }
 
-std::optional<target_parts> split_absolute(std::string_view target, std::string_view method) {
+std::optional<target_parts> split_absolute_url(std::string_view target, std::string_view method) {
   auto scheme_end = target.find("://");
   if (scheme_end == std::string_view::npos) return std::nullopt;
   auto scheme = target.substr(0, scheme_end);
@@ -116,7 +116,8 @@ std::optional<target_parts> split_absolute(std::string_view target, std::string_
                      .query = {}};
   if (!host_of(parts.authority)) return std::nullopt;
   rest.remove_prefix(authority_end);
-  if (rest.empty() && method == "OPTIONS") {  // RFC 9112 section 3.2.4
+  // An OPTIONS request for a URL without a path means `OPTIONS *` (RFC 9112 section 3.2.4).
+  if (rest.empty() && method == "OPTIONS") {
     parts.form = target_form::asterisk;
     parts.path = "*";
     return parts;
@@ -139,7 +140,7 @@ std::optional<target_parts> split_target(std::string_view target, std::string_vi
     if (method != "OPTIONS") return std::nullopt;
     return target_parts{.form = target_form::asterisk, .authority = {}, .path = "*", .query = {}};
   }
-  return split_absolute(target, method);
+  return split_absolute_url(target, method);
 }
 
 }  // namespace resalehub

@@ -13,7 +13,7 @@ namespace resalehub {
 
 /// Validates the characters of a target while they arrive. Invalid are control characters, spaces,
 /// '#', other characters than ASCII, incomplete escapes, %00, and escapes that are not UTF-8.
-class target_scan {
+class target_validator {
  public:
   /// Checks the next bytes of the target. Returns how many of them precede the first invalid one.
   std::size_t validate_next(std::string_view bytes);
@@ -24,7 +24,7 @@ class target_scan {
   bool accept_byte(unsigned char byte);
 
   bool in_query_ = false;
-  std::uint8_t escape_digits_ = 0;  ///< missing digits of the current escape
+  std::uint8_t escape_digits_ = 0;  ///< hex digits still expected in the current %XX escape
   std::uint8_t escape_value_ = 0;
   utf8_scan escaped_;
 };

@@ -13,7 +13,7 @@
 namespace resalehub {
 
 struct request_workspace {
-  /// Larger workspaces are freed after use.
+  /// A workspace whose buffers exceed this size is freed instead of reused.
   static constexpr std::size_t reusable_bytes_max = 64 * 1024;
 
   explicit request_workspace(const http_limits& limits) : head(limits), body(limits) {}

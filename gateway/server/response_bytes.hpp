@@ -14,9 +14,9 @@ namespace resalehub {
 enum class connection_header : std::uint8_t { none, keep_alive, close };
 
 struct response_context {
-  std::string_view date;  ///< in the format of to_http_date()
+  std::string_view date;  ///< value of the Date header, in the format of to_http_date()
   std::string_view request_id;
-  http_method method;  ///< of the request; a response to HEAD has no body
+  http_method method;  ///< the request's method; a response to HEAD has no body
   connection_header connection;
 };
 

@@ -53,15 +53,15 @@ struct http_server_context {
   http_server_metrics metrics;
 };
 
-using sweep_hook =
+using session_list_hook =
     boost::intrusive::list_base_hook<boost::intrusive::link_mode<boost::intrusive::auto_unlink>>;
 
 /// An HTTP or WebSocket connection, as session_loop sees it. Its functions must not destroy the
 /// session before they return.
-class server_session : public sweep_hook {
+class server_session : public session_list_hook {
  public:
   virtual ~server_session() = default;
-  virtual void check_timeouts(std::int64_t now_us) = 0;  ///< enforces timeouts
+  virtual void check_timeouts(std::int64_t now_us) = 0;
   virtual void drain() = 0;  ///< ends the session after the running request
   virtual void close_now() = 0;
 };
@@ -87,7 +87,8 @@ class session_loop : public std::enable_shared_from_this<session_loop> {
   http_server_metrics& metrics() const { return context_->metrics; }
   std::int64_t now_us() const { return context_->clock.monotonic_us(); }
   std::string_view date();                  ///< value of the Date header
-  void assign_request_id(std::string& id);  ///< a unique id of 32 hexadecimal digits
+  /// Sets `id` to a new, unique request id of 32 hexadecimal digits.
+  void assign_request_id(std::string& id);
 
  private:
   using session_list =

@@ -7,7 +7,7 @@
 namespace resalehub {
 namespace {
 
-bool is_base64(char byte) {
+bool is_base64_digit(char byte) {
   return (byte >= 'A' && byte <= 'Z') || (byte >= 'a' && byte <= 'z') ||
          (byte >= '0' && byte <= '9') || byte == '+' || byte == '/';
 }
@@ -16,7 +16,7 @@ bool is_base64(char byte) {
 bool is_websocket_key(std::string_view text) {
   // 22 digits hold 132 bits. The four lowest bits of the last digit are padding and must be zero.
   return text.size() == 24 && text.ends_with("==") &&
-         std::all_of(text.begin(), text.begin() + 22, is_base64) &&
+         std::all_of(text.begin(), text.begin() + 22, is_base64_digit) &&
          std::string_view("AQgw").find(text[21]) != std::string_view::npos;
 }
 

@@ -25,7 +25,7 @@ namespace beast = boost::beast;
 using websocket = beast::websocket::stream<websocket_transport, false>;
 using boost::system::error_code;
 
-/// Stop encoding messages for one write at this size.
+/// Queued messages are combined into one socket write until it has this size.
 constexpr std::size_t write_bytes_max = 64 * 1024;
 constexpr std::size_t idle_buffer_bytes_max = 4 * 1024;
 constexpr std::uint16_t internal_error = 1011;
@@ -44,7 +44,7 @@ class websocket_session final : public websocket_sender,
         handler_(std::move(application)),
         stream_(std::move(connection.socket), loop_) {}
 
-  task<void> run(std::shared_ptr<websocket_session> self, websocket_start start);
+  task<void> run(std::shared_ptr<websocket_session> self, websocket_handover start);
 
   void send(std::shared_ptr<const std::string> text) override;
   void close(std::uint16_t code, std::string_view reason) override;
@@ -58,7 +58,7 @@ class websocket_session final : public websocket_sender,
   /// The phases follow each other in this order; some may be skipped.
   enum class phase : std::uint8_t { handshake, open, close_requested, closing, over };
 
-  task<bool> accept_handshake(websocket_start start);
+  task<bool> accept_handshake(websocket_handover start);
   task<void> read_messages();
   task<void> receive(std::string_view text);
   task<void> flush_and_close();
@@ -87,7 +87,8 @@ class websocket_session final : public websocket_sender,
 
 // -- the connection ---
 
-task<void> websocket_session::run(std::shared_ptr<websocket_session> self, websocket_start start) {
+task<void> websocket_session::run(std::shared_ptr<websocket_session> self,
+    websocket_handover start) {
   loop_->add_session(*this);
   bool accepted = co_await accept_handshake(std::move(start));
   if (!accepted) co_return;
@@ -104,7 +105,7 @@ task<void> websocket_session::run(std::shared_ptr<websocket_session> self, webso
 
 /// Lets Beast answer the client's handshake. http_session has already parsed the request, so Beast
 /// gets an equivalent one. Returns false if the connection has failed.
-task<bool> websocket_session::accept_handshake(websocket_start start) {
+task<bool> websocket_session::accept_handshake(websocket_handover start) {
   beast::http::request<beast::http::empty_body> handshake{beast::http::verb::get, "/", 11};
   handshake.set(beast::http::field::host, "localhost");
   handshake.set(beast::http::field::connection, "Upgrade");
@@ -129,7 +130,7 @@ task<bool> websocket_session::accept_handshake(websocket_start start) {
   stream_.set_option(
       beast::websocket::stream_base::decorator([](beast::websocket::response_type&) {}));
   // Remove Beast's Server header: attackers should not learn which library we use.
-  auto& out = transport.outbound();
+  auto& out = transport.send_buffer();
   if (auto at = out.find("Server: "); at != std::string::npos)
     out.erase(at, out.find("\r\n", at) + 2 - at);
   transport.set_on_written([this] { schedule_flush(); });
@@ -166,7 +167,7 @@ task<void> websocket_session::receive(std::string_view text) {
 /// Writes the remaining frames and gives the client time to read them before the socket is closed.
 task<void> websocket_session::flush_and_close() {
   auto& socket = stream_.next_layer().socket();
-  auto& out = stream_.next_layer().outbound();
+  auto& out = stream_.next_layer().send_buffer();
   close_deadline_us_ = loop_->now_us() + loop_->limits().websocket_close_ms * 1000;
   error_code error;
   flush();
@@ -193,7 +194,7 @@ void websocket_session::send(std::shared_ptr<const std::string> text) {
   if (phase_ != phase::open) return;
   queued_bytes_ += text->size();
   queue_.push_back(std::move(text));
-  if (queued_bytes_ + stream_.next_layer().outbound().size() <=
+  if (queued_bytes_ + stream_.next_layer().send_buffer().size() <=
       loop_->limits().websocket_queue_bytes)
     return schedule_flush();
   loop_->metrics().slow_consumers.fetch_add(1, std::memory_order_relaxed);
@@ -222,7 +223,7 @@ void websocket_session::schedule_flush() {
 }
 
 void websocket_session::flush() {
-  auto& out = stream_.next_layer().outbound();
+  auto& out = stream_.next_layer().send_buffer();
   while (!blocked_) {
     if (out.empty()) encode_queue();
     if (out.empty()) return;
@@ -236,7 +237,7 @@ void websocket_session::flush() {
 
 void websocket_session::await_writable() {
   blocked_ = true;
-  if (phase_ == phase::over) return;  // run() waits for the socket itself
+  if (phase_ == phase::over) return;  // flush_and_close() waits for the socket itself
   stream_.next_layer().socket().async_wait(tcp_socket::wait_write,
                                            [self = shared_from_this()](error_code error) {
                                              self->blocked_ = false;
@@ -247,7 +248,7 @@ void websocket_session::await_writable() {
 /// Encodes queued messages as frames, enough for one write. After the last message, starts the
 /// close if one was requested.
 void websocket_session::encode_queue() {
-  auto& out = stream_.next_layer().outbound();
+  auto& out = stream_.next_layer().send_buffer();
   if (out.capacity() > write_bytes_max) std::string().swap(out);
   if (phase_ != phase::open && phase_ != phase::close_requested) return;
   // Writing a frame calls schedule_flush(). Suppress that here, because the caller flushes anyway.
@@ -274,7 +275,7 @@ void websocket_session::start_close() {
 /// Appends the close frame that tells the client why frame_validator refused its frame. Beast
 /// cannot do this, because it never received the refused frame.
 void websocket_session::append_close_frame(const protocol_violation& violation) {
-  auto& out = stream_.next_layer().outbound();
+  auto& out = stream_.next_layer().send_buffer();
   out += '\x88';
   out += static_cast<char>(2 + violation.reason.size());
   out += static_cast<char>(violation.code >> 8);
@@ -302,7 +303,7 @@ void websocket_session::check_timeouts(std::int64_t now_us) {
 
 /// Frees the send buffers of an idle connection.
 void websocket_session::release_idle_buffers() {
-  auto& out = stream_.next_layer().outbound();
+  auto& out = stream_.next_layer().send_buffer();
   if (out.empty()) std::string().swap(out);
   if (queue_.empty()) queue_.shrink_to_fit();
 }
@@ -321,7 +322,7 @@ void websocket_session::close_now() {
 }  // namespace
 
 void start_websocket(std::shared_ptr<session_loop> loop, accepted_connection connection,
-                     websocket_start start) {
+                     websocket_handover start) {
   auto executor = loop->executor();
   auto session = std::make_shared<websocket_session>(std::move(loop), std::move(connection),
                                                      std::move(start.accepted.session));

@@ -13,7 +13,7 @@ namespace resalehub {
 class session_loop;
 struct accepted_connection;
 
-struct websocket_start {
+struct websocket_handover {
   websocket_accepted accepted;
   http_request request;  ///< the handshake, which check_websocket_handshake() has accepted
   /// Bytes that arrived with the handshake; the first frames begin with them.
@@ -22,6 +22,6 @@ struct websocket_start {
 
 /// Takes over a connection from http_session and serves it until one side closes it.
 void start_websocket(std::shared_ptr<session_loop> loop, accepted_connection connection,
-                     websocket_start start);
+                     websocket_handover start);
 
 }  // namespace resalehub

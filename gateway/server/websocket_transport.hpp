@@ -30,7 +30,7 @@ class websocket_transport {
 
   executor_type get_executor() { return socket_.get_executor(); }
   client_transport& socket() { return socket_; }
-  std::string& outbound() { return outbound_; }
+  std::string& send_buffer() { return outbound_; }
   const std::optional<protocol_violation>& violation() const { return validator_.violation(); }
   std::int64_t last_received_us() const { return last_received_us_; }
 
@@ -39,7 +39,7 @@ class websocket_transport {
     early_bytes_ = std::move(early_bytes);
     last_received_us_ = loop_->now_us();
   }
-  /// Sets a function that is called after every write to outbound().
+  /// Sets a function that is called after every write to send_buffer().
   void set_on_written(std::function<void()> written) { on_written_ = std::move(written); }
 
   // -- called by Beast ---
@@ -47,7 +47,7 @@ class websocket_transport {
   template <class Buffers, class Handler>
   auto async_read_some(const Buffers& buffers, Handler&& handler) {
     return boost::asio::async_compose<Handler, void(error_code, std::size_t)>(
-        read_step<Buffers>{*this, buffers}, handler, socket_);
+        read_operation<Buffers>{*this, buffers}, handler, socket_);
   }
 
   template <class Buffers, class Handler>
@@ -85,7 +85,7 @@ class websocket_transport {
 
  private:
   template <class Buffers>
-  struct read_step {
+  struct read_operation {
     websocket_transport& transport;
     Buffers buffers;
     bool started = false;
@@ -152,7 +152,7 @@ class websocket_transport {
 };
 
 // Beast finds these functions by name to close the connection. The teardown functions do nothing,
-// because the session first sends what is left in outbound() and then closes the socket itself.
+// because the session first sends what is left in send_buffer() and then closes the socket itself.
 inline void teardown(boost::beast::role_type, websocket_transport&,
                      boost::system::error_code& error) {
   error = {};

@@ -54,8 +54,8 @@ TEST_CASE("invalid MessagePack is not converted") {
   for (std::size_t size = 0; size < whole.size(); ++size)
     CHECK_FALSE(message_pack_as_json(std::string_view{whole}.substr(0, size)));
   CHECK_FALSE(message_pack_as_json(whole + '\0'));
-  CHECK_FALSE(packed_alternative(packed(std::string{"text"})));
-  CHECK_FALSE(packed_alternative(whole));
+  CHECK_FALSE(split_packed_variant(packed(std::string{"text"})));
+  CHECK_FALSE(split_packed_variant(whole));
 }
 
 TEST_CASE("every MessagePack type is converted to JSON") {
@@ -84,7 +84,7 @@ TEST_CASE("ids are shown as text, other bytes in hexadecimal") {
 
 TEST_CASE("a packed variant is shown as its name and its fields") {
   const auto bytes = packed(std::variant<opened, owned>{sample()});
-  const auto found = packed_alternative(bytes);
+  const auto found = split_packed_variant(bytes);
   REQUIRE(found);
   CHECK(found->first == "opened");
   CHECK(found->second == packed(sample()));

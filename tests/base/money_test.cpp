@@ -37,9 +37,9 @@ TEST_CASE("an overflowing sum or product fails") {
 }
 
 TEST_CASE("the exponent of a currency comes from ISO 4217") {
-  CHECK(currency::from_text("JPY")->exponent() == 0);
-  CHECK(currency::from_text("EUR")->exponent() == 2);
-  CHECK(currency::from_text("KWD")->exponent() == 3);
+  CHECK(currency::from_text("JPY")->decimal_places() == 0);
+  CHECK(currency::from_text("EUR")->decimal_places() == 2);
+  CHECK(currency::from_text("KWD")->decimal_places() == 3);
   CHECK(currency::from_text("EUR")->text() == "EUR");
   CHECK(currency{}.text().empty());
 }

@@ -119,7 +119,7 @@ TEST_CASE("every default is within its bounds, and option names are unique") {
     INFO(one->name());
     CHECK_FALSE(one->set(one->text(), "test"));
     CHECK(names.insert(one->environment_name()).second);
-    CHECK_FALSE(one->sentence().empty());
+    CHECK_FALSE(one->help_text().empty());
   }
   CHECK(names.size() > 60);
 }

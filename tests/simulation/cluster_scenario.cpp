@@ -34,7 +34,7 @@ struct contents {
 contents contents_of(const state_store& store, keys::partition_number partition) {
   stable_hash hash;
   const auto from = keys::partition_prefix(partition);
-  const auto to = keys::after_prefix(from);
+  const auto to = keys::prefix_end_key(from);
   for (int f = 0; f < family_count; ++f)
     store.scan({static_cast<family>(f), from, to}, [&](std::string_view key, std::string_view row) {
       hash.add(key);

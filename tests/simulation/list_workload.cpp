@@ -147,8 +147,8 @@ class list_workload final : public client_workload {
   scan page_of(const walk& one) const {
     scan out;
     const auto& seller = sellers_[one.client];
-    out.index = one.own ? listing::created_index(listing::listings_of_seller(seller))
-                        : listing::published_index(listing::listings_in_category(category));
+    out.index = one.own ? listing::creation_time_index(listing::seller_index_group(seller))
+                        : listing::publication_time_index(listing::category_index_group(category));
     if (one.own) out.slot = seller.slot;
     out.to = above_all_keys;
     out.limit = page;

@@ -22,7 +22,7 @@ std::string at_entry(machine_number machine, group_number group, std::uint64_t i
 
 std::size_t majority_of(const membership& of) {
   const auto fewest =
-      of.joint() ? std::min(of.voters.size(), of.outgoing.size()) : of.voters.size();
+      of.is_joint_consensus() ? std::min(of.voters.size(), of.outgoing.size()) : of.voters.size();
   return fewest / 2 + 1;
 }
 
@@ -43,7 +43,7 @@ class watched_writer final : public inline_log_writer {
     return did;
   }
   bool idle() const override { return inner_->idle(); }
-  const log_writer_metrics& figures() const override { return inner_->figures(); }
+  const log_writer_metrics& metrics() const override { return inner_->metrics(); }
 
  private:
   log_checker& checker_;
@@ -249,7 +249,7 @@ void log_checker::count_events(const committed_entries& entries) {
 
 std::uint64_t log_checker::committed_version(keys::partition_number partition,
                                              const entity_id& of) const {
-  auto key = keys::event(partition, of, 0);
+  auto key = keys::event_key(partition, of, 0);
   key.resize(key.size() - version_bytes);
   const auto found = versions_.find(key);
   return found == versions_.end() ? 0 : found->second;

@@ -204,8 +204,8 @@ class room_workload final : public client_workload {
     const auto& store = cluster_.at(at).running->state();
     if (store.members(partition).empty()) return;
     std::vector<std::string> events;
-    const auto from = keys::event(partition, one.id, 0);
-    const auto to = keys::event(partition, one.id, UINT64_MAX);
+    const auto from = keys::event_key(partition, one.id, 0);
+    const auto to = keys::event_key(partition, one.id, UINT64_MAX);
     store.scan({family::events, from, to}, [&](std::string_view, std::string_view bytes) {
       for (const auto& each : decode_commit(bytes).events) {
         room::event e;
@@ -218,8 +218,8 @@ class room_workload final : public client_workload {
     std::vector<std::string> rows;
     std::vector<std::string> of_rows;
     const auto index = room::messages_index(one.id);
-    const auto first = keys::row(partition, index, "");
-    store.scan({family::rows, first, keys::after_prefix(first)},
+    const auto first = keys::row_key(partition, index, "");
+    store.scan({family::rows, first, keys::prefix_end_key(first)},
                [&](std::string_view, std::string_view value) {
                  rows.emplace_back(value);
                  if (const auto m = from_json<room::message>(value))

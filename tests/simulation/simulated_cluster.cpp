@@ -192,7 +192,7 @@ bool simulated_cluster::start_cluster() {
           if (!response || !*response || !unpack((*response)->bytes, view)) return;
           std::size_t full = 0;
           for (const auto& one : view.partitions)
-            full += one.members.voters.size() == wanted && !one.members.joint();
+            full += one.members.voters.size() == wanted && !one.members.is_joint_consensus();
           complete = view.nodes.size() == joined && (full == options_.partitions || joined == 1);
         });
         return false;
@@ -482,7 +482,7 @@ std::optional<stored_membership> simulated_cluster::members_of(keys::partition_n
 bool simulated_cluster::can_lose(const simulated_machine& of) {
   for (keys::partition_number p = 0; p < options_.partitions; ++p) {
     const auto known = members_of(p);
-    if (!known || known->members.joint()) return false;
+    if (!known || known->members.is_joint_consensus()) return false;
     bool here = false;
     std::size_t others = 0;
     for (const auto member : known->members.voters)

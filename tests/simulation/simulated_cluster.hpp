@@ -76,7 +76,7 @@ class simulated_cluster {
   bool is_up(machine_number at) const;
   instant now_at(machine_number at) const { return machines_.at(at - 1)->clock->now(); }
   steady_instant steady_at(machine_number at) const {
-    return machines_.at(at - 1)->clock->steady();
+    return machines_.at(at - 1)->clock->steady_now();
   }
 
   // -- for workloads and checks -------------------------------------------------------------------

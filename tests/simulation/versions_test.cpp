@@ -198,7 +198,7 @@ TEST_CASE("a node of a newer version that adds fields and messages works with ol
   CHECK(count.fields > 20);
   CHECK(count.kinds > 20);
   for (machine_number machine = 1; machine <= 3; ++machine) {
-    const auto& figures = bank.cluster().at(machine).running->actors().figures();
+    const auto& figures = bank.cluster().at(machine).running->actors().metrics();
     CHECK((figures.messages_undecodable > 20) == (machine != newer));
   }
 }

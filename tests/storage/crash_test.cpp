@@ -232,11 +232,11 @@ class driven_node {
     for (int i = 0; i < family_count; ++i) {
       const auto column_family = static_cast<family>(i);
       auto rows_expected = expected.rows(column_family);
-      CHECK(rows(*state_, {column_family, prefix, keys::after_prefix(prefix)}) == rows_expected);
+      CHECK(rows(*state_, {column_family, prefix, keys::prefix_end_key(prefix)}) == rows_expected);
       for (const auto& [key, value] : rows_expected)
         CHECK(state_->get(column_family, key) == value);
       std::reverse(rows_expected.begin(), rows_expected.end());
-      CHECK(rows(*state_, {column_family, prefix, keys::after_prefix(prefix),
+      CHECK(rows(*state_, {column_family, prefix, keys::prefix_end_key(prefix),
                            state_store::scan_order::descending}) == rows_expected);
     }
   }

@@ -35,7 +35,7 @@ class storage_failures_throw {
 /// Every row of a partition.
 row_list rows_read(const state_store& store, family column_family) {
   const auto prefix = keys::partition_prefix(1);
-  return rows(store, {column_family, prefix, keys::after_prefix(prefix)});
+  return rows(store, {column_family, prefix, keys::prefix_end_key(prefix)});
 }
 
 enum class outcome { right, refused, failed };

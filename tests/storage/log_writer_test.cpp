@@ -51,7 +51,7 @@ TEST_CASE("an inline writer writes everything queued with one sync and one callb
   CHECK((calls[0][0].group == 1 && calls[0][0].ready == 1));
   CHECK((calls[0][1].group == 2 && calls[0][1].ready == 1));
   CHECK((calls[0][2].group == 1 && calls[0][2].ready == 2));
-  const auto& figures = writer->figures();
+  const auto& figures = writer->metrics();
   CHECK(figures.syncs == 1);
   CHECK(figures.appends == 4);
   CHECK(figures.entries == 3);

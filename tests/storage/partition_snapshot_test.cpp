@@ -43,7 +43,7 @@ std::vector<row_list> contents(const state_store& store, keys::partition_number 
   const auto prefix = keys::partition_prefix(partition);
   std::vector<row_list> all;
   for (int i = 0; i < family_count; ++i)
-    all.push_back(rows(store, {static_cast<family>(i), prefix, keys::after_prefix(prefix)}));
+    all.push_back(rows(store, {static_cast<family>(i), prefix, keys::prefix_end_key(prefix)}));
   return all;
 }
 

@@ -121,7 +121,7 @@ received_response gateway_fixture::admin(const std::string& method, const std::s
 received_response gateway_fixture::upgrade(const std::string& target, live_client& client,
                                            std::map<std::string, std::string> fields) {
   auto request = request_of("GET", target, {.fields = std::move(fields)});
-  REQUIRE(tested_gateway->public_application().is_websocket(request.path));
+  REQUIRE(tested_gateway->public_application().is_websocket_path(request.path));
   // run() needs a result that can be copied; an upgrade_result cannot.
   std::optional<upgrade_result> outcome;
   auto work = [](http_application& application, http_request& handshake,

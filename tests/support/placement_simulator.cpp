@@ -114,7 +114,7 @@ std::size_t placement_simulator::voters_max() const {
 void placement_simulator::apply_command(const action& one) {
   auto& group = groups.at(one.partition);
   REQUIRE(group.index == one.index);
-  REQUIRE(!group.members.joint());
+  REQUIRE(!group.members.is_joint_consensus());
   REQUIRE(group.leader != 0);
   REQUIRE(alive(group.leader));
   std::visit([&](const auto& what) { apply_command(group, what); }, one.what);
@@ -167,12 +167,13 @@ void placement_simulator::apply_command(group_view& group, const lead& what) {
 
 void placement_simulator::pass_time(group_view& group) {
   auto& members = group.members;
-  if (members.joint() && has_live_majority(members.voters) && has_live_majority(members.outgoing)) {
+  if (members.is_joint_consensus() && has_live_majority(members.voters) &&
+      has_live_majority(members.outgoing)) {
     members.outgoing.clear();
     ++group.index;
   }
   if (!members.is_voter(group.leader) || !alive(group.leader)) group.leader = 0;
-  if (group.leader == 0 && has_live_majority(members.voters) && !members.joint())
+  if (group.leader == 0 && has_live_majority(members.voters) && !members.is_joint_consensus())
     group.leader = *std::find_if(members.voters.begin(), members.voters.end(),
                                  [&](member_number voter) { return alive(voter); });
   for (const auto learner : members.learners) {

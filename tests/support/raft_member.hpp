@@ -77,7 +77,8 @@ struct member {
     disk.compacted_term = options.applied_term;
     disk.entries.clear();
     disk.hard =
-        hard_after_snapshot(disk.hard, {.index = applied_index, .term = options.applied_term});
+        hard_state_after_snapshot(disk.hard,
+                                  {.index = applied_index, .term = options.applied_term});
   }
 
   bool compact_log(std::uint64_t index) {

@@ -216,7 +216,8 @@ void simulated_node::list(scan request) {
 std::optional<result<answer>> simulated_node::response_to(request_envelope request) {
   auto sink = std::make_shared<collecting_sink>();
   request.sink = sink;
-  if (request.deadline == steady_instant{}) request.deadline = clock.steady() + milliseconds{10000};
+  if (request.deadline == steady_instant{})
+    request.deadline = clock.steady_now() + milliseconds{10000};
   send(std::move(request));
   while (sink->responses.empty() && step()) {
   }
@@ -237,7 +238,7 @@ std::vector<listed_row> simulated_node::rows_of(const std::string& index, slot_n
   request.index = index;
   request.slot = slot;
   request.limit = 10000;
-  request.deadline = clock.steady() + milliseconds{10000};
+  request.deadline = clock.steady_now() + milliseconds{10000};
   request.sink = sink;
   list(std::move(request));
   while (sink->scans.empty() && step()) {

@@ -273,8 +273,8 @@ TEST_CASE("a listing is found in its category and in the parents of that") {
   std::set<std::string> indexes;
   for (const auto& r : with({in_subcategory, published{noon}}).rows()) indexes.insert(r.index);
   for (const auto* category : {"bikes", "bikes.city"}) {
-    CHECK(indexes.contains(published_index(listings_in_category(category))));
-    CHECK(indexes.contains(price_index(listings_in_category(category), ten.currency)));
+    CHECK(indexes.contains(publication_time_index(category_index_group(category))));
+    CHECK(indexes.contains(price_index(category_index_group(category), ten.currency)));
   }
 }
 

@@ -62,7 +62,7 @@ TEST_CASE("the rooms are listed by their latest message, page by page") {
   CHECK(newest.entries == std::vector<entry>{of(second, 3, 0), of(third, 2, 5)});
   CHECK(newest.has_more);
   CHECK(newest.unread_total == 7);
-  const auto rest = read_from(of_three(), position_of(newest.entries.back()), 2);
+  const auto rest = read_from(of_three(), sort_key_of(newest.entries.back()), 2);
   CHECK(rest.entries == std::vector<entry>{of(first, 1, 2)});
   CHECK_FALSE(rest.has_more);
   CHECK(read_from(empty(), {}, 2).entries.empty());
@@ -101,8 +101,8 @@ TEST_CASE("any sequence of reports keeps a list sorted, each room once") {
           std::string before;
           for (const auto& one : s.entries) {
             REQUIRE(seen.insert(one.room_id).second);
-            REQUIRE(before < position_of(one));
-            before = position_of(one);
+            REQUIRE(before < sort_key_of(one));
+            before = sort_key_of(one);
             unread += one.summary.unread;
           }
           REQUIRE(unread == s.unread_total);

@@ -66,10 +66,10 @@ TEST_CASE("an invalid chat room is refused") {
     absent().when(eve, open{about_order}).refused(code::not_found);
   }
   SECTION("a body that names nothing, or two things") {
-    CHECK(shape_refusal({}));
-    CHECK(shape_refusal({id_text{"a"}, id_text{"b"}}));
-    CHECK_FALSE(shape_refusal({id_text{"a"}, {}}));
-    CHECK_FALSE(shape_refusal({{}, id_text{"b"}}));
+    CHECK(check_field_combination({}));
+    CHECK(check_field_combination({id_text{"a"}, id_text{"b"}}));
+    CHECK_FALSE(check_field_combination({id_text{"a"}, {}}));
+    CHECK_FALSE(check_field_combination({{}, id_text{"b"}}));
   }
   SECTION("a caller who is no member") {
     of_two().when(eve, open{about_bike}).refused(code::not_found);

@@ -41,11 +41,11 @@ TEST_CASE("a malformed token is refused as payment method") {
        {"", "pm_", "4242424242424242", "pm_4242 4242", "card", "pm_card-visa", "PM_card_visa",
         "pm_\xC3\xA4", "pm_4242424242424242", "pm_x424242424242y"}) {
     INFO(wrong);
-    const auto refusal = payment::refusal_of_method(wrong);
+    const auto refusal = payment::check_payment_method(wrong);
     REQUIRE(refusal.has_value());
     CHECK(refusal->errors.at(0).pointer == "/payment_method");
   }
-  CHECK(!payment::refusal_of_method("pm_card_visa"));
+  CHECK(!payment::check_payment_method("pm_card_visa"));
 }
 
 TEST_CASE("users cannot send commands to the sandbox") {

@@ -31,7 +31,7 @@ TEST_CASE("a request for an unknown entity kind is not found") {
 TEST_CASE("a request past its deadline is not started") {
   tally_fixture node;
   auto request = node.command(one, tally::increase{1});
-  request.deadline = node.clock.steady() - milliseconds{1};
+  request.deadline = node.clock.steady_now() - milliseconds{1};
   CHECK(node.response_to(request)->problem().code == code::deadline_exceeded);
   CHECK(node.read(one) == "0 rings 0");
 }
@@ -60,7 +60,7 @@ TEST_CASE("no response is sent before its commit is synced") {
   node.run();
   const auto commits_before = node.commits();
   auto request = node.command(one, tally::increase{5});
-  request.deadline = node.clock.steady() + milliseconds{1000};
+  request.deadline = node.clock.steady_now() + milliseconds{1000};
   node.send(request);
   while (node.commits() == commits_before) REQUIRE(node.step());
   node.crash();  // after the decision, before its sync
@@ -81,7 +81,7 @@ TEST_CASE("a retry of a long-running request is told that it is still in progres
   tally_fixture node;
   CHECK_FALSE(node.response_to(node.keyed(one, tally::wait_for_total{}, "w")));
   auto again = node.keyed(one, tally::wait_for_total{}, "w");
-  again.deadline = node.clock.steady() + milliseconds{60000};
+  again.deadline = node.clock.steady_now() + milliseconds{60000};
   again.ticket = 9;
   const auto sink = std::make_shared<recording_sink>();
   again.sink = sink;
@@ -111,7 +111,7 @@ TEST_CASE("a delivery takes effect once and returns its result, despite crashes"
   options.seed = GENERATE(range(1, 40));
   tally_fixture node{options};
   auto request = node.command(one, tally::increase_other{two, 4});
-  request.deadline = node.clock.steady() + milliseconds{1000};
+  request.deadline = node.clock.steady_now() + milliseconds{1000};
   node.send(request);
   // The seed is the number of steps before the crash. A synced decision continues after the
   // restart.

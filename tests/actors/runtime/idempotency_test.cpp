@@ -52,7 +52,7 @@ TEST_CASE("a retry of a running request gets the same response, marked as a repl
     auto request = node.keyed(one, tally::increase{by}, "k");
     request.ticket = ticket;
     request.sink = sink;
-    request.deadline = node.clock.steady() + milliseconds{1000};
+    request.deadline = node.clock.steady_now() + milliseconds{1000};
     node.send(std::move(request));
   };
   SECTION("a decision") {
@@ -149,7 +149,7 @@ TEST_CASE("a retry during a deferred reply gets exactly that reply") {
   node.run();
   // The partition sends both requests to the entity before it processes the first response.
   auto increase = node.command(one, tally::increase{7});
-  increase.deadline = node.clock.steady() + milliseconds{10000};
+  increase.deadline = node.clock.steady_now() + milliseconds{10000};
   node.send(increase);
   const auto again = node.response_to(node.keyed(one, tally::wait_for_total{}, "w"));
   REQUIRE(again);

@@ -58,7 +58,7 @@ TEST_CASE("an unresponsive provider does not delay deliveries between entities")
   const auto silent = market.start(bob, {bike}), other = market.start(cyd, {lamp});
   const auto outcome_after = [&](checkout_id which, user_id by, auto what, const std::string& key) {
     auto request = market.request_to<checkout::command>(which, by, std::move(what), key);
-    request.deadline = market.node.clock.steady() + milliseconds{5'000};
+    request.deadline = market.node.clock.steady_now() + milliseconds{5'000};
     return outcome_of(market.node.response_to(std::move(request)));
   };
   const milliseconds hold{60'000};

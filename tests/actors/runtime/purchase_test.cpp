@@ -26,7 +26,7 @@ struct purchase {
   request_envelope complete() {
     auto request = market.request_to<checkout::command>(
         checkout, bob, checkout::complete{method, hold_for}, "complete");
-    request.deadline = market.node.clock.steady() + milliseconds{10'000};
+    request.deadline = market.node.clock.steady_now() + milliseconds{10'000};
     return request;
   }
 
@@ -118,7 +118,7 @@ TEST_CASE("of many concurrent buyers, as many succeed as there are items") {
   for (const auto& [buyer, id] : purchases) {
     auto request = market.request_to<checkout::command>(
         id, buyer, checkout::complete{"pm_card_visa", hold_for}, "complete");
-    request.deadline = market.node.clock.steady() + milliseconds{10'000};
+    request.deadline = market.node.clock.steady_now() + milliseconds{10'000};
     market.node.send(std::move(request));
   }
   market.node.advance(milliseconds{5000});

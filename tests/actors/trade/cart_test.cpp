@@ -147,10 +147,10 @@ TEST_CASE("the buyer accepts a new price, but only the one that was shown") {
   of_two().when(bob, accept_price{1, nine, of(lamp, nine)}).refused(code::not_found);
   of_two().when(bob, accept_price{3, nine, of(bike, nine)}).refused(code::not_found);
   of_two().when(bob, accept_price{1, dollars, of(bike, dollars)}).refused(code::currency_mismatch);
-  CHECK(shape_refusal({}));
-  CHECK(shape_refusal({.quantity = 1, .unit_price = price{ten}}));
-  CHECK_FALSE(shape_refusal({.quantity = 1}));
-  CHECK_FALSE(shape_refusal({.unit_price = price{ten}}));
+  CHECK(check_field_combination({}));
+  CHECK(check_field_combination({.quantity = 1, .unit_price = price{ten}}));
+  CHECK_FALSE(check_field_combination({.quantity = 1}));
+  CHECK_FALSE(check_field_combination({.unit_price = price{ten}}));
 }
 
 TEST_CASE("the owner's other devices are told about a change of the cart") {

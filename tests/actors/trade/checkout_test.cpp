@@ -41,12 +41,12 @@ TEST_CASE("an invalid checkout is refused") {
 }
 
 TEST_CASE("a checkout is created from a cart, or from a listing and a quantity") {
-  CHECK(shape_refusal({}).has_value());
-  CHECK(shape_refusal({id_text{"a"}, id_text{"b"}, 1}).has_value());
-  CHECK(shape_refusal({id_text{"a"}, {}, 1}).has_value());
-  CHECK(shape_refusal({{}, id_text{"b"}, {}}).has_value());
-  CHECK(!shape_refusal({id_text{"a"}, {}, {}}));
-  CHECK(!shape_refusal({{}, id_text{"b"}, 1}));
+  CHECK(check_field_combination({}).has_value());
+  CHECK(check_field_combination({id_text{"a"}, id_text{"b"}, 1}).has_value());
+  CHECK(check_field_combination({id_text{"a"}, {}, 1}).has_value());
+  CHECK(check_field_combination({{}, id_text{"b"}, {}}).has_value());
+  CHECK(!check_field_combination({id_text{"a"}, {}, {}}));
+  CHECK(!check_field_combination({{}, id_text{"b"}, 1}));
 }
 
 TEST_CASE("an expired reservation is over before its timer fires") {

@@ -58,10 +58,10 @@ class intruder {
         link_hello hello;
         return unpack(*frame, hello) ? std::optional(hello) : std::nullopt;
       }
-      const auto space = incoming_.space();
+      const auto space = incoming_.receive_buffer();
       const int count = SSL_read(session_.get(), space.data(), static_cast<int>(space.size()));
       if (count <= 0) return std::nullopt;
-      incoming_.received(static_cast<std::size_t>(count));
+      incoming_.on_bytes_received(static_cast<std::size_t>(count));
     }
   }
   /// Waits until the node closes the connection; returns false after ten seconds without data.
@@ -306,11 +306,11 @@ TEST_CASE("silent connections are limited in number and time, and do not delay p
   std::vector<int> silent;
   for (int i = 0; i < 100; ++i) silent.push_back(connect_to(cluster.one.port));
   REQUIRE(becomes_true([&] { return cluster.one.refused(link_fault::too_many_pending) >= 90; }));
-  CHECK(cluster.one.links->figures().half_open <= 9);
+  CHECK(cluster.one.links->metrics().half_open <= 9);
   intruder welcome(cluster.one.port, cluster.authority.files("n3"));
   welcome.send(cluster.hello_of(3));
   CHECK(welcome.read_hello());
-  CHECK(becomes_true([&] { return cluster.one.links->figures().half_open == 0; }));
+  CHECK(becomes_true([&] { return cluster.one.links->metrics().half_open == 0; }));
   CHECK(cluster.one.refused(link_fault::handshake_timeout) > 1);
   for (const int one : silent) ::close(one);
   cluster.one.links->set_peers({cluster.two.as_peer()});
@@ -329,7 +329,7 @@ TEST_CASE("a flood of invalid connections leaks no memory") {
       (void)!::send(plain, "GET / HTTP/1.1\r\n\r\n", 18, MSG_NOSIGNAL);
       ::close(plain);
     }
-    REQUIRE(becomes_true([&] { return cluster.one.links->figures().half_open == 0; }));
+    REQUIRE(becomes_true([&] { return cluster.one.links->metrics().half_open == 0; }));
   };
   attack(50);
   const auto before = resident_bytes();

@@ -39,7 +39,7 @@ TEST_CASE("frames larger than the buffer are read, and small ones after them") {
   std::string bytes;
   for (const auto& payload : payloads) append_frame(bytes, payload);
   CHECK(read_frames(reader, bytes) == payloads);
-  CHECK(reader.space().size() < 1'000'000);  // the memory for the large frame was freed
+  CHECK(reader.receive_buffer().size() < 1'000'000);  // the memory for the large frame was freed
 }
 
 TEST_CASE("a frame above the limit is refused by its header alone") {

@@ -147,7 +147,7 @@ struct linked_node {
   peer as_peer() const {
     return {identity.node, identity.name, "127.0.0.1:" + std::to_string(port)};
   }
-  std::uint64_t refused(link_fault why) const { return links->figures().fault_count(why); }
+  std::uint64_t refused(link_fault why) const { return links->metrics().fault_count(why); }
 
   real_clock clock;
   real_entropy entropy;

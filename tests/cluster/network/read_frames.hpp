@@ -15,10 +15,10 @@ namespace resalehub {
 inline std::vector<std::string> read_frames(frame_reader& reader, std::string_view bytes) {
   std::vector<std::string> payloads;
   while (!bytes.empty() && !reader.exceeds_limit()) {
-    const auto space = reader.space();
+    const auto space = reader.receive_buffer();
     const auto count = std::min(space.size(), bytes.size());
     std::copy_n(bytes.data(), count, space.data());
-    reader.received(count);
+    reader.on_bytes_received(count);
     bytes.remove_prefix(count);
     while (const auto payload = reader.take()) payloads.emplace_back(*payload);
   }

@@ -24,7 +24,7 @@ struct installed_certificate : certificate_fixture {
     std::filesystem::last_write_time(path, changed + std::chrono::seconds(++changes));
   }
   std::string loaded_name() const {
-    return certified_name(SSL_CTX_get0_certificate(context.get()));
+    return node_name_in_certificate(SSL_CTX_get0_certificate(context.get()));
   }
 
   tls_files installed{.certificate = path + "/installed.pem", .key = path + "/installed.key"};

@@ -123,8 +123,8 @@ TEST_CASE("two nodes share one connection and receive messages in order") {
   CHECK(texts(one.listener, 2) == numbered(3000));
   CHECK(texts(two.listener, 1) == numbered(3000));
   CHECK(one.listener.messages()[0].incarnation == 22);
-  CHECK(one.links->figures().connections == 1);
-  CHECK(two.links->figures().connections == 1);
+  CHECK(one.links->metrics().connections == 1);
+  CHECK(two.links->metrics().connections == 1);
 }
 
 TEST_CASE("three nodes are fully connected; a removed peer is disconnected") {
@@ -182,9 +182,9 @@ TEST_CASE("both ends notice a silent connection, and use it again when it recove
 
 TEST_CASE("an idle link stays connected") {
   proxied_pair pair;
-  const auto before = pair.two.links->figures().bytes_sent.load();
+  const auto before = pair.two.links->metrics().bytes_sent.load();
   const auto heartbeats = 30 * frame_header_bytes;
-  REQUIRE(becomes_true([&] { return pair.two.links->figures().bytes_sent > before + heartbeats; }));
+  REQUIRE(becomes_true([&] { return pair.two.links->metrics().bytes_sent > before + heartbeats; }));
   CHECK(pair.one.listener.disconnections == 0);
   CHECK(pair.two.listener.disconnections == 0);
 }
@@ -201,7 +201,7 @@ TEST_CASE("a peer that does not read fills its lane, which then refuses messages
   REQUIRE(taken < 1000);  // the lane, one batch and the kernel's buffers are full
   CHECK(pair.two.links->send(1, lane::urgent, "urgent"));
   CHECK_FALSE(pair.two.links->send(1, lane::urgent, std::string(2 << 20, 'x')));
-  CHECK(pair.two.links->figures().sends_refused >= 2);
+  CHECK(pair.two.links->metrics().sends_refused >= 2);
   pair.proxy.resume();
   REQUIRE(becomes_true([&] { return pair.one.listener.arrivals == static_cast<int>(taken) + 1; }));
   CHECK(pair.one.listener.messages().back().text != "urgent");
@@ -270,7 +270,7 @@ TEST_CASE("a node without a number can send a join request") {
   REQUIRE(answer.wait_for(std::chrono::seconds(10)) == std::future_status::ready);
   CHECK(answer.get().value() == "reply to n2: let me in");
   CHECK(one.listener.connections == 0);
-  CHECK(becomes_true([&] { return one.links->figures().half_open == 0; }));
+  CHECK(becomes_true([&] { return one.links->metrics().half_open == 0; }));
 }
 
 TEST_CASE("a node of another cluster is refused with the reason") {
@@ -313,9 +313,9 @@ TEST_CASE("renewed certificates are used for new connections; existing ones stay
   REQUIRE(becomes_true([&] { return three.refused(link_fault::foreign_authority) > 0; }));
 
   std::ofstream(installed.certificate) << "not a certificate";
-  REQUIRE(becomes_true([&] { return one.links->figures().reloads_failed > 0; }));
+  REQUIRE(becomes_true([&] { return one.links->metrics().reloads_failed > 0; }));
   install(new_authority.files("n1"));
   REQUIRE(becomes_true([&] { return three.listener.connections == 1; }));
-  CHECK(one.links->figures().reloads > 0);
+  CHECK(one.links->metrics().reloads > 0);
   CHECK(two.listener.disconnections == 0);
 }

@@ -48,20 +48,20 @@ struct fixture {
   fixture() { leads(other, 1); }
 
   void leads(node_number node, std::uint64_t term) {
-    if (leaders.learn({0, node, term})) forwarder.on_leader_found(0);
+    if (leaders.update_from_hint({0, node, term})) forwarder.on_leader_found(0);
   }
   void ask_one(request_mode mode, milliseconds deadline = milliseconds{10'000}) {
     request_envelope one;
     one.to.slot = slot;
     one.mode = mode;
-    one.deadline = clock.steady() + deadline;
+    one.deadline = clock.steady_now() + deadline;
     one.sink = sink;
     forwarder.send(std::move(one));
   }
   void list_one() {
     scan one;
     one.slot = slot;
-    one.deadline = clock.steady() + milliseconds{10'000};
+    one.deadline = clock.steady_now() + milliseconds{10'000};
     one.sink = sink;
     forwarder.list(std::move(one));
   }
@@ -204,7 +204,7 @@ TEST_CASE("a request is resent to the leader that the asked node names") {
   SECTION("this one") {
     f.respond({0, {}, {}, leader_hint{0, self, 2}});
     CHECK(f.owner.asked_here == 1);
-    CHECK(f.forwarder.pending() == 0);
+    CHECK(f.forwarder.pending_count() == 0);
   }
 }
 

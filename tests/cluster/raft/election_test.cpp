@@ -11,7 +11,7 @@ namespace {
 const membership three{{1, 2, 3}, {}, {}};
 const membership five{{1, 2, 3, 4, 5}, {}, {}};
 
-std::set<int> waits(const election_setting& at, const membership& members) {
+std::set<int> waits(const election_timeout_inputs& at, const membership& members) {
   std::set<int> all;
   for (std::uint64_t random = 0; random < 1000; ++random)
     all.insert(election_timeout_ticks(at, members, random));

@@ -144,7 +144,7 @@ TEST_CASE("entries stored after a membership change include its commit index") {
   world.tick(4);
   REQUIRE(one.group->change_members({.voters = {1, 2, 3}}));
   world.deliver_all();
-  REQUIRE_FALSE(one.group->members().joint());
+  REQUIRE_FALSE(one.group->members().is_joint_consensus());
   // The last entry leaves the joint configuration. With it, each member stored that the entry
   // before is committed.
   const auto end = one.applied_index;
@@ -166,7 +166,7 @@ TEST_CASE("two voters are swapped in one joint configuration that ends by itself
   CHECK(leader.group->members() == membership{.voters = {1, 2, 3}, .learners = {4, 5}});
   world.cut_off.clear();
   bool joint = false;
-  world.after_delivery = [&](int) { joint = joint || leader.options.members.joint(); };
+  world.after_delivery = [&](int) { joint = joint || leader.options.members.is_joint_consensus(); };
   world.tick(6);
   CHECK(joint);
   CHECK(leader.options.members == membership{.voters = {1, 4, 5}});
@@ -186,7 +186,7 @@ TEST_CASE("voters become learners, also during the joint configuration") {
   const membership joint{.voters = {1}, .learners = {2, 3}, .outgoing = {1, 2, 3}};
   bool seen = false;
   world.after_delivery = [&](int) {
-    if (seen || !leader.options.members.joint()) return;
+    if (seen || !leader.options.members.is_joint_consensus()) return;
     seen = true;
     CHECK(leader.options.members == joint);
     leader.start();  // with a stored joint configuration

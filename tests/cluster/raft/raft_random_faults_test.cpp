@@ -285,7 +285,7 @@ struct faulty_group {
     auto* first = leader();
     REQUIRE(first != nullptr);
     const auto& group = *first->core.group;
-    CHECK_FALSE(group.members().joint());
+    CHECK_FALSE(group.members().is_joint_consensus());
     CHECK(first->core.applied_data.back() == "the last");
     for (const auto& other : group.progress()) {
       const auto& follower = members.at(other.member).core;

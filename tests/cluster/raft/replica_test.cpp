@@ -162,7 +162,7 @@ TEST_CASE("a leader whose group failed gives up leadership and reports it") {
   node.one.process_ready();
   CHECK_FALSE(node.one.exists());
   CHECK_FALSE(node.one.is_leader());
-  CHECK_FALSE(node.one.readable());
+  CHECK_FALSE(node.one.can_serve_scans());
   CHECK(node.owner.following == std::vector{code::shard_unavailable});
   CHECK(node.owner.leaders.back() == 0);
 }

@@ -22,7 +22,7 @@ secret_key key_of(std::uint8_t filling) {
   return out;
 }
 
-const parameter_rows rows = {
+const parameter_specs rows = {
     {.name = "limit",
      .kind = parameter_kind::integer,
      .low = 1,
@@ -153,26 +153,26 @@ TEST_CASE("unknown, repeated and wrong parameters are refused by name") {
 TEST_CASE("parameters are unescaped, and missing ones get their default") {
   const auto given = read_parameters("category=a%20b+c&price%5Bgte%5D=7", rows);
   REQUIRE(given.ok());
-  CHECK(given->word("category") == "a b c");
-  CHECK(given->integer("price[gte]") == 7);
-  CHECK(given->integer("limit") == 20);
-  CHECK_FALSE(given->word("sort"));
+  CHECK(given->text_value("category") == "a b c");
+  CHECK(given->integer_value("price[gte]") == 7);
+  CHECK(given->integer_value("limit") == 20);
+  CHECK_FALSE(given->text_value("sort"));
 }
 
 TEST_CASE("an empty parameter counts as missing") {
   const auto given = read_parameters("category=&sort=&limit=&price%5Bgte%5D", rows);
   REQUIRE(given.ok());
-  CHECK_FALSE(given->word("category"));
-  CHECK_FALSE(given->integer("price[gte]"));
-  CHECK(given->integer("limit") == 20);
+  CHECK_FALSE(given->text_value("category"));
+  CHECK_FALSE(given->integer_value("price[gte]"));
+  CHECK(given->integer_value("limit") == 20);
 }
 
 TEST_CASE("a cursor's scope is the filters and sort order of its list") {
   const auto a = read_parameters("category=x&sort=price&limit=5", rows);
   const auto b = read_parameters("sort=price&category=x&cursor=zz", rows);
   const auto c = read_parameters("sort=-price&category=x", rows);
-  CHECK(a->scope() == b->scope());
-  CHECK(a->scope() != c->scope());
+  CHECK(a->canonical_filters() == b->canonical_filters());
+  CHECK(a->canonical_filters() != c->canonical_filters());
   CHECK(b->query_with_cursor("yy") == "sort=price&category=x&limit=20&cursor=yy");
 }
 

@@ -89,7 +89,7 @@ class test_application final : public http_application {
     response.body = std::string(name_of(request.method)) + " " + request.path + " " + request.body;
     co_return response;
   }
-  bool is_websocket(std::string_view path) const override { return path == "/v1/ws"; }
+  bool is_websocket_path(std::string_view path) const override { return path == "/v1/ws"; }
   task<upgrade_result> upgrade(http_request& request) override {
     if (request.query != "ticket=good")
       co_return to_response(problem{code::unauthenticated, "No ticket."}, request);

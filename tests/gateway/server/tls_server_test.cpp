@@ -68,7 +68,7 @@ class tls_client {
   std::string certified() {
     const std::unique_ptr<X509, decltype(&X509_free)> seen(
         SSL_get1_peer_certificate(session_.get()), X509_free);
-    return certified_name(seen.get());
+    return node_name_in_certificate(seen.get());
   }
   void send(const std::string& bytes) {
     REQUIRE(SSL_write(session_.get(), bytes.data(), static_cast<int>(bytes.size())) ==

@@ -260,7 +260,7 @@ bool interposer::on_request(interposed_node& at, resalehub::request_envelope& re
 
 /// The sender gets an error when the deadline has passed.
 void interposer::drop_request(interposed_node& at, const resalehub::request_envelope& request) {
-  const auto left = request.deadline - at.ports().clock->steady();
+  const auto left = request.deadline - at.ports().clock->steady_now();
   const auto wait = std::max<virtual_ns>(0, left.count() * millisecond_ns);
   cluster_->time().after(
       wait, at.deferred_refusal(request, {code::deadline_exceeded, "no answer in time"}));

@@ -41,7 +41,7 @@ struct bank : test_cluster {
     std::uint64_t all = 0;
     for (machine_number machine = 1; machine <= 3; ++machine)
       if (cluster().is_up(machine))
-        all += cluster().at(machine).running->actors().figures().actor_failures;
+        all += cluster().at(machine).running->actors().metrics().actor_failures;
     return all;
   }
   virtual_ns now() { return cluster().time().now(); }
