@@ -118,8 +118,8 @@ result<parsed_json<node_summary>> admin_client::remove_dead_node(const std::stri
   return fetch<node_summary>({"DELETE", path_of_node(node) + "?dead=1", ""});
 }
 
-result<parsed_json<partition_summary>> admin_client::start_leader_transfer(std::uint32_t partition,
-                                                                    const std::string& node) {
+result<parsed_json<partition_summary>> admin_client::start_leader_transfer(
+    std::uint32_t partition, const std::string& node) {
   const auto path = "/admin/partitions/" + std::to_string(partition) + "/transfer";
   return fetch<partition_summary>({"POST", path, to_json(transfer_body{{node}})});
 }

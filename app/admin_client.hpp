@@ -49,7 +49,7 @@ class admin_client {
   result<parsed_json<node_summary>> remove_dead_node(const std::string& node);
   /// Starts to make `node` the leader of the partition. Returns before it leads.
   result<parsed_json<partition_summary>> start_leader_transfer(std::uint32_t partition,
-                                                        const std::string& node);
+                                                               const std::string& node);
 
  private:
   struct admin_request {

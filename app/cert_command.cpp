@@ -19,8 +19,8 @@ int run_cert_init(const cert_options& options, const clock_port& clock, entropy_
 
 int run_cert_node(const cert_options& options, const clock_port& clock, entropy_port& entropy) {
   const validity valid{.from = clock.now(), .days = options.node_days};
-  return print_certificate_paths(make_node_certificate(options.folder, options.node_name, valid,
-      entropy));
+  return print_certificate_paths(
+      make_node_certificate(options.folder, options.node_name, valid, entropy));
 }
 
 }  // namespace resalehub

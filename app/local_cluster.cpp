@@ -61,9 +61,8 @@ result<local_cluster> local_cluster::create(const std::string& folder, std::uint
   std::error_code error;
   files::create_directories(created.certificates_folder(), error);
   if (error)
-    return cluster_folder_problem("The folder " + created.folder_ + " cannot be created: " +
-        error.message() +
-                   ".");
+    return cluster_folder_problem("The folder " + created.folder_ +
+                                  " cannot be created: " + error.message() + ".");
   // The certificate authority exists already if an earlier attempt failed after this step.
   if (!files::exists(created.certificates_folder() + "/ca.pem", error)) {
     const validity valid{.from = now, .days = authority_days};
@@ -79,7 +78,7 @@ result<local_node> local_cluster::add_node(instant now, entropy_port& entropy) {
   if (http + admin_offset > UINT16_MAX || http + links_offset < 1)
     return cluster_folder_problem(
         "There are no ports left for another node. The first port, --http-base, is " +
-                   std::to_string(http_base_) + ".");
+        std::to_string(http_base_) + ".");
   const auto name = "n" + std::to_string(count + 1);
   const local_node added{.node = name,
                          .http = loopback_address(http),

@@ -16,7 +16,7 @@ field_problem length_problem(std::size_t min, std::size_t max) {
   if (min == max) return invalid_text("must have " + std::to_string(max) + " characters");
   if (min == 0) return invalid_text("must have at most " + std::to_string(max) + " characters");
   return invalid_text("must have " + std::to_string(min) + " to " + std::to_string(max) +
-      " characters");
+                      " characters");
 }
 
 constexpr utf8proc_int32_t malformed = -1;
@@ -166,7 +166,7 @@ bool is_printable_ascii(std::string_view text) {
 }
 
 std::optional<field_problem> trim_and_check_length(std::string& text, std::size_t min,
-    std::size_t max) {
+                                                   std::size_t max) {
   text.resize(text.find_last_not_of(' ') + 1);
   text.erase(0, text.find_first_not_of(' '));
   if (text.size() < min || text.size() > max) return length_problem(min, max);

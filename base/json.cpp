@@ -13,7 +13,7 @@ constexpr std::size_t depth_max = 32;
 /// A number with a fraction or an exponent is never read as an integer if its text is longer than
 /// this.
 constexpr std::size_t number_size_max = 40;
-constexpr int exponent_max = 1000;           ///< larger exponents are clamped to this value
+constexpr int exponent_max = 1000;  ///< larger exponents are clamped to this value
 
 /// Returns true if a JSON number with a fraction or an exponent is an integer: 1.0, 1.5e1, 100e-2.
 /// This looks at the digits, because a double would round a small fraction away.

@@ -21,7 +21,7 @@ void json_reader::refuse(const path& where, code which, std::string sentence) {
 }
 
 bool json_reader::expect_kind(std::uint32_t at, const path& where, token_kind kind,
-                         std::string_view what) {
+                              std::string_view what) {
   if (kind_at(at) == kind) return true;
   refuse(where, code::validation_failed, "must be " + std::string{what});
   return false;
@@ -107,7 +107,7 @@ void json_reader::read(std::uint32_t at, const path& where, entity_id& value) {
 }
 
 std::optional<std::size_t> json_reader::read_enum_name(std::uint32_t at, const path& where,
-                                                  std::span<const std::string_view> names) {
+                                                       std::span<const std::string_view> names) {
   if (kind_at(at) == token_kind::text) {
     const auto found = std::find(names.begin(), names.end(), text_at(at));
     if (found != names.end()) return static_cast<std::size_t>(found - names.begin());
@@ -134,7 +134,7 @@ std::optional<std::int64_t> json_reader::read_number(std::uint32_t at, const pat
 
 template <class F>
 void json_reader::for_each_known_member(std::uint32_t at, const path& where,
-                                 std::span<const member> members, F&& found) {
+                                        std::span<const member> members, F&& found) {
   // Members usually arrive in the order of the struct's description, so try the next one first.
   std::size_t expected = 0;
   for (auto key = at + 1; key < next_sibling(at); key = next_sibling(key + 1)) {

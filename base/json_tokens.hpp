@@ -87,7 +87,7 @@ class json_reader {
   /// Reads a string that must be one of `names`, and returns its index there. For any other value
   /// it adds an error and returns nothing.
   std::optional<std::size_t> read_enum_name(std::uint32_t at, const path& where,
-                                       std::span<const std::string_view> names);
+                                            std::span<const std::string_view> names);
   struct bounds {
     std::int64_t low;
     std::int64_t high;
@@ -129,7 +129,7 @@ class json_reader {
   /// member.
   template <class F>
   void for_each_known_member(std::uint32_t at, const path& where, std::span<const member> members,
-                      F&& found);
+                             F&& found);
 
   const document& from_;
   text_source source_;

@@ -334,8 +334,8 @@ void put_typed_id(std::string& out, slot_number slot, const ulid& unique) {
 
 bool take_typed_id(message_pack_reader& in, slot_number& slot, ulid& unique) {
   typed_id_buffer bytes;
-  return in.read_binary(bytes.data(), bytes.size()) && read_slot_and_ulid(bytes.data(), slot,
-      unique);
+  return in.read_binary(bytes.data(), bytes.size()) &&
+         read_slot_and_ulid(bytes.data(), slot, unique);
 }
 
 void put_value(std::string& out, const entity_id& value) {

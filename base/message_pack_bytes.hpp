@@ -51,7 +51,7 @@ class message_pack_reader {
   bool read_binary(std::string_view& value);
   bool read_array_size(std::size_t& count);  ///< reads an array's number of elements
   bool read_map_size(std::size_t& count);    ///< reads a map's number of entries
-  bool skip_value();                     ///< skips one value of any type
+  bool skip_value();                         ///< skips one value of any type
 
   enum class kind { number, text, array, map, other };
   kind peek_kind() const;

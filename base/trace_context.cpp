@@ -32,8 +32,8 @@ bool is_traceparent(std::string_view text) {
   const bool ends = text.size() == whole_size || (version != "00" && text[whole_size] == '-');
   return ends && text[2] == '-' && text[span_at - 1] == '-' && text[flags_at - 1] == '-' &&
          is_hexadecimal(version) && version != "ff" && is_hexadecimal(trace) &&
-             !is_all_zeros(trace) &&
-         is_hexadecimal(span) && !is_all_zeros(span) && is_hexadecimal(text.substr(flags_at, 2));
+         !is_all_zeros(trace) && is_hexadecimal(span) && !is_all_zeros(span) &&
+         is_hexadecimal(text.substr(flags_at, 2));
 }
 
 std::string traceparent_of(std::string_view sent, std::string_view request_id) {

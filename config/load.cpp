@@ -44,7 +44,7 @@ load_error toml_list_to_text(const toml::array& list, std::string& text) {
 }
 
 load_error load_toml_table(const options& all, const toml::table& table, const std::string& prefix,
-                   const std::string& source) {
+                           const std::string& source) {
   for (const auto& [key, value] : table) {
     const auto name = prefix + std::string{key.str()};
     if (const auto* inner = value.as_table()) {
@@ -55,8 +55,8 @@ load_error load_toml_table(const options& all, const toml::table& table, const s
     auto* which = find_option(all, name);
     if (which == nullptr) return name + " (" + line + "): there is no such option";
     std::string text;
-    auto why = value.is_array() ? toml_list_to_text(*value.as_array(),
-        text) : toml_value_to_text(value, text);
+    auto why = value.is_array() ? toml_list_to_text(*value.as_array(), text)
+                                : toml_value_to_text(value, text);
     if (why) return name + " (" + line + "): " + *why;
     if ((why = set_option_from(*which, text, line))) return why;
   }

@@ -13,8 +13,8 @@ struct unit_suffix {
   std::int64_t factor;
 };
 
-constexpr unit_suffix byte_units[] = {{"KiB", 1 << 10}, {"MiB", 1 << 20}, {"GiB", 1 << 30},
-    {"B", 1}};
+constexpr unit_suffix byte_units[] = {
+    {"KiB", 1 << 10}, {"MiB", 1 << 20}, {"GiB", 1 << 30}, {"B", 1}};
 constexpr unit_suffix time_units[] = {
     {"ms", 1}, {"min", 60'000}, {"s", 1'000}, {"h", 3'600'000}, {"d", 86'400'000}};
 

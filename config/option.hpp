@@ -49,8 +49,8 @@ class any_option {
   /// not valid, such as "70000 is not within 0 to 65535".
   [[nodiscard]] std::optional<std::string> set(std::string_view text, std::string source);
 
-  virtual std::string text() const = 0;      ///< the value as text, which `set` accepts
-  virtual std::string json() const = 0;      ///< the value as JSON
+  virtual std::string text() const = 0;            ///< the value as text, which `set` accepts
+  virtual std::string json() const = 0;            ///< the value as JSON
   virtual std::string allowed_values() const = 0;  ///< allowed values, e.g. "0 to 65535"
 
  protected:

@@ -17,11 +17,11 @@ namespace resalehub {
 
 struct applied_notice {
   keys::partition_number partition = 0;
-  std::uint64_t index = 0;    ///< index of the last applied entry
-  std::uint64_t term = 0;     ///< Raft term of the last applied entry
+  std::uint64_t index = 0;  ///< index of the last applied entry
+  std::uint64_t term = 0;   ///< Raft term of the last applied entry
   /// True if the state is synced to disk up to `index`, so the log may be compacted.
   bool state_synced = false;
-  std::uint32_t chunks = 0;   ///< number of snapshot chunks installed in this round
+  std::uint32_t chunks = 0;  ///< number of snapshot chunks installed in this round
   /// If not 0, a snapshot is partly installed: the partition must not be read until this log index
   /// is applied.
   std::uint64_t inconsistent_until = 0;

@@ -86,7 +86,7 @@ std::string request_day_prefix(partition_number partition, std::uint32_t day) {
 }
 
 std::string timer_key(partition_number partition, instant due, const entity_id& entity,
-                  std::string_view name) {
+                      std::string_view name) {
   auto key = timer_prefix(partition);
   append_big_endian(key, encode_due_time(due));
   append_entity(key, entity);

@@ -30,7 +30,7 @@ std::string request_key(partition_number partition, std::uint32_t day, const req
 /// Returns the prefix that the keys of one day's idempotency records have in common.
 std::string request_day_prefix(partition_number partition, std::uint32_t day);
 std::string timer_key(partition_number partition, instant due, const entity_id& entity,
-                  std::string_view name);
+                      std::string_view name);
 std::string outbox_key(partition_number partition, const entity_id& entity, std::uint64_t number);
 
 /// timer_prefix() and outbox_prefix() return the prefix that the keys of a partition's timers, or

@@ -143,7 +143,7 @@ rocksdb::ReadOptions reading_options() {
 }
 
 problem store_open_problem(std::string_view store, const std::string& directory,
-                          const rocksdb::Status& status) {
+                           const rocksdb::Status& status) {
   const auto reason = status.ToString();
   auto sentence = "The " + std::string(store) + " in " + directory;
   if (status.IsNoSpace())

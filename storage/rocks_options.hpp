@@ -52,7 +52,7 @@ rocksdb::ReadOptions reading_options();
 
 /// Returns a sentence for the operator that says why a store cannot be opened.
 problem store_open_problem(std::string_view store, const std::string& directory,
-                          const rocksdb::Status& status);
+                           const rocksdb::Status& status);
 
 /// Returns a sentence for the operator about a store that RocksDB has opened although it could not
 /// read one of the store's files.

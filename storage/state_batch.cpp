@@ -70,7 +70,7 @@ void state_batch::erase_range(family column_family, std::string_view from, std::
 }
 
 bool state_batch::erase_at_most(family column_family, std::string_view from, std::string_view to,
-                             std::size_t rows_max) {
+                                std::size_t rows_max) {
   if (from >= to) return true;
   const rocksdb::Slice upper = to;
   auto options = reading_options();

@@ -46,7 +46,7 @@ class state_batch final : public write_visitor {
   /// Erases at most `rows_max` stored rows of the range. Returns true if no more rows are left in
   /// it.
   bool erase_at_most(family column_family, std::string_view from, std::string_view to,
-                  std::size_t rows_max);
+                     std::size_t rows_max);
 
   void put_position(keys::partition_number partition, const applied_position& position);
   void put_group_members(keys::partition_number partition, std::string_view members);

@@ -35,7 +35,7 @@ constexpr std::size_t drop_batch_rows = 4096;
 class database_with_families {
  public:
   database_with_families(std::unique_ptr<rocksdb::DB> database,
-                std::vector<rocksdb::ColumnFamilyHandle*> handles)
+                         std::vector<rocksdb::ColumnFamilyHandle*> handles)
       : database_(std::move(database)), handles_(std::move(handles)) {
     families_.positions = handles_[0];
     for (int i = 0; i < family_count; ++i) families_.rows[i] = handles_[i + 1];
@@ -234,9 +234,9 @@ void rocks_state_store::drop_partition(partition_number partition) {
     const auto column_family = static_cast<family>(f);
     // First delete whole table files, which is cheap. This is not atomic, but nothing reads the
     // partition any more.
-    require_ok(rocksdb::DeleteFilesInRange(&*database_, family_handle(column_family), &begin, &end,
-        false),
-               "dropping a partition");
+    require_ok(
+        rocksdb::DeleteFilesInRange(&*database_, family_handle(column_family), &begin, &end, false),
+        "dropping a partition");
     for (bool done = false; !done;) {
       batch_.clear();
       done = batch_.erase_at_most(column_family, from, to, drop_batch_rows);

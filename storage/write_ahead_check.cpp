@@ -197,7 +197,7 @@ class write_ahead_file {
 };
 
 std::map<std::uint64_t, std::string> list_write_ahead_files(rocksdb::Env& env,
-                                                       const std::string& directory) {
+                                                            const std::string& directory) {
   std::vector<std::string> names;
   std::map<std::uint64_t, std::string> found;
   if (!env.GetChildren(directory, &names).ok()) return found;  // the store does not exist yet
@@ -210,7 +210,7 @@ std::map<std::uint64_t, std::string> list_write_ahead_files(rocksdb::Env& env,
 }
 
 rocksdb::Status read_write_ahead_file(rocksdb::Env& env, const std::string& path,
-    std::string& bytes) {
+                                      std::string& bytes) {
   return rocksdb::ReadFileToString(&env, path, &bytes);
 }
 

@@ -106,11 +106,11 @@ decision_result handle(const state& s, const receive_answer& c, const context& c
       .events = events,
       .reply = empty_reply(),
       .effects = {send_to<email_claim::command>(claim, email_claim::confirm{})},
-      .deferred_replies = {{.request = s.waiting.request,
-                            .by = s.waiting.by,
-                            .content =
-                                reply_bytes{packed(session_grant_after_events(s, events, number))},
-                            .created = true}}};
+      .deferred_replies = {
+          {.request = s.waiting.request,
+           .by = s.waiting.by,
+           .content = reply_bytes{packed(session_grant_after_events(s, events, number))},
+           .created = true}}};
 }
 
 // -- decide: sessions -----------------------------------------------------------------------------
@@ -150,8 +150,8 @@ decision_result handle(const state& s, const refresh& c, const context& ctx) {
   return decision<event>{
       .events = {session_revoked{c.session}},
       .reply = {.content = reply_deferred{}},
-      .deferred_replies =
-          {{.request = ctx.request, .by = ctx.caller, .content = session_ended_problem()}}};
+      .deferred_replies = {
+          {.request = ctx.request, .by = ctx.caller, .content = session_ended_problem()}}};
 }
 
 decision_result handle(const state& s, const end_session& c, const context& ctx) {

@@ -203,7 +203,7 @@ decision_result handle(const state& s, const release& c, const context& ctx) {
   if (found == s.holds.end()) return reply_with_availability(s.available());
   if (auto to = table.next(s.phase, c, role::saga); !to) return to.problem();
   return reply_with_availability(s.available() + found->second.quantity,
-                         {reservation_released{found->first}});
+                                 {reservation_released{found->first}});
 }
 
 decision_result handle(const state& s, const convert& c, const context& ctx) {

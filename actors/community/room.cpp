@@ -69,7 +69,7 @@ void push_room_to_members(const std::vector<user_id>& members, std::vector<effec
 /// Sends each member's room list the room's unread count and the time of its last message. `after`
 /// is the state after the decision.
 void report_to_room_lists(const std::vector<user_id>& members, const state& after,
-               std::vector<effect>& effects) {
+                          std::vector<effect>& effects) {
   for (const auto& member : members)
     effects.push_back(send_to<room_list::command>(
         room_list::derive_id(member),
@@ -81,8 +81,7 @@ void report_to_room_lists(const std::vector<user_id>& members, const state& afte
 /// Completes a decision that changes what these members see in their lists of rooms: pushes the
 /// room to them, and reports to their lists now, or later if the last report is recent.
 decision<event> with_member_notifications(const state& s, decision<event> d,
-                                          const std::vector<user_id>& members,
-                          instant now) {
+                                          const std::vector<user_id>& members, instant now) {
   const bool is_recent = now >= s.reported_at && now - s.reported_at < report_interval;
   const bool reports_now = !is_recent && !s.report_scheduled;
   if (reports_now) {

@@ -22,14 +22,14 @@ class decision_writer {
 
   void operator()(send& effect) {
     add_to_outbox(queued_send{.to = effect.to,
-                        .command = std::move(effect.command),
-                        .tag = std::move(effect.tag)});
+                              .command = std::move(effect.command),
+                              .tag = std::move(effect.tag)});
   }
   void operator()(call_port& effect) {
     add_to_outbox(queued_call{.port = std::move(effect.port),
-                        .key = std::move(effect.key),
-                        .request = std::move(effect.request),
-                        .tag = std::move(effect.tag)});
+                              .key = std::move(effect.key),
+                              .request = std::move(effect.request),
+                              .tag = std::move(effect.tag)});
   }
   void operator()(push& effect) { effects_.pushes.push_back(std::move(effect)); }
   void operator()(store_row& effect) {

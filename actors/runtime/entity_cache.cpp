@@ -67,19 +67,18 @@ void entity_cache::spawn_from_store(const entity_id& id, cached_entity& slot) {
     stored_size.record_bytes = record.state.size();
   }
   const auto next = slot.version + (has_bug(bug::event_applied_twice) ? 0 : 1);
-  ports_.store->scan(
-      {family::events, keys::event_key(number_, id, next),
-       keys::event_key(number_, id, UINT64_MAX)},
-      [&](std::string_view, std::string_view row) {
-        const auto commit = decode_commit(row);
-        for (const auto& event : commit.events) {
-          entity->apply_event(event);
-          stored_size.event_bytes += event.size();
-          ++slot.version;
-        }
-        update_timers(slot.timers, commit);
-        return true;
-      });
+  ports_.store->scan({family::events, keys::event_key(number_, id, next),
+                      keys::event_key(number_, id, UINT64_MAX)},
+                     [&](std::string_view, std::string_view row) {
+                       const auto commit = decode_commit(row);
+                       for (const auto& event : commit.events) {
+                         entity->apply_event(event);
+                         stored_size.event_bytes += event.size();
+                         ++slot.version;
+                       }
+                       update_timers(slot.timers, commit);
+                       return true;
+                     });
   auto actor = partition_.spawn<entity_actor>(
       entity_setup{.partition = caf::actor_cast<caf::actor>(&partition_),
                    .self = id,

@@ -207,8 +207,8 @@ void entity_host::on_entity_response(entity_response response) {
 void entity_host::on_refusal(const entity_response& response, pending_request& entry,
                              const problem& why) {
   if (entry.envelope.record_refusal && !outbox::is_retryable(why))
-    return answer_deferred_request(response,
-                           {.request = entry.envelope.id, .by = entry.envelope.by, .content = why});
+    return answer_deferred_request(
+        response, {.request = entry.envelope.id, .by = entry.envelope.by, .content = why});
   erase_triggering_row(entry);
   respond_after_leadership_proof(response.request_number, entry, why);
 }
@@ -322,7 +322,7 @@ void entity_host::store_response(pending_request& entry, idempotency_record reco
 
 /// Sets the outcome of a request. It is sent when the open batch is committed.
 void entity_host::respond_after_commit(std::uint64_t number, pending_request& entry,
-                              result<answer> outcome) {
+                                       result<answer> outcome) {
   entry.outcome = std::move(outcome);
   entry.phase = request_phase::confirming;
   entry.leadership_confirmed = true;  // the commit of the batch will prove the leadership
@@ -333,7 +333,7 @@ void entity_host::respond_after_commit(std::uint64_t number, pending_request& en
 /// Sets the outcome of a request that stores nothing. It is sent when all earlier decisions of the
 /// entity are committed and it is proved that this node still leads the partition.
 void entity_host::respond_after_leadership_proof(std::uint64_t number, pending_request& entry,
-                                     result<answer> outcome) {
+                                                 result<answer> outcome) {
   entry.outcome = std::move(outcome);
   entry.phase = request_phase::confirming;
   entry.after_batch = entities_.find(entry.envelope.to)->last_batch;

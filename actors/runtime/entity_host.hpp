@@ -148,7 +148,7 @@ class entity_host {
   bool leading_ = false;
   bool draining_ = false;
 
-  decision_batch open_batch_;                     ///< the decisions since the last `take_batch`
+  decision_batch open_batch_;  ///< the decisions since the last `take_batch`
   /// The batches that `take_batch` has closed and that are not applied yet.
   std::deque<decision_batch> batches_in_flight_;
   std::uint64_t committed_batch_ = 0;

@@ -27,11 +27,11 @@ struct host_limits {
   /// external services.
   std::size_t outbox_in_flight;
   milliseconds retry_join_wait;  ///< a retry waits this long for the running first attempt
-  std::size_t batch_bytes_max = 1u << 20;            ///< size limit for one log entry
+  std::size_t batch_bytes_max = 1u << 20;  ///< size limit for one log entry
   /// One log entry erases at most this many expired idempotency records.
   std::size_t idempotency_records_erased_max = 512;
-  milliseconds delivery_deadline{10000};             ///< time limit for one attempt of a delivery
-  milliseconds retry_min{50};                        ///< backoff between two attempts of a delivery
+  milliseconds delivery_deadline{10000};  ///< time limit for one attempt of a delivery
+  milliseconds retry_min{50};             ///< backoff between two attempts of a delivery
   milliseconds retry_max{30000};
 };
 

@@ -63,8 +63,7 @@ class request_table {
   void index_by_request_id(std::uint64_t number, const request_id& request);
   pending_request* find(std::uint64_t number);  ///< returns null for an unknown request
   /// Returns {0, null} if no pending request has this id.
-  std::pair<std::uint64_t, pending_request*> find(
-      const request_id& request);
+  std::pair<std::uint64_t, pending_request*> find(const request_id& request);
   /// Returns the numbers of the requests that wait for a response from this entity's actor.
   std::vector<std::uint64_t> request_numbers_awaiting(const entity_id& entity) const;
 

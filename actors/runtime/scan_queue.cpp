@@ -39,9 +39,9 @@ void scan_queue::read_rows_and_respond(const scan& request) const {
     return request.sink->deliver_scan(
         {request.ticket, problem{code::deadline_exceeded, "the scan was not served in time"}});
   const auto from = keys::row_key(partition_, request.index, request.from);
-  const auto to =
-      request.to.empty() ? keys::prefix_end_key(keys::row_key(partition_, request.index, ""))
-                                     : keys::row_key(partition_, request.index, request.to);
+  const auto to = request.to.empty()
+                      ? keys::prefix_end_key(keys::row_key(partition_, request.index, ""))
+                      : keys::row_key(partition_, request.index, request.to);
   const auto direction =
       request.descending ? state_store::scan_order::descending : state_store::scan_order::ascending;
   std::vector<listed_row> rows;

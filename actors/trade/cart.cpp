@@ -325,7 +325,7 @@ std::vector<line_problem> reprice_line(sale_line& line, const std::optional<list
 
 /// Returns the lines that can be bought: a line has no problem, or only a new price.
 std::vector<sale_line> purchasable_lines(const contents& cart,
-                                      const std::vector<line_problem>& problems) {
+                                         const std::vector<line_problem>& problems) {
   auto lines = cart.lines;
   for (const auto& one : problems)
     if (one.code != code::price_changed)

@@ -281,8 +281,9 @@ void saga::on_claim_cart_answer(const receive_answer& c) {
   refuse_payment(*c.refused);
   const meta_entry cannot_be_retried{"next_step", std::string{cart::start_another_checkout}};
   const auto& meta = c.refused->meta;
-  const bool can_never_be_paid = c.refused->code == code::checkout_completed ||
-                        std::find(meta.begin(), meta.end(), cannot_be_retried) != meta.end();
+  const bool can_never_be_paid =
+      c.refused->code == code::checkout_completed ||
+      std::find(meta.begin(), meta.end(), cannot_be_retried) != meta.end();
   // This checkout can never be paid. Release the stock now, so that others can buy it.
   if (can_never_be_paid) release_reserved_stock(release_target::cancelled);
 }

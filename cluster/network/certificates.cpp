@@ -136,7 +136,7 @@ result<authority> read_authority(const std::string& directory) {
   const bio_pointer key(BIO_new_file(key_path.c_str(), "r"));
   if (!certificate || !key)
     return problem_for_operator("There is no certificate authority in " + directory +
-                            ": create one with `resalehub cert init --dir " + directory + "`.");
+                                ": create one with `resalehub cert init --dir " + directory + "`.");
   authority out;
   out.certificate.reset(PEM_read_bio_X509(certificate.get(), nullptr, nullptr, nullptr));
   if (!out.certificate)
@@ -162,9 +162,8 @@ result<certificate_files> make_authority(const std::string& directory, const val
                                          entropy_port& entropy) {
   std::error_code error;
   if (std::filesystem::create_directories(directory, error); error)
-    return problem_for_operator(
-        "Cannot create the directory " + directory + ": " + error.message() +
-                            ".");
+    return problem_for_operator("Cannot create the directory " + directory + ": " +
+                                error.message() + ".");
   const key_pointer key(EVP_EC_gen("P-256"));
   check(key != nullptr, "OpenSSL creates a key");
   const auto made = make_unsigned_certificate(key.get(), valid, entropy);

@@ -15,8 +15,8 @@
 #include <tuple>
 #include <utility>
 
-#include "cluster/network/certificates.hpp"
 #include "cluster/network/as_error.hpp"
+#include "cluster/network/certificates.hpp"
 
 namespace resalehub {
 namespace {

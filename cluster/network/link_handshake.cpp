@@ -58,7 +58,7 @@ reloadable_tls_context make_link_tls_context(tls_files files, const std::string&
     const auto certified = node_name_in_certificate(SSL_CTX_get0_certificate(context));
     if (certified != name)
       return link_file_problem(files.certificate, "it is for the node '" + certified +
-                                                  "', but this node's name is '" + name + "'");
+                                                      "', but this node's name is '" + name + "'");
     SSL_CTX_set_min_proto_version(context, TLS1_3_VERSION);
     SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_OFF);
     SSL_CTX_set_num_tickets(context, 0);

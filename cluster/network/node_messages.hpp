@@ -78,7 +78,7 @@ struct remote_response {
   std::optional<problem> refused;
   /// Set if the responding node does not lead the partition and has not processed the request.
   std::optional<leader_hint> redirect;
-  bool replayed = false;                ///< `refused` is the recorded result of an earlier attempt
+  bool replayed = false;  ///< `refused` is the recorded result of an earlier attempt
 };
 struct remote_responses {
   std::vector<remote_response> answers;

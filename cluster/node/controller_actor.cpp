@@ -96,7 +96,7 @@ void controller_actor::tick() {
   if (!node_.registered.load(std::memory_order_relaxed)) register_node();
   if (is_active_controller())  // the controller's response starts a round of placement
     send_to_controller_entity(reading_record, request_mode::query,
-                   packed(controller::query{controller::read{}}));
+                              packed(controller::query{controller::read{}}));
 }
 
 /// Sends the collected partition reports to the leader of partition 0 and requests new ones.
@@ -203,8 +203,8 @@ void controller_actor::publish_roster(const controller::view& record) {
   caf::anon_send(node_.peer_router, message_to_all{std::move(current)});
 }
 
-std::map<keys::partition_number, const group_report*>
-controller_actor::newest_report_by_partition() const {
+std::map<keys::partition_number, const group_report*> controller_actor::newest_report_by_partition()
+    const {
   std::map<keys::partition_number, const group_report*> newest;
   for (const auto& [node, received] : reports_) {
     if (now_us() - received.at_us > node_.options.unreachable_after.count() * 1000) continue;
@@ -227,7 +227,7 @@ void controller_actor::record_members(const controller::view& record) {
           {.partition = partition, .members = group->members, .index = group->index});
   if (!command.changed.empty())
     send_to_controller_entity(recording_members, request_mode::command,
-                   packed(controller::command{std::move(command)}));
+                              packed(controller::command{std::move(command)}));
 }
 
 /// Returns the state of the cluster for placement::next_actions. A node that has not reported yet

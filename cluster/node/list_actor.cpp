@@ -34,9 +34,9 @@ result<std::vector<listed_row>> list_actor::merge_partition_rows(const remote_sc
       return problem{code::shard_unavailable,
                      "this node does not lead a partition of the list any more"};
     const auto from = keys::row_key(number, request.index, request.from);
-    const auto to =
-        request.to.empty() ? keys::prefix_end_key(keys::row_key(number, request.index, ""))
-                                       : keys::row_key(number, request.index, request.to);
+    const auto to = request.to.empty()
+                        ? keys::prefix_end_key(keys::row_key(number, request.index, ""))
+                        : keys::row_key(number, request.index, request.to);
     std::uint32_t taken = 0;
     node_.ports.state->scan(
         {family::rows, from, to, direction}, [&](std::string_view key, std::string_view value) {

@@ -328,9 +328,8 @@ void real_node::start_membership_and_disk_checks() {
       membership_check_interval);
   update_disk_space_level();
   // This ticker has its own thread, because reading the free space may be slow.
-  disk_ticker_ =
-      system_.spawn<ticker_actor, caf::detached>([this] { update_disk_space_level(); },
-                                                 disk_check_interval);
+  disk_ticker_ = system_.spawn<ticker_actor, caf::detached>([this] { update_disk_space_level(); },
+                                                            disk_check_interval);
 }
 
 void real_node::update_disk_space_level() {

@@ -89,7 +89,7 @@ struct node_context {
   std::atomic<std::uint32_t> partitions_with_leader{0};
   /// True once the controller has answered this node's announcement of its current addresses.
   std::atomic<bool> registered{false};
-  std::atomic<bool> active{true};       ///< false: an operator drains or has removed this node
+  std::atomic<bool> active{true};  ///< false: an operator drains or has removed this node
 
   std::vector<caf::actor> partitions;
   caf::actor lists;

@@ -58,11 +58,11 @@ struct node_options {
   bool links_port_may_change;  ///< if the port is taken, listen on any free one
   /// Host:port to which other nodes connect; empty: the address on which this node listens.
   std::string links_advertise;
-  milliseconds handover;         ///< time limit for handing over leaderships at shutdown
-  int workers;                   ///< number of threads that run actors
+  milliseconds handover;  ///< time limit for handing over leaderships at shutdown
+  int workers;            ///< number of threads that run actors
   /// With fewer free bytes, disk space counts as low; 0 turns the check off.
   std::uint64_t free_bytes_min;
-  store_options log_store;       ///< the node sets the directories of both stores
+  store_options log_store;  ///< the node sets the directories of both stores
   store_options state_store;
   /// The options of the actors. The node fills in their identity fields when it starts.
   node_actors_options actors;

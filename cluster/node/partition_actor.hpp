@@ -117,13 +117,12 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   replica replica_;
   entity_host host_;
   bool flush_requested_ = false;
-  std::string unproposed_;           ///< a batch that the group did not accept yet
+  std::string unproposed_;  ///< a batch that the group did not accept yet
   /// The id of the next Raft ReadIndex request. It starts at a random number, so that ids do not
   /// repeat after a restart.
   std::uint64_t next_read_context_;
   /// The requests that wait for a proof of leadership, by the id of their ReadIndex request.
-  std::map<std::uint64_t, std::vector<std::uint64_t>>
-      unconfirmed_reads_;
+  std::map<std::uint64_t, std::vector<std::uint64_t>> unconfirmed_reads_;
   std::optional<handover> handover_;
   /// Requests that wait until this or another node leads.
   std::deque<request_envelope> held_requests_;

@@ -199,7 +199,7 @@ void request_forwarder::send_scan_parts(std::uint64_t number) {
 }
 
 void request_forwarder::send_scan_part(std::uint64_t number, node_number node,
-                                     std::vector<keys::partition_number> partitions) {
+                                       std::vector<keys::partition_number> partitions) {
   auto& list = lists_.at(number);
   const auto& request = list.request;
   const auto now = ports_.clock->steady_now();

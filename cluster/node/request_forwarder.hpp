@@ -87,7 +87,7 @@ class request_forwarder {
 
   void send_scan_parts(std::uint64_t number);
   void send_scan_part(std::uint64_t number, node_number node,
-                    std::vector<keys::partition_number> partitions);
+                      std::vector<keys::partition_number> partitions);
   void retry_scan_part_later(std::uint64_t ticket);
   void respond_to_scan_if_complete(std::uint64_t number);
   void respond_to_scan(std::uint64_t number, result<std::vector<listed_row>> outcome);
@@ -109,8 +109,7 @@ class request_forwarder {
   /// The unanswered scans, by scan number. Scan numbers and tickets come from the same counter.
   std::map<std::uint64_t, forwarded_scan> lists_;
   /// Maps the ticket of each part of a scan to the number of the whole scan.
-  std::unordered_map<std::uint64_t, std::uint64_t>
-      list_of_part_;
+  std::unordered_map<std::uint64_t, std::uint64_t> list_of_part_;
   response_batches responses_;
 };
 

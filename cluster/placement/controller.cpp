@@ -144,8 +144,8 @@ decided on(const state& s, const announce& c) {
     return problem{code::forbidden, "this number belongs to another data directory"};
   if (is_removed(*known)) return node_removed_problem();
   if (has_same_addresses(*known, c)) return decision_with_empty_reply({});
-  return decision_with_empty_reply({addresses_changed{c.number, c.region, c.address, c.http,
-                                                      c.admin}});
+  return decision_with_empty_reply(
+      {addresses_changed{c.number, c.region, c.address, c.http, c.admin}});
 }
 
 decided on(const state& s, const drain& c) {

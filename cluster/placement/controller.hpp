@@ -39,7 +39,7 @@ struct node {
   node_number number = 0;
   /// The name in the node's certificate; unique among nodes that were not removed.
   std::string name;
-  std::string key;   ///< a random secret that identifies the node's data directory
+  std::string key;  ///< a random secret that identifies the node's data directory
   std::string region;
   std::string address;  ///< host:port where other nodes connect
   std::string http;     ///< host:port of the node's public listener
@@ -60,8 +60,7 @@ struct state {
   node_number next_number = 1;
   std::vector<node> nodes;  ///< all nodes that have ever joined, sorted by number
   /// The members of each partition that has been recorded so far, sorted by partition.
-  std::vector<partition_members>
-      partitions;
+  std::vector<partition_members> partitions;
   std::uint64_t version = 0;
 };
 RESALEHUB_DESCRIBE(state, partitions_count, next_number, nodes, partitions, version)

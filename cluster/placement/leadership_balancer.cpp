@@ -111,8 +111,8 @@ class leadership_balancer {
       const auto& movable = nodes_.at(here).movable;
       for (std::size_t i = 0; i < movable.size(); ++i)
         for (const auto successor : movable[i].successors)
-          if (reached.try_emplace(node_of(successor),
-                                  leadership_path_step{here, i, successor}).second)
+          if (reached.try_emplace(node_of(successor), leadership_path_step{here, i, successor})
+                  .second)
             open.push_back(node_of(successor));
     }
     return reached;
@@ -234,7 +234,7 @@ class leadership_balancer {
   const std::set<partition_number>& busy_;
   std::size_t actions_max_;
   std::map<node_number, node_leaderships> nodes_;  ///< the leaderships of each usable node
-  std::vector<movable_leadership> leaving_;  ///< leaderships that their nodes have to give up
+  std::vector<movable_leadership> leaving_;        ///< leaderships that their nodes have to give up
   std::vector<action> actions_;
 };
 

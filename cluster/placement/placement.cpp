@@ -328,8 +328,8 @@ class placement_planner {
         continue;
       const auto out = *std::find_if(voters.begin(), voters.end(),
                                      [&](member_number voter) { return node_of(voter) == from; });
-      if (count_same_region_pairs(concatenate(without_member(voters, out),
-                                              {make_member_number(to, 0)})) >
+      if (count_same_region_pairs(
+              concatenate(without_member(voters, out), {make_member_number(to, 0)})) >
           count_same_region_pairs(voters))
         continue;
       return start_replica_move(*group, out, to, action_priority::even);

@@ -66,8 +66,8 @@ struct group_view {
 };
 
 struct placement_options {
-  std::size_t replication;        ///< wanted number of voters in each Raft group
-  std::size_t actions_max = 16;   ///< limit on the actions that one call returns
+  std::size_t replication;       ///< wanted number of voters in each Raft group
+  std::size_t actions_max = 16;  ///< limit on the actions that one call returns
   /// Limit on the learners that are catching up at the same time, in the whole cluster.
   std::size_t learners_max = 16;
   /// Leaderships are swapped only if the loads of two nodes differ by more than this percentage of

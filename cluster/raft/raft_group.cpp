@@ -92,7 +92,7 @@ membership take_members(raft_ffi_reader& from) {
 }
 
 std::string encode_start_arguments(const raft_group_options& options, const stored_log& stored,
-                         std::uint64_t applied) {
+                                   std::uint64_t applied) {
   raft_ffi_writer into;
   into.put(options.member)
       .put(static_cast<std::uint64_t>(options.timing.election_ticks))
@@ -108,8 +108,9 @@ std::string encode_start_arguments(const raft_group_options& options, const stor
   put_members(into, options.members);
   into.put_count(stored.entries.size());
   for (const auto& entry : stored.entries)
-    into.put(entry.term).put(entry.type).put_length_prefixed(
-        entry.data ? *entry.data : std::string_view());
+    into.put(entry.term)
+        .put(entry.type)
+        .put_length_prefixed(entry.data ? *entry.data : std::string_view());
   return into.bytes();
 }
 
@@ -352,7 +353,7 @@ std::uint64_t term_at(const stored_log& stored, std::uint64_t index) {
 
 /// Returns how the applied state and the stored log contradict each other; empty if they do not.
 std::string describe_log_state_mismatch(const raft_group_options& options, const stored_log& stored,
-                          std::uint64_t applied) {
+                                        std::uint64_t applied) {
   const auto state_at = "the state is at entry " + std::to_string(applied);
   if (applied < stored.compacted_index)
     return state_at + ", the log begins after " + std::to_string(stored.compacted_index);

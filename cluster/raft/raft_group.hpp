@@ -79,7 +79,7 @@ struct raft_ready {
   std::vector<raft_message> messages;  ///< messages to send without waiting for the disk
   /// The newly committed entries in log order, including those without data.
   std::vector<log_entry> committed;
-  std::optional<membership> members;   ///< the new members, if a committed entry changed them
+  std::optional<membership> members;  ///< the new members, if a committed entry changed them
   /// Send each of these members a snapshot, then call `report_snapshot`. They lack entries that
   /// this log no longer contains.
   std::vector<member_number> need_snapshot;

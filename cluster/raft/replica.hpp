@@ -140,7 +140,7 @@ class replica {
   std::unique_ptr<raft_group> group_;
   snapshot_sender snapshots_out_;
   snapshot_receiver snapshot_in_;
-  member_number member_ = 0;         ///< this replica's member number; 0 without a replica
+  member_number member_ = 0;  ///< this replica's member number; 0 without a replica
   /// This node's members with numbers up to this one were removed and never vote again.
   member_number retired_up_to_ = 0;
   stored_membership members_;
@@ -155,7 +155,7 @@ class replica {
   int stale_appends_ = 0;
   std::uint64_t committed_ = 0;
   std::uint64_t applied_ = 0;
-  std::uint64_t state_synced_ = 0;        ///< the state on disk contains all entries up to this one
+  std::uint64_t state_synced_ = 0;  ///< the state on disk contains all entries up to this one
   /// After an incomplete snapshot, the rows are inconsistent until this log index is applied.
   std::uint64_t inconsistent_until_ = 0;
   bool retiring_ = false;  ///< a member's retirement is being synced; its rows still exist

@@ -117,9 +117,8 @@ list_query choose_list_query(const listing_filter& filter, std::string_view sort
     group = listing::category_index_group(*filter.category);
   }
   if (!is_sorted_by_price(sort)) {
-    out.index =
-        sort == "-created_at" ? listing::creation_time_index(group) :
-            listing::publication_time_index(group);
+    out.index = sort == "-created_at" ? listing::creation_time_index(group)
+                                      : listing::publication_time_index(group);
     return out;
   }
   out.index = listing::price_index(group, *filter.currency);
@@ -171,9 +170,9 @@ handler_result list_own_listings(request_context& context) {
 parameter_specs listing_list_query_parameters(parameter_specs more) {
   const auto amount = [](std::string_view name, std::string_view description) {
     return parameter_spec{.name = name,
-                         .kind = parameter_kind::integer,
-                         .description = description,
-                         .high = money_amount_max};
+                          .kind = parameter_kind::integer,
+                          .description = description,
+                          .high = money_amount_max};
   };
   parameter_specs out{
       {.name = "category", .description = "Only listings of this category and its subcategories."},

@@ -320,8 +320,7 @@ task<live_connection::refusal> live_connection::subscribe(const std::string& cha
 /// Confirms the subscription to a channel that reports changes. The confirmation of a listing's
 /// channel contains the listing, so that the client misses no change before the first message.
 task<live_connection::refusal> live_connection::confirm_unnumbered_subscription(
-    const std::string& channel,
-                                                                   std::string_view ref) {
+    const std::string& channel, std::string_view ref) {
   std::string data = R"({"head_seq":0})";
   if (const auto id = listing_of_channel(channel)) {
     auto response = co_await loop_.entities->send(
@@ -335,9 +334,8 @@ task<live_connection::refusal> live_connection::confirm_unnumbered_subscription(
   co_return std::nullopt;
 }
 
-task<live_connection::refusal> live_connection::replay_room_messages(const std::string& channel,
-                                                            std::optional<std::int64_t> after,
-                                                            std::string_view ref) {
+task<live_connection::refusal> live_connection::replay_room_messages(
+    const std::string& channel, std::optional<std::int64_t> after, std::string_view ref) {
   const auto room = *room_of_channel(channel);
   const auto head = co_await read_last_sequence(room);
   if (!head) {

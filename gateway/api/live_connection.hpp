@@ -85,7 +85,7 @@ class live_connection final : public channel_subscriber,
   task<refusal> subscribe(const std::string& channel, std::optional<std::int64_t> after,
                           std::string_view ref);
   task<refusal> replay_room_messages(const std::string& channel, std::optional<std::int64_t> after,
-                            std::string_view ref);
+                                     std::string_view ref);
   task<refusal> confirm_unnumbered_subscription(const std::string& channel, std::string_view ref);
   void unsubscribe(const std::string& channel);
   void count_forbidden_channel(const std::string& channel);

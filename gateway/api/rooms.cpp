@@ -41,9 +41,8 @@ task<result<room::subject>> room_subject_for_listing(request_context& context,
   const auto quote = co_await fetch_quote(context, *listing);
   if (!quote) co_return quote.problem();
   subject.seller = quote->seller_id;
-  const auto limit =
-      co_await take_rate_limit_permit(context.loop, rate_class::room_opening,
-                                      to_text(context.user()));
+  const auto limit = co_await take_rate_limit_permit(context.loop, rate_class::room_opening,
+                                                     to_text(context.user()));
   if (!limit.allowed) co_return rate_limited_problem(limit);
   co_return subject;
 }
@@ -87,7 +86,7 @@ struct refreshed_room_page {
 /// Reads the rooms of a page of the list. The list may be up to `room::report_interval` old, so its
 /// total of unread messages is corrected with the rooms' current counts.
 task<result<refreshed_room_page>> read_rooms(const request_context& context,
-                                       const room_list::page& listed) {
+                                             const room_list::page& listed) {
   static const std::string read_room = packed(room::query{room::read{}});
   std::vector<request_envelope> queries;
   for (const auto& one : listed.entries)
@@ -194,9 +193,9 @@ resource room_routes() {
   using api = entity_routes<room_id, room::command, room::query, room::view>;
   const auto sequence = [](std::string_view name, std::string_view description) {
     return parameter_spec{.name = name,
-                         .kind = parameter_kind::integer,
-                         .description = description,
-                         .high = 9'007'199'254'740'991};
+                          .kind = parameter_kind::integer,
+                          .description = description,
+                          .high = 9'007'199'254'740'991};
   };
   return {
       .name = "Chat",

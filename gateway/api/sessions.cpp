@@ -340,8 +340,8 @@ resource session_routes() {
            .rate = rate_class::sign_up,
            .body = &json_body<user::signup_body>,
            .handler = sign_up,
-           .responses =
-               {describe_session_response(201, "The new user and the tokens of a session.")},
+           .responses = {describe_session_response(201,
+                                                   "The new user and the tokens of a session.")},
            .problems = {code::already_exists}},
           {.method = post,
            .pattern = "/v1/auth/login",
@@ -352,8 +352,8 @@ resource session_routes() {
            .rate = rate_class::login,
            .body = &json_body<user::login_body>,
            .handler = login,
-           .responses =
-               {describe_session_response(200, "The user and the tokens of a new session.")},
+           .responses = {describe_session_response(200,
+                                                   "The user and the tokens of a new session.")},
            .problems = {code::unauthenticated}},
           {.method = post,
            .pattern = "/v1/auth/refresh",
@@ -366,8 +366,8 @@ resource session_routes() {
            .caller = access::anonymous,
            .body = &refresh_body,
            .handler = refresh_session,
-           .responses =
-               {describe_session_response(200, "The user and the next tokens of the session.")},
+           .responses = {describe_session_response(200,
+                                                   "The user and the next tokens of the session.")},
            .problems = {code::unauthenticated, code::session_revoked, code::forbidden}},
           {.method = post,
            .pattern = "/v1/auth/logout",

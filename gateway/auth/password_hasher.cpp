@@ -19,8 +19,8 @@ using awaitable_token = boost::asio::use_awaitable_t<loop_executor>;
 
 class argon2_hasher final : public password_hasher {
  public:
-  explicit argon2_hasher(const password_hashing_options& rules) : rules_(rules),
-      threads_(rules.threads) {
+  explicit argon2_hasher(const password_hashing_options& rules)
+      : rules_(rules), threads_(rules.threads) {
     check(sodium_init() >= 0, "libsodium starts");
     unknown_account_hash_ = compute_hash("a password that no account has");
   }

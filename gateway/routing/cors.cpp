@@ -14,7 +14,7 @@ constexpr std::string_view preflight_max_age_s = "600";
 
 /// Returns the request's origin if it is one of the configured ones.
 std::optional<std::string_view> request_origin_if_allowed(const gateway_options& options,
-                                              const http_request& request) {
+                                                          const http_request& request) {
   const auto origin = request.field("origin");
   const auto& listed = options.origins;
   if (!origin || std::find(listed.begin(), listed.end(), *origin) == listed.end())

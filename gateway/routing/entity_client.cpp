@@ -17,7 +17,7 @@ std::shared_ptr<entity_client> entity_client::create(loop_executor loop, entity_
 /// Sends the requests (node_actors::send). When all responses have arrived, `complete_requests`
 /// resumes the coroutine.
 void entity_client::start_requests(std::vector<request_envelope>& requests,
-                          std::vector<result<answer>>& responses, completion next) {
+                                   std::vector<result<answer>>& responses, completion next) {
   const auto group = std::make_shared<waiting_coroutine>(std::move(next));
   group->responses = &responses;
   group->missing = requests.size();

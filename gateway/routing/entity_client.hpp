@@ -52,8 +52,7 @@ class entity_client final : public response_sink,
 
   entity_client(loop_executor loop, entity_router& entities) : loop_(loop), entities_(entities) {}
   void start_requests(std::vector<request_envelope>& requests,
-                      std::vector<result<answer>>& responses,
-             completion next);
+                      std::vector<result<answer>>& responses, completion next);
   void complete_requests(std::vector<response_envelope>& batch);
   void complete_scan(scan_response& response);
 

@@ -33,7 +33,7 @@ task<std::optional<problem>> append_entities(const request_context& context, con
 /// Returns a scan of the `rows` rows after `last_key` in the index, or of its first rows if there
 /// is no `last_key`.
 scan make_scan_after_key(const request_context& context, const list_query& list,
-                const std::optional<std::string>& last_key, std::size_t rows) {
+                         const std::optional<std::string>& last_key, std::size_t rows) {
   scan out;
   out.index = list.index;
   out.from = list.from;
@@ -141,7 +141,7 @@ handler_result respond_with_entity_list(const request_context& context, list_que
 }
 
 handler_result respond_with_index_rows(const request_context& context, list_query list,
-                            result<std::string> (*to_item)(listed_row& row)) {
+                                       result<std::string> (*to_item)(listed_row& row)) {
   auto wanted = page_request_of(context);
   if (!wanted) co_return std::move(wanted).problem();
   auto rows = co_await context.loop.entities->scan_index(

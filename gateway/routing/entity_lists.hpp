@@ -15,11 +15,11 @@ namespace resalehub {
 
 /// The query parameters that every route with a list has.
 inline constexpr parameter_spec limit_parameter{.name = "limit",
-                                               .kind = parameter_kind::integer,
-                                               .description = "How many items a page may have.",
-                                               .low = 1,
-                                               .high = 100,
-                                               .default_value = "20"};
+                                                .kind = parameter_kind::integer,
+                                                .description = "How many items a page may have.",
+                                                .low = 1,
+                                                .high = 100,
+                                                .default_value = "20"};
 inline constexpr parameter_spec cursor_parameter{
     .name = "cursor",
     .kind = parameter_kind::opaque,
@@ -45,6 +45,6 @@ handler_result respond_with_entity_list(const request_context& context, list_que
 /// Responds with one page of the index rows themselves, for lists whose items are not entities.
 /// `to_item` turns a row into JSON.
 handler_result respond_with_index_rows(const request_context& context, list_query list,
-                            result<std::string> (*to_item)(listed_row& row));
+                                       result<std::string> (*to_item)(listed_row& row));
 
 }  // namespace resalehub

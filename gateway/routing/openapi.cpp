@@ -110,23 +110,24 @@ std::string parameters_of(const route& row, const resource& group) {
     rest.remove_prefix(end);
   }
   for (const auto& one : row.parameters)
-    append_comma_separated(out,
-                           R"({"in":"query","name":)" + quoted(one.name) + R"(,"description":)" +
-                    quoted(one.description) + R"(,"schema":)" + schema_of(one) + "}");
+    append_comma_separated(out, R"({"in":"query","name":)" + quoted(one.name) +
+                                    R"(,"description":)" + quoted(one.description) +
+                                    R"(,"schema":)" + schema_of(one) + "}");
   if (row.key == idempotency_key::required)
-    append_comma_separated(out,
-           R"({"in":"header","name":"Idempotency-Key","required":true,"description":)"
-           R"("A new value for each operation, such as a UUID. A retry sends the same value.",)"
-           R"("schema":{"type":"string","minLength":1,"maxLength":255}})");
+    append_comma_separated(
+        out, R"({"in":"header","name":"Idempotency-Key","required":true,"description":)"
+             R"("A new value for each operation, such as a UUID. A retry sends the same value.",)"
+             R"("schema":{"type":"string","minLength":1,"maxLength":255}})");
   if (row.accepts_if_match() && row.method != http_method::get)
-    append_comma_separated(out,
-           R"({"in":"header","name":"If-Match","description":)"
-           R"("The ETag of the version that you have seen. If the resource has changed since, )"
-           R"(nothing happens and the response is 412.","schema":{"type":"string"}})");
+    append_comma_separated(
+        out, R"({"in":"header","name":"If-Match","description":)"
+             R"("The ETag of the version that you have seen. If the resource has changed since, )"
+             R"(nothing happens and the response is 412.","schema":{"type":"string"}})");
   if (row.supports_if_none_match)
-    append_comma_separated(out, R"({"in":"header","name":"If-None-Match","description":)"
-                R"("The ETag of the version that you have. If it is still the current one, the )"
-                R"(response is 304 without a body.","schema":{"type":"string"}})");
+    append_comma_separated(
+        out, R"({"in":"header","name":"If-None-Match","description":)"
+             R"("The ETag of the version that you have. If it is still the current one, the )"
+             R"(response is 304 without a body.","schema":{"type":"string"}})");
   return out;
 }
 
@@ -134,7 +135,7 @@ std::string parameters_of(const route& row, const resource& group) {
 
 /// Returns {"application/json":{"schema":...,"example":...}}
 std::string media_type_content_json(std::string_view media_type, const std::string& schema,
-                       const std::string& example) {
+                                    const std::string& example) {
   return "{" + quoted(media_type) + R"(:{"schema":)" + schema + R"(,"example":)" + example + "}}";
 }
 
@@ -289,12 +290,12 @@ std::string openapi_document(const std::vector<resource>& resources, listener se
     for (const auto& row : group.routes) {
       if (row.served_on != served_on && row.served_on != listener::both) continue;
       has_routes = true;
-      append_comma_separated(by_path[row.pattern],
-             "\"" + lower_case_method_name(row.method) + "\":" + operation_of(row, group, schemas));
+      append_comma_separated(by_path[row.pattern], "\"" + lower_case_method_name(row.method) +
+                                                       "\":" + operation_of(row, group, schemas));
     }
     if (has_routes)
       append_comma_separated(tags, R"({"name":)" + quoted(group.name) + R"(,"description":)" +
-                       quoted(group.description) + "}");
+                                       quoted(group.description) + "}");
   }
   std::string paths;
   for (const auto& [pattern, operations] : by_path)

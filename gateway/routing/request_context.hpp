@@ -25,10 +25,10 @@ struct request_context {
   parameters query_parameters{};
   /// The parsed request body. Handlers read it with `body()`.
   std::shared_ptr<const void> parsed_body{};
-  std::string key{};                          ///< the Idempotency-Key, if the route requires one
+  std::string key{};  ///< the Idempotency-Key, if the route requires one
   /// The request id derived from the Idempotency-Key; none if the route requires no key.
   request_id idempotent_request{};
-  std::uint64_t fingerprint = 0;    ///< hash of the body; 0 without an Idempotency-Key
+  std::uint64_t fingerprint = 0;  ///< hash of the body; 0 without an Idempotency-Key
   std::optional<std::uint64_t> expected_version{};  ///< version in the header If-Match
   steady_instant deadline{};
   /// False if the entity has changed since the version in its ETag: respond with the body even if

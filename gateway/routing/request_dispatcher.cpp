@@ -30,9 +30,8 @@ task<std::optional<problem>> check_access(request_context& context) {
     if (context.row.caller == access::optional_sign_in && (has_ended || context.has_dead_cookies))
       co_return std::nullopt;
     // A forged token costs the server a signature check, so limit refused tokens per address.
-    const auto limit =
-        co_await take_rate_limit_permit(context.loop, rate_class::read,
-                                        context.request.remote_address);
+    const auto limit = co_await take_rate_limit_permit(context.loop, rate_class::read,
+                                                       context.request.remote_address);
     co_return limit.allowed ? std::move(caller).problem() : rate_limited_problem(limit);
   }
   context.caller = *std::move(caller);

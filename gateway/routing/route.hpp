@@ -80,8 +80,8 @@ struct route {
   idempotency_key key = idempotency_key::no;
   /// The route's rate limit class. The default is `read` for GET and `write` for other methods.
   std::optional<rate_class> rate{};
-  parameter_specs parameters{};       ///< query parameters that the route accepts
-  const body_type* body = nullptr;   ///< null: the route takes no body
+  parameter_specs parameters{};     ///< query parameters that the route accepts
+  const body_type* body = nullptr;  ///< null: the route takes no body
 
   request_handler handler = nullptr;
   /// Set if a GET is a WebSocket handshake; `handler` then answers HEAD only.

@@ -19,11 +19,10 @@ std::optional<connection_slot> connection_limiter::try_acquire(const std::string
 }
 
 void connection_limiter::release(std::string address) {
-  boost::asio::dispatch(
-      accepting_loop_,
-      [limiter = shared_from_this(), address = std::move(address)] {
-        limiter->decrement_counts(address);
-      });
+  boost::asio::dispatch(accepting_loop_,
+                        [limiter = shared_from_this(), address = std::move(address)] {
+                          limiter->decrement_counts(address);
+                        });
 }
 
 void connection_limiter::decrement_counts(const std::string& address) {

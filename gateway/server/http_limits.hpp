@@ -18,7 +18,7 @@ struct http_limits {
   std::size_t body_bytes;
   /// Size limit for the chunk extensions of all chunks of one body together.
   std::size_t chunk_extension_bytes = 256;
-  std::vector<std::string> host_names;      ///< hosts that the Host header may name; empty: any
+  std::vector<std::string> host_names;  ///< hosts that the Host header may name; empty: any
   /// Reverse proxies that are trusted to report the client's address.
   trusted_proxies proxies{};
 

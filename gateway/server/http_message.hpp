@@ -27,8 +27,8 @@ struct http_request {
   std::string remote_address;
   /// True if the client uses TLS to connect to this node or to a trusted proxy.
   bool uses_tls = false;
-  std::string request_id;      ///< unique id that the server assigns to the request
-  std::string trace;           ///< trace context as a traceparent header; set by request_dispatcher
+  std::string request_id;  ///< unique id that the server assigns to the request
+  std::string trace;       ///< trace context as a traceparent header; set by request_dispatcher
 
   /// Returns the value of a header, or nullopt if the header is missing or repeated. `name` is in
   /// lower case, here and in count().

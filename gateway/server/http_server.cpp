@@ -10,8 +10,8 @@
 #include <boost/asio/use_awaitable.hpp>
 #include <utility>
 
-#include "gateway/server/http_session.hpp"
 #include "cluster/network/as_error.hpp"
+#include "gateway/server/http_session.hpp"
 
 namespace resalehub {
 namespace {

@@ -9,10 +9,10 @@
 #include <exception>
 #include <utility>
 
+#include "cluster/network/as_error.hpp"
 #include "gateway/server/request_target.hpp"
 #include "gateway/server/websocket_handshake.hpp"
 #include "gateway/server/websocket_session.hpp"
-#include "cluster/network/as_error.hpp"
 
 namespace resalehub {
 namespace {

@@ -188,7 +188,8 @@ void head_reader::start_field(char byte) {
     ++position_;
     return;
   }
-  if (ascii::is_blank(byte)) return refuse(code::malformed_request, "Folded headers are not supported.");
+  if (ascii::is_blank(byte))
+    return refuse(code::malformed_request, "Folded headers are not supported.");
   if (spans_.size() >= limits_.header_fields)
     return refuse(code::header_fields_too_large, "There are too many headers.");
   name_at_ = position_;

@@ -131,7 +131,7 @@ refusal check_host(const request_head& head, const header_summary& known) {
 }
 
 refusal check_host_is_served(const request_head& head, const header_summary& known,
-                        const http_limits& limits) {
+                             const http_limits& limits) {
   // The host of an absolute target replaces the Host header (RFC 9112 section 3.2.2).
   auto authority = head.target.authority.empty() ? known.host : head.target.authority;
   auto host = host_of(authority);
@@ -157,7 +157,7 @@ refusal check_method(const request_head& head) {
 }
 
 refusal check_body_and_auth_headers(const request_head& head, const header_summary& known,
-                      const http_limits& limits) {
+                                    const http_limits& limits) {
   if (known.unknown_expectation && head.version_minor > 0)
     return request_refusal{code::expectation_failed,
                            "The only supported expectation is 100-continue.", head.has_body()};

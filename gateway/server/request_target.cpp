@@ -20,7 +20,6 @@ constexpr std::array<std::uint8_t, 256> make_target_byte_classes() {
 }
 constexpr auto target_byte_classes = make_target_byte_classes();
 
-
 char lower(char byte) { return byte >= 'A' && byte <= 'Z' ? static_cast<char>(byte + 32) : byte; }
 bool is_letter(char byte) { return lower(byte) >= 'a' && lower(byte) <= 'z'; }
 
@@ -34,7 +33,8 @@ bool is_port(std::string_view text) {
 bool is_host_name(std::string_view host) {
   return !host.empty() && host.size() <= 255 &&
          std::all_of(host.begin(), host.end(), [](char byte) {
-           return is_letter(byte) || ascii::is_digit(byte) || byte == '-' || byte == '.' || byte == '_';
+           return is_letter(byte) || ascii::is_digit(byte) || byte == '-' || byte == '.' ||
+                  byte == '_';
          });
 }
 
@@ -43,7 +43,8 @@ bool is_ipv6_literal(std::string_view host) {
   auto inside = host.substr(1, host.size() - 2);
   return std::count(inside.begin(), inside.end(), ':') >= 2 &&
          std::all_of(inside.begin(), inside.end(), [](char byte) {
-           return ascii::hex_value(static_cast<unsigned char>(byte)) >= 0 || byte == ':' || byte == '.';
+           return ascii::hex_value(static_cast<unsigned char>(byte)) >= 0 || byte == ':' ||
+                  byte == '.';
          });
 }
 

@@ -14,8 +14,8 @@
 #include <vector>
 
 #include "base/utf8.hpp"
-#include "gateway/server/websocket_transport.hpp"
 #include "cluster/network/as_error.hpp"
+#include "gateway/server/websocket_transport.hpp"
 
 namespace resalehub {
 namespace {
@@ -88,7 +88,7 @@ class websocket_session final : public websocket_sender,
 // -- the connection ---
 
 task<void> websocket_session::run(std::shared_ptr<websocket_session> self,
-    websocket_handover start) {
+                                  websocket_handover start) {
   loop_->add_session(*this);
   bool accepted = co_await accept_handshake(std::move(start));
   if (!accepted) co_return;

@@ -38,7 +38,7 @@ struct anything {
 };
 RESALEHUB_DESCRIBE(anything, yes, word, number, octet, thing, any, at, sum, places, counts, rest)
 
-struct nothing {};
+struct no_fields {};
 }  // namespace toy
 
 namespace {
@@ -109,14 +109,14 @@ TEST_CASE("malformed JSON is refused") {
     INFO(text);
     CHECK(outcome_of<toy::anything>(text) == malformed);
   }
-  CHECK(outcome_of<toy::nothing>(std::string_view{"{}\0", 3}) == malformed);
-  CHECK(outcome_of<toy::nothing>(std::string_view{"{}\0{", 4}) == malformed);
+  CHECK(outcome_of<toy::no_fields>(std::string_view{"{}\0", 3}) == malformed);
+  CHECK(outcome_of<toy::no_fields>(std::string_view{"{}\0{", 4}) == malformed);
 }
 
 TEST_CASE("a duplicate key is refused at every depth and in every spelling") {
-  CHECK(outcome_of<toy::nothing>(R"({"a":1,"a":1})") == "400 duplicate_key");
-  CHECK(outcome_of<toy::nothing>(R"({"a":1,"\u0061":2})") == "400 duplicate_key");
-  CHECK(outcome_of<toy::nothing>(R"({"x":[{"b":1,"a":2,"b":3}]})") == "400 duplicate_key");
+  CHECK(outcome_of<toy::no_fields>(R"({"a":1,"a":1})") == "400 duplicate_key");
+  CHECK(outcome_of<toy::no_fields>(R"({"a":1,"\u0061":2})") == "400 duplicate_key");
+  CHECK(outcome_of<toy::no_fields>(R"({"x":[{"b":1,"a":2,"b":3}]})") == "400 duplicate_key");
   CHECK(outcome_of<toy::anything>(R"({"places":[{"town":"a"},{"town":"a"}]})") == "ok");
 }
 
@@ -207,7 +207,7 @@ TEST_CASE("text of invalid length or form is refused") {
 TEST_CASE("unknown fields are refused, with keys escaped in their pointer") {
   CHECK(offered("role", "\"admin\"") == "422 unknown_field /role");
   CHECK(offered("a~/b", "{}") == "422 unknown_field /a~0~1b");
-  CHECK(outcome_of<toy::nothing>(R"({"x":1})") == "422 unknown_field /x");
+  CHECK(outcome_of<toy::no_fields>(R"({"x":1})") == "422 unknown_field /x");
 }
 
 TEST_CASE("up to sixteen invalid fields are reported together") {
@@ -258,7 +258,7 @@ TEST_CASE("JSON that was written is read back unchanged") {
 }
 
 TEST_CASE("the written JSON has the expected bytes") {
-  CHECK(to_json(toy::nothing{}) == "{}");
+  CHECK(to_json(toy::no_fields{}) == "{}");
   CHECK(to_json(toy::offer{"b", money{5, *currency::from_text("EUR")}, 2, toy::condition::new_}) ==
         R"({"title":"b","price":{"amount":5,"currency":"EUR"},"quantity":2,"condition":"new"})");
   CHECK(to_json(std::vector<std::string>{}) == "[]");

@@ -4,7 +4,7 @@
 
 using namespace resalehub;
 
-namespace resalehub::toy {
+namespace resalehub::shop {
 enum class condition { new_, good };
 BOOST_DESCRIBE_ENUM(condition, new_, good)
 
@@ -18,23 +18,23 @@ struct order_body {
   text<1, 80> title;
   resalehub::price price;
   std::vector<line> lines;
-  std::optional<toy::condition> condition;
+  std::optional<shop::condition> condition;
 };
 RESALEHUB_DESCRIBE(order_body, title, price, lines, condition)
-}  // namespace resalehub::toy
+}  // namespace resalehub::shop
 
 TEST_CASE("a request schema has bounds and forbids additional fields") {
   schema_registry book;
-  CHECK(book.of<toy::order_body>(schema_use::request) ==
-        R"({"$ref":"#/components/schemas/toy_order_body_request"})");
-  CHECK(book.components().at("toy_order_body_request") ==
+  CHECK(book.of<shop::order_body>(schema_use::request) ==
+        R"({"$ref":"#/components/schemas/shop_order_body_request"})");
+  CHECK(book.components().at("shop_order_body_request") ==
         R"({"type":"object","properties":{)"
         R"("title":{"type":"string","minLength":1,"maxLength":80},)"
         R"("price":{"$ref":"#/components/schemas/price"},)"
-        R"("lines":{"type":"array","items":{"$ref":"#/components/schemas/toy_line_request"}},)"
+        R"("lines":{"type":"array","items":{"$ref":"#/components/schemas/shop_line_request"}},)"
         R"("condition":{"anyOf":[{"type":"string","enum":["new","good"]},{"type":"null"}]}},)"
         R"("required":["title","price","lines"],"additionalProperties":false})");
-  CHECK(book.components().at("toy_line_request") ==
+  CHECK(book.components().at("shop_line_request") ==
         R"({"type":"object","properties":{)"
         R"("listing_id":{"type":"string",)"
         R"("pattern":"^lst_[0-9A-HJKMNP-TV-Z]{3}[0-7][0-9A-HJKMNP-TV-Z]{25}$"},)"
@@ -44,14 +44,15 @@ TEST_CASE("a request schema has bounds and forbids additional fields") {
 
 TEST_CASE("a response schema requires every field and allows additional ones") {
   schema_registry book;
-  CHECK(book.of<toy::line>(schema_use::response) == R"({"$ref":"#/components/schemas/toy_line"})");
-  const auto& schema = book.components().at("toy_line");
+  CHECK(book.of<shop::line>(schema_use::response) ==
+        R"({"$ref":"#/components/schemas/shop_line"})");
+  const auto& schema = book.components().at("shop_line");
   CHECK(schema.ends_with(R"("required":["listing_id","quantity"]})"));
 }
 
 TEST_CASE("the components are one JSON object") {
   schema_registry book;
-  (void)book.of<toy::order_body>(schema_use::request);
+  (void)book.of<shop::order_body>(schema_use::request);
   (void)book.of<money>(schema_use::response);
   (void)book.of<problem>(schema_use::response);
   const auto read = from_json<std::map<std::string, raw_json>>(book.components_json());

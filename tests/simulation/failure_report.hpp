@@ -14,7 +14,7 @@ struct failure {
   bool proven_smallest = false;
   /// The last events of the smallest run. For the invariant "determinism": the first difference
   /// between two runs.
-  std::vector<std::string> last_events;
+  std::vector<std::string> last_events = {};
 };
 
 struct report_limits {

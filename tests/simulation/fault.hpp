@@ -79,7 +79,7 @@ struct fault {
   std::int64_t at_ms = 0;
   fault_kind kind = fault_kind::crash;
   machine_set machines;
-  machine_set others;
+  machine_set others = {};
   std::int64_t duration_ms = 0;  ///< 0 for faults that happen in an instant
   std::int64_t strength = 0;
 

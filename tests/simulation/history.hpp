@@ -37,7 +37,7 @@ struct operation {
   std::uint32_t client = 0;
   register_operation request;
   operation_outcome outcome = operation_outcome::unknown;
-  register_result response;
+  register_result response = {};
   virtual_ns began_at = 0, ended_at = 0;
   /// Positions among all beginnings and ends of the history. An operation with an unknown outcome
   /// has no end: 0.

@@ -45,7 +45,7 @@ struct network_options {
                       .mean_extra_ns = 300 * microsecond_ns,
                       .tail_per_million = 2'000,
                       .tail_ns_max = 200 * millisecond_ns};
-  wire_options line;
+  wire_options line = {};
   /// How long heartbeats are missing until a side closes the connection.
   virtual_ns silence_ns_min = 1'000 * millisecond_ns;
   virtual_ns silence_ns_max = 3'000 * millisecond_ns;

@@ -26,8 +26,8 @@ struct run_options {
   size_limits limits = size_limits::ordinary;
   std::int64_t warmup_ms = 0;       ///< without faults, at the start
   std::int64_t fault_phase_ms = 0;  ///< then with faults; afterwards the cluster must recover
-  std::vector<fault_class> faults;
-  std::vector<std::string> workloads;
+  std::vector<fault_class> faults = {};
+  std::vector<std::string> workloads = {};
 
   bool has(fault_class which) const;
   friend bool operator==(const run_options&, const run_options&) = default;

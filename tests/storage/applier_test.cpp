@@ -10,10 +10,6 @@ using namespace resalehub::samples;
 
 namespace {
 
-std::unique_ptr<state_store> opened(crash_test_env& disk) {
-  return std::move(state_store::open(on(disk, "/state"))).value();
-}
-
 committed_entries step(keys::partition_number partition, std::uint64_t index) {
   return committed(partition, index, put(family::records, std::to_string(index), "value"));
 }
@@ -31,7 +27,7 @@ std::string text_of(const std::vector<applied_notice>& notices) {
 
 TEST_CASE("an inline applier applies and syncs nothing at its end", "[applier]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_state(*disk);
   auto applier = make_inline_applier(*store, 1u << 20, [](auto) {});
   applier->submit(step(1, 1));
   CHECK(applier->run_once());
@@ -44,7 +40,7 @@ TEST_CASE("an inline applier applies and syncs nothing at its end", "[applier]")
 
 TEST_CASE("a round reports the applied index once per partition", "[applier]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_state(*disk);
   std::vector<std::string> calls;
   const auto applier = make_inline_applier(
       *store, 1u << 20,
@@ -62,7 +58,7 @@ TEST_CASE("a round reports the applied index once per partition", "[applier]") {
 TEST_CASE("a sync follows after a number of bytes and covers everything since the last one",
           "[applier]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_state(*disk);
   std::vector<std::string> calls;
   const auto size = step(1, 1).lists[0]->size();
   const auto applier = make_inline_applier(
@@ -84,7 +80,7 @@ TEST_CASE("a sync follows after a number of bytes and covers everything since th
 
 TEST_CASE("a requested sync covers everything submitted before it", "[applier]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_state(*disk);
   std::vector<std::string> calls;
   const auto applier = make_inline_applier(
       *store, 1u << 20,
@@ -103,7 +99,7 @@ namespace {
 /// A snapshot of a partition with two rows as of entry 9, in chunks of at most one row.
 std::vector<snapshot_chunk> small_chunks() {
   const auto disk = crash_test_env::make();
-  const auto source = opened(*disk);
+  const auto source = open_state(*disk);
   write_list list;
   list.put(family::records, keys::partition_prefix(1) + "a", "1");
   list.put(family::records, keys::partition_prefix(1) + "b", "2");
@@ -132,7 +128,7 @@ TEST_CASE("snapshot chunks are applied in order, the last one with a sync", "[ap
   const auto chunks = small_chunks();
   REQUIRE(chunks.size() == 6);
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_state(*disk);
   std::vector<std::string> calls;
   const auto applier = make_inline_applier(*store, 1u << 20, [&](const auto& notices) {
     calls.push_back(full_text_of(notices));
@@ -152,7 +148,7 @@ TEST_CASE("snapshot chunks are applied in order, the last one with a sync", "[ap
 
 TEST_CASE("a dropped partition is reported as empty before later submissions", "[applier]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_state(*disk);
   std::vector<std::string> calls;
   const auto applier = make_inline_applier(
       *store, 1u << 20, [&](const auto& notices) { calls.push_back(full_text_of(notices)); });
@@ -162,13 +158,13 @@ TEST_CASE("a dropped partition is reported as empty before later submissions", "
   applier->run_once();
   CHECK(calls == std::vector<std::string>{"1:3/0x0 ", "1:0/0x0+ ", "1:2/0x0 "});
   const auto next_disk = disk->after_crash(1);
-  CHECK(opened(*next_disk)->applied(1).index != 3);
+  CHECK(open_state(*next_disk)->applied(1).index != 3);
 }
 
 TEST_CASE("a threaded applier keeps the order of chunks and drops", "[applier]") {
   const auto chunks = small_chunks();
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_state(*disk);
   std::uint32_t installed = 0;
   auto applier = make_applier(*store, 1u << 20, [&](const auto& notices) {
     for (const auto& notice : notices) installed += notice.chunks;
@@ -185,7 +181,7 @@ TEST_CASE("a threaded applier keeps the order of chunks and drops", "[applier]")
 
 TEST_CASE("a threaded applier applies everything, syncs at its end and reports it", "[applier]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_state(*disk);
   std::uint64_t applied_to = 0;
   std::uint64_t synced_to = 0;
   auto applier = make_applier(*store, 1u << 20, [&](std::vector<applied_notice> notices) {
@@ -197,5 +193,5 @@ TEST_CASE("a threaded applier applies everything, syncs at its end and reports i
   CHECK(applied_to == 200);
   CHECK(synced_to == 200);
   const auto next_disk = disk->after_crash(1);
-  CHECK(opened(*next_disk)->applied(1).index == 200);
+  CHECK(open_state(*next_disk)->applied(1).index == 200);
 }

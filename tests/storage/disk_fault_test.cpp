@@ -13,25 +13,6 @@ using namespace resalehub::samples;
 
 namespace {
 
-constexpr auto driven = crash_test_env::background::driven;
-
-struct ended_node {
-  std::string sentence;
-};
-
-/// While it exists, a storage failure throws `ended_node` instead of ending the process.
-class storage_failures_throw {
- public:
-  storage_failures_throw()
-      : before_(
-            set_storage_failure_handler([](const auto& sentence) { throw ended_node{sentence}; })) {
-  }
-  ~storage_failures_throw() { set_storage_failure_handler(std::move(before_)); }
-
- private:
-  storage_failure_handler before_;
-};
-
 /// Every row of a partition.
 row_list rows_read(const state_store& store, family column_family) {
   const auto prefix = keys::partition_prefix(1);

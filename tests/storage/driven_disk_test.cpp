@@ -18,8 +18,6 @@ using namespace resalehub::samples;
 
 namespace {
 
-constexpr auto driven = crash_test_env::background::driven;
-
 store_options without_threads(crash_test_env& disk, std::string directory) {
   auto options = on(disk, std::move(directory));
   options.opening_threads = 1;

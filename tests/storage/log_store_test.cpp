@@ -12,12 +12,6 @@ using namespace resalehub::samples;
 
 namespace {
 
-std::unique_ptr<log_store> opened(crash_test_env& disk) {
-  auto store = log_store::open(on(disk, "/log"));
-  if (!store) FAIL(store.problem().detail);
-  return std::move(store).value();
-}
-
 void append(log_store& store, log_append append) {
   const log_append appends[] = {std::move(append)};
   store.append(appends);
@@ -66,7 +60,7 @@ void delete_entry(crash_test_env& disk, group_number group, std::uint64_t index)
 
 TEST_CASE("a log with a missing entry is refused with its index", "[log_store]") {
   const auto disk = crash_test_env::make();
-  append(*opened(*disk), entries(3, 1, {entry(1, 1, "a"), entry(2, 1, "b"), entry(3, 1, "c")}));
+  append(*open_log(*disk), entries(3, 1, {entry(1, 1, "a"), entry(2, 1, "b"), entry(3, 1, "c")}));
   delete_entry(*disk, 3, 2);
   const auto store = log_store::open(on(*disk, "/log"));
   REQUIRE_FALSE(store.ok());
@@ -78,7 +72,7 @@ TEST_CASE("a log that ends before its commit index is refused", "[log_store]") {
   const auto disk = crash_test_env::make();
   auto whole = entries(3, 1, {entry(1, 1, "a"), entry(2, 1, "b")});
   whole.hard = hard_state{1, 1, 2};
-  append(*opened(*disk), whole);
+  append(*open_log(*disk), whole);
   delete_entry(*disk, 3, 2);
   const auto store = log_store::open(on(*disk, "/log"));
   REQUIRE_FALSE(store.ok());
@@ -105,16 +99,16 @@ void truncate_newest_file(crash_test_env& disk, std::size_t bytes) {
 TEST_CASE("entries synced after a torn first record survive a restart", "[log_store]") {
   const std::size_t torn_bytes = GENERATE(3, 7, 12, 28);
   auto disk = crash_test_env::make();
-  append(*opened(*disk), entries(3, 1, {entry(1, 1, "a")}));
-  append(*opened(*disk), entries(3, 2, {entry(2, 1, "lost")}));
+  append(*open_log(*disk), entries(3, 1, {entry(1, 1, "a")}));
+  append(*open_log(*disk), entries(3, 2, {entry(2, 1, "lost")}));
   truncate_newest_file(*disk, torn_bytes);
-  append(*opened(*disk), entries(3, 2, {entry(2, 2, "b")}));
-  CHECK(text_of(opened(*disk)->load(3)) == "0@0: 1@1=a 2@2=b");
+  append(*open_log(*disk), entries(3, 2, {entry(2, 2, "b")}));
+  CHECK(text_of(open_log(*disk)->load(3)) == "0@0: 1@1=a 2@2=b");
 }
 
 TEST_CASE("a log that is already open is refused as in use", "[log_store]") {
   const auto disk = crash_test_env::make();
-  const auto first = opened(*disk);
+  const auto first = open_log(*disk);
   const auto second = log_store::open(on(*disk, "/log"));
   REQUIRE_FALSE(second.ok());
   CHECK(second.problem().detail.find("in use") != std::string::npos);
@@ -122,7 +116,7 @@ TEST_CASE("a log that is already open is refused as in use", "[log_store]") {
 
 TEST_CASE("a group that was never written is empty", "[log_store]") {
   const auto disk = crash_test_env::make();
-  const auto found = opened(*disk)->load(9);
+  const auto found = open_log(*disk)->load(9);
   CHECK(text_of(found) == "0@0:");
   CHECK(found.hard == hard_state{});
 }
@@ -130,14 +124,14 @@ TEST_CASE("a group that was never written is empty", "[log_store]") {
 TEST_CASE("entries and hard state of several groups survive a power loss", "[log_store]") {
   for (std::uint64_t seed = 0; seed < 20; ++seed) {
     const auto disk = crash_test_env::make();
-    const auto store = opened(*disk);
+    const auto store = open_log(*disk);
     auto first = entries(1, 1, {entry(1, 1, "a"), {.index = 2, .term = 2, .type = 7}});
     first.hard = hard_state{2, 1, 1};
     const log_append appends[] = {first, entries(0xffff, 1, {entry(1, 5, "z")}),
                                   entries(1, 2, {entry(3, 2, "c")})};
     store->append(appends);
     const auto next_disk = disk->after_crash(seed);
-    const auto next = opened(*next_disk);
+    const auto next = open_log(*next_disk);
     CHECK(text_of(next->load(0xffff)) == "0@0: 1@5=z");
     const auto log = next->load(1);
     CHECK(text_of(log) == "0@0: 1@1=a 2@2= 3@2=c");
@@ -149,13 +143,13 @@ TEST_CASE("entries and hard state of several groups survive a power loss", "[log
 TEST_CASE("appended entries replace all stored ones from their first index on", "[log_store]") {
   const auto disk = crash_test_env::make();
   {
-    const auto store = opened(*disk);
+    const auto store = open_log(*disk);
     append(*store, entries(1, 1, {entry(1, 1, "a"), entry(2, 1, "b"), entry(3, 1, "c")}));
     append(*store, entries(2, 1, {entry(1, 1, "other")}));
     append(*store, entries(1, 2, {entry(2, 2, "B")}));
     CHECK(text_of(store->load(1)) == "0@0: 1@1=a 2@2=B");
   }
-  const auto again = opened(*disk);
+  const auto again = open_log(*disk);
   CHECK(text_of(again->load(1)) == "0@0: 1@1=a 2@2=B");
   append(*again, entries(1, 3, {entry(1, 3, "A")}));
   CHECK(text_of(again->load(1)) == "0@0: 1@3=A");
@@ -165,13 +159,13 @@ TEST_CASE("appended entries replace all stored ones from their first index on", 
 TEST_CASE("compaction deletes entries up to its index and stores that index", "[log_store]") {
   const auto disk = crash_test_env::make();
   {
-    const auto store = opened(*disk);
+    const auto store = open_log(*disk);
     append(*store, entries(1, 1, {entry(1, 1, "a"), entry(2, 1, "b"), entry(3, 2, "c")}));
     append(*store, compaction(1, 2, 1));
     append(*store, compaction(1, 1, 1));
     CHECK(text_of(store->load(1)) == "2@1: 3@2=c");
   }
-  const auto again = opened(*disk);
+  const auto again = open_log(*disk);
   CHECK(text_of(again->load(1)) == "2@1: 3@2=c");
   append(*again, entries(1, 2, {entry(4, 2, "d")}));
   CHECK(text_of(again->load(1)) == "2@1: 3@2=c 4@2=d");
@@ -181,18 +175,18 @@ TEST_CASE("compaction beyond the last entry leaves an empty log that continues t
           "[log_store]") {
   const auto disk = crash_test_env::make();
   {
-    const auto store = opened(*disk);
+    const auto store = open_log(*disk);
     append(*store, entries(1, 1, {entry(1, 1, "a")}));
     auto both = compaction(1, 10, 4);
     both.entries = {entry(11, 5, "k")};
     append(*store, both);
   }
-  CHECK(text_of(opened(*disk)->load(1)) == "10@4: 11@5=k");
+  CHECK(text_of(open_log(*disk)->load(1)) == "10@4: 11@5=k");
 }
 
 TEST_CASE("only entries, terms and votes need a sync", "[log_store]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_log(*disk);
   append(*store, entries(1, 1, {entry(1, 1, "a"), entry(2, 1, "b")}));
   const auto synced = disk->syncs();
   append(*store, compaction(1, 1, 1));
@@ -210,8 +204,8 @@ TEST_CASE("only entries, terms and votes need a sync", "[log_store]") {
 
 TEST_CASE("a log that was never reset has no member id", "[log_store]") {
   const auto disk = crash_test_env::make();
-  append(*opened(*disk), entries(1, 1, {entry(1, 1, "a")}));
-  const auto found = opened(*disk)->load(1);
+  append(*open_log(*disk), entries(1, 1, {entry(1, 1, "a")}));
+  const auto found = open_log(*disk)->load(1);
   CHECK(found.member == 0);
   CHECK(found.retired_up_to == 0);
 }
@@ -220,7 +214,7 @@ TEST_CASE("a reset log continues after its compaction index and survives a power
           "[log_store]") {
   for (std::uint64_t seed = 0; seed < 20; ++seed) {
     const auto disk = crash_test_env::make();
-    const auto store = opened(*disk);
+    const auto store = open_log(*disk);
     auto old = entries(1, 1, {entry(1, 1, "a"), entry(2, 1, "b"), entry(3, 1, "c")});
     old.hard = hard_state{1, 1, 3};
     const log_append appends[] = {old, entries(2, 1, {entry(1, 1, "other")})};
@@ -233,7 +227,7 @@ TEST_CASE("a reset log continues after its compaction index and survives a power
                              .hard = {6, 0, 2}}));
     CHECK(disk->syncs() == synced + 1);
     const auto next_disk = disk->after_crash(seed);
-    const auto next = opened(*next_disk);
+    const auto next = open_log(*next_disk);
     const auto found = next->load(1);
     CHECK(text_of(found) == "2@4:");
     CHECK(found.member == 7);
@@ -248,7 +242,7 @@ TEST_CASE("a reset log continues after its compaction index and survives a power
 TEST_CASE("entries appended together with a reset follow it", "[log_store]") {
   const auto disk = crash_test_env::make();
   {
-    const auto store = opened(*disk);
+    const auto store = open_log(*disk);
     append(*store, entries(1, 1, {entry(1, 1, "a"), entry(2, 1, "b")}));
     auto append_after_reset =
         reset(1, {.member = 7, .compacted_index = 10, .compacted_term = 3, .hard = {3, 0, 12}});
@@ -257,7 +251,7 @@ TEST_CASE("entries appended together with a reset follow it", "[log_store]") {
     append(*store, append_after_reset);
     CHECK(text_of(store->load(1)) == "10@3: 11@3=k 12@3=l");
   }
-  const auto found = opened(*disk)->load(1);
+  const auto found = open_log(*disk)->load(1);
   CHECK(text_of(found) == "10@3: 11@3=k 12@3=l");
   CHECK(found.hard == hard_state{4, 7, 12});
 }
@@ -265,13 +259,13 @@ TEST_CASE("entries appended together with a reset follow it", "[log_store]") {
 TEST_CASE("a removed group is not reported as damaged", "[log_store]") {
   const auto disk = crash_test_env::make();
   {
-    const auto store = opened(*disk);
+    const auto store = open_log(*disk);
     auto old = entries(1, 1, {entry(1, 1, "a"), entry(2, 1, "b")});
     old.hard = hard_state{1, 1, 2};
     append(*store, old);
     append(*store, reset(1, {.member = 0, .retired_up_to = 9, .hard = {1, 1, 2}}));
   }
-  const auto again = opened(*disk);
+  const auto again = open_log(*disk);
   const auto found = again->load(1);
   CHECK(text_of(found) == "0@0:");
   CHECK(found.member == 0);
@@ -283,7 +277,7 @@ TEST_CASE("a removed group is not reported as damaged", "[log_store]") {
 
 TEST_CASE("a log can be reset to an earlier index and compacted again", "[log_store]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_log(*disk);
   append(*store, entries(1, 1, {entry(1, 1, "a"), entry(2, 1, "b"), entry(3, 1, "c")}));
   append(*store, compaction(1, 3, 1));
   append(*store, reset(1, {.member = 7}));

@@ -9,17 +9,9 @@
 using namespace resalehub;
 using namespace resalehub::samples;
 
-namespace {
-
-std::unique_ptr<log_store> opened(crash_test_env& disk) {
-  return std::move(log_store::open(on(disk, "/log"))).value();
-}
-
-}  // namespace
-
 TEST_CASE("an inline writer drops queued writes at its end", "[log_writer]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_log(*disk);
   int calls = 0;
   auto writer = make_inline_log_writer(*store, [&](auto) { ++calls; });
   writer->submit(entries(1, 1, {entry(1, 1, "a")}));
@@ -31,7 +23,7 @@ TEST_CASE("an inline writer drops queued writes at its end", "[log_writer]") {
 TEST_CASE("an inline writer writes everything queued with one sync and one callback",
           "[log_writer]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_log(*disk);
   std::vector<std::vector<durable_append>> calls;
   const auto writer = make_inline_log_writer(
       *store, [&](std::vector<durable_append> appends) { calls.push_back(std::move(appends)); });
@@ -60,7 +52,7 @@ TEST_CASE("an inline writer writes everything queued with one sync and one callb
 
 TEST_CASE("a compaction alone is written without a callback", "[log_writer]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_log(*disk);
   int calls = 0;
   const auto writer = make_inline_log_writer(*store, [&](auto) { ++calls; });
   writer->submit(entries(1, 1, {entry(1, 1, "a")}));
@@ -73,7 +65,7 @@ TEST_CASE("a compaction alone is written without a callback", "[log_writer]") {
 
 TEST_CASE("a callback of an inline writer can submit the next append", "[log_writer]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_log(*disk);
   std::unique_ptr<inline_log_writer> writer;
   writer = make_inline_log_writer(*store, [&](std::vector<durable_append> appends) {
     if (appends[0].ready == 1) writer->submit(entries(1, 2, {entry(2, 1, "b")}));
@@ -89,7 +81,7 @@ TEST_CASE("concurrent appends become durable once, in the order of their group",
   constexpr int groups = 4;
   constexpr std::uint64_t each = 300;
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_log(*disk);
   std::map<group_number, std::uint64_t> last;
   bool in_order = true;
   auto writer = make_log_writer(*store, [&](std::vector<durable_append> appends) {

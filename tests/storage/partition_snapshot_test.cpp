@@ -10,21 +10,12 @@ namespace {
 
 constexpr keys::partition_number moved = 3;
 
-std::unique_ptr<state_store> opened(crash_test_env& disk) {
-  return std::move(state_store::open(on(disk, "/state"))).value();
-}
-
-void apply(state_store& store, committed_entries entries) {
-  const committed_entries round[] = {std::move(entries)};
-  store.apply(round);
-}
-
 /// Restarts the store on the disk that a crash left.
 void restart(std::unique_ptr<state_store>& store, std::unique_ptr<crash_test_env>& disk,
              std::unique_ptr<crash_test_env> next) {
   store.reset();
   disk = std::move(next);
-  store = opened(*disk);
+  store = open_state(*disk);
 }
 
 std::string key(keys::partition_number partition, std::string_view name) {
@@ -71,7 +62,7 @@ class random_log {
 
 TEST_CASE("an empty partition is sent as an empty range of each family", "[partition_snapshot]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_state(*disk);
   apply(*store, {moved, 4, 2, {}, "members"});
   const auto all = chunks(*store, 100);
   REQUIRE(all.size() == family_count);
@@ -90,7 +81,7 @@ TEST_CASE("an empty partition is sent as an empty range of each family", "[parti
 TEST_CASE("snapshot chunks have about the configured size and adjacent ranges",
           "[partition_snapshot]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_state(*disk);
   write_list list;
   for (char name = 'a'; name <= 'z'; ++name)
     list.put(family::rows, key(moved, {&name, 1}), std::string(50, 'v'));
@@ -114,9 +105,9 @@ TEST_CASE("snapshot chunks have about the configured size and adjacent ranges",
 
 TEST_CASE("a snapshot is consistent despite concurrent writes", "[partition_snapshot]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_state(*disk);
   const auto other_disk = crash_test_env::make();
-  const auto other = opened(*other_disk);
+  const auto other = open_state(*other_disk);
   auto first = committed(moved, 1, put(family::queue, key(moved, "a"), "old"));
   first.members = "first";
   apply(*store, std::move(first));
@@ -137,13 +128,13 @@ TEST_CASE("a snapshot is consistent despite concurrent writes", "[partition_snap
 TEST_CASE("a partition is incomplete from the first snapshot chunk to the last",
           "[partition_snapshot]") {
   const auto source_disk = crash_test_env::make();
-  const auto source = opened(*source_disk);
+  const auto source = open_state(*source_disk);
   auto entries = committed(moved, 9, put(family::records, key(moved, "a"), "new"));
   entries.members = "new members";
   apply(*source, std::move(entries));
 
   auto disk = crash_test_env::make();
-  auto store = opened(*disk);
+  auto store = open_state(*disk);
   write_list stale;
   for (int i = 0; i < family_count; ++i) {
     stale.put(static_cast<family>(i), key(moved, ""), "stale");
@@ -169,17 +160,17 @@ TEST_CASE("a partition is incomplete from the first snapshot chunk to the last",
     CHECK(contents(*store, moved) == contents(*source, moved));
     CHECK(contents(*store, moved + 1)[0] == row_list{{key(moved + 1, "other"), "kept"}});
     store.reset();
-    store = opened(*disk);
+    store = open_state(*disk);
   }
 }
 
 TEST_CASE("the incomplete mark is removed when the log reaches the snapshot's entry",
           "[partition_snapshot]") {
   const auto source_disk = crash_test_env::make();
-  const auto source = opened(*source_disk);
+  const auto source = open_state(*source_disk);
   apply(*source, committed(moved, 5, put(family::records, key(moved, "a"), "5")));
   auto disk = crash_test_env::make();
-  auto store = opened(*disk);
+  auto store = open_state(*disk);
   apply(*store, committed(moved, 2, {}));
   store->install_chunk(chunks(*source, 1)[0]);
   for (std::uint64_t index = 3; index <= 5; ++index) {
@@ -199,7 +190,7 @@ TEST_CASE("a partially dropped partition keeps its applied index", "[partition_s
   int partial_drops = 0;
   for (int nth = 1; nth < 100 && partial_drops < 100; ++nth) {
     auto disk = crash_test_env::make();
-    auto store = opened(*disk);
+    auto store = open_state(*disk);
     write_list list;
     for (int i = 0; i < 5000; ++i) list.put(family::rows, key(moved, std::to_string(i)), "v");
     list.put(family::queue, key(moved, "k"), "v");
@@ -231,7 +222,7 @@ TEST_CASE("a partially dropped partition keeps its applied index", "[partition_s
 
 TEST_CASE("dropping a partition deletes its rows and no others", "[partition_snapshot]") {
   const auto disk = crash_test_env::make();
-  auto store = opened(*disk);
+  auto store = open_state(*disk);
   for (const auto partition : {moved - 1, moved + 0, moved + 1}) {
     const auto number = static_cast<keys::partition_number>(partition);
     write_list list;
@@ -252,7 +243,7 @@ TEST_CASE("dropping a partition deletes its rows and no others", "[partition_sna
       for (const auto& found : contents(*store, number)) CHECK(found.size() == 1);
     }
     store.reset();
-    store = opened(*disk);
+    store = open_state(*disk);
   }
   apply(*store, committed(moved, 1, put(family::records, key(moved, "k"), "again")));
   CHECK(store->get(family::records, key(moved, "k")) == "again");
@@ -265,9 +256,9 @@ TEST_CASE("an interrupted snapshot followed by the log gives the source's state"
     std::mt19937_64 draw(seed);
     const random_log log(draw, 60);
     const auto source_disk = crash_test_env::make();
-    const auto source = opened(*source_disk);
+    const auto source = open_state(*source_disk);
     auto disk = crash_test_env::make();
-    auto store = opened(*disk);
+    auto store = open_state(*disk);
 
     const auto older = draw() % 30;
     const auto newer = older + 1 + draw() % 20;

@@ -14,17 +14,6 @@ using namespace resalehub::samples;
 
 namespace {
 
-std::unique_ptr<state_store> opened(crash_test_env& disk) {
-  auto store = state_store::open(on(disk, "/state"));
-  REQUIRE(store.ok());
-  return std::move(store).value();
-}
-
-void apply(state_store& store, committed_entries entries) {
-  const committed_entries round[] = {std::move(entries)};
-  store.apply(round);
-}
-
 /// Stops flushes while it exists, so that the latest writes are in the write-ahead files only.
 class flush_blocker {
  public:
@@ -63,7 +52,7 @@ write_list numbered_row(std::uint64_t index) {
 
 TEST_CASE("a state store that is already open is refused as in use", "[state_store]") {
   const auto disk = crash_test_env::make();
-  const auto first = opened(*disk);
+  const auto first = open_state(*disk);
   const auto second = state_store::open(on(*disk, "/state"));
   REQUIRE_FALSE(second.ok());
   CHECK(second.problem().detail.find("in use") != std::string::npos);
@@ -71,7 +60,7 @@ TEST_CASE("a state store that is already open is refused as in use", "[state_sto
 
 TEST_CASE("a missing key is not found", "[state_store]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_state(*disk);
   CHECK_FALSE(store->get(family::records, "k"));
   CHECK(rows(*store, {family::rows, "", ""}).empty());
   CHECK(store->applied(3).index == 0);
@@ -79,7 +68,7 @@ TEST_CASE("a missing key is not found", "[state_store]") {
 
 TEST_CASE("effects and the applied index are written atomically", "[state_store]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_state(*disk);
   apply(*store, {5, 7, 2, {shared(put(family::records, "k", "v").take())}});
   CHECK(store->get(family::records, "k") == "v");
   CHECK_FALSE(store->get(family::events, "k"));
@@ -90,7 +79,7 @@ TEST_CASE("effects and the applied index are written atomically", "[state_store]
 
 TEST_CASE("write lists of several partitions are applied in their order", "[state_store]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_state(*disk);
   auto erased = put(family::rows, "b", "old");
   erased.erase_range(family::rows, "a", "c");
   erased.put(family::rows, "b", "new");
@@ -108,7 +97,7 @@ TEST_CASE("write lists of several partitions are applied in their order", "[stat
 
 TEST_CASE("an erased row is gone", "[state_store]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_state(*disk);
   apply(*store, committed(1, 1, put(family::requests, "k", "v")));
   write_list list;
   list.erase(family::requests, "k");
@@ -118,7 +107,7 @@ TEST_CASE("an erased row is gone", "[state_store]") {
 
 TEST_CASE("a scan respects its bounds in both directions and stops on request", "[state_store]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_state(*disk);
   write_list list;
   for (const char* key : {"a", "b", "c", "d"}) list.put(family::rows, key, key);
   apply(*store, committed(1, 1, std::move(list)));
@@ -145,7 +134,7 @@ TEST_CASE("a scan respects its bounds in both directions and stops on request", 
 
 TEST_CASE("a scan reads a consistent snapshot despite concurrent writes", "[state_store]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_state(*disk);
   apply(*store, committed(1, 1, put(family::rows, "a", "1")));
   row_list found;
   store->scan({family::rows, "", ""}, [&](auto key, auto value) {
@@ -159,12 +148,12 @@ TEST_CASE("a scan reads a consistent snapshot despite concurrent writes", "[stat
 TEST_CASE("synced writes and their applied index survive a power loss", "[state_store]") {
   for (std::uint64_t seed = 0; seed < 20; ++seed) {
     const auto disk = crash_test_env::make();
-    const auto store = opened(*disk);
+    const auto store = open_state(*disk);
     apply(*store, committed(1, 1, put(family::records, "a", "1")));
     store->sync();
     apply(*store, committed(1, 2, put(family::records, "b", "2")));
     const auto next_disk = disk->after_crash(seed);
-    const auto next = opened(*next_disk);
+    const auto next = open_state(*next_disk);
     CHECK(next->get(family::records, "a") == "1");
     REQUIRE((next->applied(1).index == 1 || next->applied(1).index == 2));
     CHECK(next->get(family::records, "b").has_value() == (next->applied(1).index == 2));
@@ -173,17 +162,17 @@ TEST_CASE("synced writes and their applied index survive a power loss", "[state_
 
 TEST_CASE("a killed process loses no applied write", "[state_store]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_state(*disk);
   apply(*store, committed(1, 1, put(family::records, "a", "1")));
   const auto next_disk = disk->after_kill();
-  const auto next = opened(*next_disk);
+  const auto next = open_state(*next_disk);
   CHECK(next->applied(1).index == 1);
   CHECK(next->get(family::records, "a") == "1");
 }
 
 TEST_CASE("applied indexes are read atomically during writes", "[state_store]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_state(*disk);
   std::atomic<bool> torn = false;
   std::atomic<std::uint64_t> seen = 0;
   constexpr std::uint64_t rounds = 5000;
@@ -201,7 +190,7 @@ TEST_CASE("applied indexes are read atomically during writes", "[state_store]") 
 
 TEST_CASE("a write-ahead file is started only after the previous one is synced", "[state_store]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_state(*disk);
   const flush_blocker blocker(*disk);
   std::uint64_t index = 0;
   while (write_ahead_files(*disk).size() < 2 && index < 100) {
@@ -211,7 +200,7 @@ TEST_CASE("a write-ahead file is started only after the previous one is synced",
   REQUIRE(write_ahead_files(*disk).size() == 2);
   for (std::uint64_t seed = 0; seed < 20; ++seed) {
     const auto next_disk = disk->after_crash(seed);
-    const auto next = opened(*next_disk);
+    const auto next = open_state(*next_disk);
     CHECK(next->applied(1).index >= index - 1);
     check_prefix(*next);
   }
@@ -219,7 +208,7 @@ TEST_CASE("a write-ahead file is started only after the previous one is synced",
 
 TEST_CASE("data after a corrupt write-ahead record is not recovered", "[state_store]") {
   const auto disk = crash_test_env::make();
-  const auto store = opened(*disk);
+  const auto store = open_state(*disk);
   for (std::uint64_t index = 1; index <= 6; ++index)
     apply(*store, committed(1, index, numbered_row(index)));
   const auto next_disk = disk->after_kill();
@@ -228,7 +217,7 @@ TEST_CASE("data after a corrupt write-ahead record is not recovered", "[state_st
   REQUIRE(rocksdb::ReadFileToString(next_disk->env(), path, &bytes).ok());
   bytes[15'000] ^= 1;
   REQUIRE(rocksdb::WriteStringToFile(next_disk->env(), bytes, path, true).ok());
-  const auto next = opened(*next_disk);
+  const auto next = open_state(*next_disk);
   CHECK(next->applied(1).index == 1);
   check_prefix(*next);
 }

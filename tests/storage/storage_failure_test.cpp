@@ -94,23 +94,6 @@ void apply_with(failure which) {
   applier.reset();
 }
 
-struct ended_node {
-  std::string sentence;
-};
-
-/// While it exists, a storage failure throws `ended_node` instead of ending the process.
-class storage_failures_throw {
- public:
-  storage_failures_throw()
-      : before_(
-            set_storage_failure_handler([](const auto& sentence) { throw ended_node{sentence}; })) {
-  }
-  ~storage_failures_throw() { set_storage_failure_handler(std::move(before_)); }
-
- private:
-  storage_failure_handler before_;
-};
-
 /// Returns the sentence of the storage failure.
 std::string failure_of(const std::function<void()>& work) {
   try {

@@ -10,6 +10,7 @@
 
 #include "storage/log_store.hpp"
 #include "storage/state_store.hpp"
+#include "storage/storage_failure.hpp"
 #include "tests/support/crash_test_env.hpp"
 
 namespace resalehub::samples {
@@ -91,5 +92,37 @@ inline write_list random_writes(std::mt19937_64& draw, keys::partition_number pa
   }
   return list;
 }
+
+constexpr auto driven = crash_test_env::background::driven;
+
+inline std::unique_ptr<log_store> open_log(crash_test_env& disk) {
+  return std::move(log_store::open(on(disk, "/log"))).value();
+}
+
+inline std::unique_ptr<state_store> open_state(crash_test_env& disk) {
+  return std::move(state_store::open(on(disk, "/state"))).value();
+}
+
+inline void apply(state_store& store, committed_entries entries) {
+  const committed_entries round[] = {std::move(entries)};
+  store.apply(round);
+}
+
+struct ended_node {
+  std::string sentence;
+};
+
+/// While it exists, a storage failure throws `ended_node` instead of ending the process.
+class storage_failures_throw {
+ public:
+  storage_failures_throw()
+      : before_(
+            set_storage_failure_handler([](const auto& sentence) { throw ended_node{sentence}; })) {
+  }
+  ~storage_failures_throw() { set_storage_failure_handler(std::move(before_)); }
+
+ private:
+  storage_failure_handler before_;
+};
 
 }  // namespace resalehub::samples

@@ -76,9 +76,8 @@ struct member {
     disk.compacted_index = applied_index;
     disk.compacted_term = options.applied_term;
     disk.entries.clear();
-    disk.hard =
-        hard_state_after_snapshot(disk.hard,
-                                  {.index = applied_index, .term = options.applied_term});
+    disk.hard = hard_state_after_snapshot(disk.hard,
+                                          {.index = applied_index, .term = options.applied_term});
   }
 
   bool compact_log(std::uint64_t index) {

@@ -14,14 +14,14 @@ const entity_kind* tallies(kind_prefix prefix) {
   return prefix == tally::kind().prefix ? &tally::kind() : nullptr;
 }
 
-const tally::tally_id one{0, derive_ulid("tally", "1")};
+const tally::tally_id inspected_tally{0, derive_ulid("tally", "1")};
 
 struct inspection_fixture : simulated_node {
   inspection_fixture() : simulated_node(tallies) { start(); }
 
   void send(const tally::command& c) {
     request_envelope request;
-    request.to = one;
+    request.to = inspected_tally;
     request.body = tally::packed_command(c);
     auto outcome = response_to(std::move(request));
     REQUIRE(outcome);
@@ -29,7 +29,7 @@ struct inspection_fixture : simulated_node {
   }
   result<answer> send_inspection(std::string body) {
     request_envelope request;
-    request.to = one;
+    request.to = inspected_tally;
     request.mode = request_mode::inspect;
     request.body = std::move(body);
     auto outcome = response_to(std::move(request));
@@ -65,7 +65,7 @@ TEST_CASE("inspection shows an entity's state and timers without changing it") {
   node.send(tally::start_alarm{due});
   for (int times = 0; times < 2; ++times) {
     const auto seen = node.inspect();
-    CHECK(seen.id == static_cast<entity_id>(one));
+    CHECK(seen.id == static_cast<entity_id>(inspected_tally));
     CHECK(seen.kind == "tally");
     CHECK(seen.version == 2);
     CHECK(seen.state.text.starts_with(R"({"total":5,)"));

@@ -12,7 +12,8 @@ bool contains(const std::string& text, const std::string& part) {
   return text.find(part) != std::string::npos;
 }
 
-const request_parts browser{.fields = {{"accept", "text/html,*/*;q=0.8"}, {"host", "shop.test"}}};
+const request_parts as_browser{
+    .fields = {{"accept", "text/html,*/*;q=0.8"}, {"host", "shop.test"}}};
 
 /// Returns the path of the script that index.html loads.
 std::string script_path() {
@@ -27,15 +28,15 @@ TEST_CASE("a browser gets the shop at every address of a page, with a security p
   gateway_fixture api;
   for (const auto* path : {"/", "/cart", "/messages/room_1", "/no/such/page"}) {
     CAPTURE(path);
-    const auto page = api.call("GET", path, browser);
+    const auto page = api.call("GET", path, as_browser);
     CHECK(page.status == 200);
     CHECK(contains(page.text, "<!doctype html>"));
     CHECK(contains(page.fields.at("Content-Security-Policy"), "frame-ancestors 'none'"));
     CHECK(page.fields.at("Cache-Control") == "no-cache");
   }
-  CHECK(api.call("GET", "/v1/nothing", browser).code() == "not_found");
+  CHECK(api.call("GET", "/v1/nothing", as_browser).code() == "not_found");
   CHECK(api.call("GET", "/cart").code() == "not_found");  // a program that mistypes an address
-  CHECK(api.call("POST", "/cart", browser).code() == "not_found");
+  CHECK(api.call("POST", "/cart", as_browser).code() == "not_found");
 }
 
 TEST_CASE("files with a hash in their name are cached for a year, and compressed if possible") {
@@ -62,17 +63,17 @@ TEST_CASE("the page of a listing describes it for messengers and search engines"
   api.call(
       "PATCH", "/v1" + path,
       {.token = anna.token, .body = {{"title", "Lamp \"Mond\" <1>"}, {"description", "a & b"}}});
-  const auto page = api.call("GET", path, browser);
+  const auto page = api.call("GET", path, as_browser);
   CHECK(page.status == 200);
   CHECK(contains(page.text, "<title>Lamp &quot;Mond&quot; &lt;1&gt; · 45.00 EUR</title>"));
   CHECK(contains(page.text, "<meta name=\"description\" content=\"a &amp; b\">"));
   CHECK(contains(page.text, "content=\"http://shop.test" + path + "\""));
-  CHECK(api.call("GET", "/listings/lst_00000000000000000000000000000", browser).status == 404);
-  CHECK(api.call("GET", "/listings/x", browser).status == 404);
+  CHECK(api.call("GET", "/listings/lst_00000000000000000000000000000", as_browser).status == 404);
+  CHECK(api.call("GET", "/listings/x", as_browser).status == 404);
 
-  CHECK(contains(api.call("GET", "/sitemap.xml", browser).text,
+  CHECK(contains(api.call("GET", "/sitemap.xml", as_browser).text,
                  "<loc>http://shop.test" + path + "</loc>"));
-  CHECK(contains(api.call("GET", "/robots.txt", browser).text,
+  CHECK(contains(api.call("GET", "/robots.txt", as_browser).text,
                  "Sitemap: http://shop.test/sitemap.xml"));
 }
 

@@ -6,7 +6,7 @@ namespace resalehub {
 namespace {
 
 const std::string host = "Host: shop.test\r\n";
-std::string get(const std::string& target, const std::string& fields = "") {
+std::string get_request(const std::string& target, const std::string& fields = "") {
   return "GET " + target + " HTTP/1.1\r\n" + host + fields + "\r\n";
 }
 std::string post(const std::string& fields, const std::string& body) {
@@ -31,7 +31,7 @@ TEST_CASE("after a framing error no further request is handled") {
   http_server_fixture world;
   raw_client client(world.port);
   client.send(post("Content-Length: 5\r\nTransfer-Encoding: chunked\r\n", "0\r\n\r\n") +
-              get("/now"));
+              get_request("/now"));
   auto responses = client.read_to_end();
   CHECK(status_of(responses) == 400);
   CHECK(contains(responses, "\"code\":\"ambiguous_framing\""));
@@ -44,7 +44,7 @@ TEST_CASE("after a framing error no further request is handled") {
 TEST_CASE("an error that is not about framing keeps the connection open") {
   http_server_fixture world;
   raw_client client(world.port);
-  client.send("BREW / HTTP/1.1\r\n" + host + "\r\n" + get("/now?a"));
+  client.send("BREW / HTTP/1.1\r\n" + host + "\r\n" + get_request("/now?a"));
   CHECK(status_of(client.read_response()) == 501);
   CHECK(contains(client.read_response(), "now a"));
 }
@@ -103,7 +103,7 @@ TEST_CASE("a client that is still sending can read the error response") {
 TEST_CASE("a slowly sent head is refused after ten seconds") {
   http_server_fixture world;
   raw_client client(world.port);
-  client.send(get("/now") + "GET / HT");
+  client.send(get_request("/now") + "GET / HT");
   client.read_response();
   auto response = response_after(world, client, seconds(11));
   CHECK(status_of(response) == 408);
@@ -124,7 +124,7 @@ TEST_CASE("a slowly sent body is refused by its rate") {
 TEST_CASE("an idle connection is closed without a response") {
   http_server_fixture world;
   raw_client client(world.port);
-  client.send(get("/now"));
+  client.send(get_request("/now"));
   client.read_response();
   CHECK(response_after(world, client, seconds(31)).empty());
 }
@@ -132,7 +132,7 @@ TEST_CASE("an idle connection is closed without a response") {
 TEST_CASE("a client that does not read is disconnected after ten seconds") {
   http_server_fixture world;
   raw_client client(world.port);
-  client.send(get("/big"));
+  client.send(get_request("/big"));
   client.read_bytes(10);  // the rest does not fit into the socket buffers
   world.clock.advance(seconds(11));
   while (world.server.metrics().write_timeouts == 0) std::this_thread::yield();
@@ -145,12 +145,12 @@ TEST_CASE("a connection over the limit gets an error response") {
   SECTION("per address") { limits.connections_per_address = 2; }
   http_server_fixture world(limits);
   raw_client first(world.port), second(world.port);
-  first.send(get("/now"));
+  first.send(get_request("/now"));
   first.read_response();
-  second.send(get("/now"));
+  second.send(get_request("/now"));
   second.read_response();
   raw_client third(world.port);
-  third.try_send(get("/now"));
+  third.try_send(get_request("/now"));
   auto response = third.read_to_end();
   CHECK(status_of(response) == 503);
   CHECK(contains(response, "overloaded"));
@@ -161,7 +161,7 @@ TEST_CASE("a connection over the limit gets an error response") {
   int status = 503;
   while (status == 503) {
     raw_client again(world.port);
-    again.try_send(get("/now", "Connection: close\r\n"));
+    again.try_send(get_request("/now", "Connection: close\r\n"));
     status = status_of(again.read_to_end());
   }
   CHECK(status == 200);
@@ -172,12 +172,12 @@ TEST_CASE("connections above the rate limit wait; open ones are not affected") {
   limits.connections_per_second = 2;
   http_server_fixture world(limits);
   raw_client first(world.port), second(world.port), third(world.port);
-  first.send(get("/now"));
+  first.send(get_request("/now"));
   first.read_response();
-  second.send(get("/now"));
+  second.send(get_request("/now"));
   second.read_response();
-  third.send(get("/now"));
-  first.send(get("/now"));
+  third.send(get_request("/now"));
+  first.send(get_request("/now"));
   first.read_response();
   CHECK(world.server.metrics().accepted == 2);
   CHECK(status_of(third.read_response()) == 200);
@@ -188,7 +188,7 @@ TEST_CASE("connections above the rate limit wait; open ones are not affected") {
 TEST_CASE("every response has the required headers") {
   http_server_fixture world;
   raw_client client(world.port);
-  client.send(get("/now?x=1"));
+  client.send(get_request("/now?x=1"));
   auto response = client.read_response();
   CHECK(status_of(response) == 200);
   CHECK(contains(response, "\r\nDate: Sun, 06 Nov 1994 08:49:37 GMT\r\n"));
@@ -207,23 +207,23 @@ TEST_CASE("HEAD has no content, 204 no length, 401 a WWW-Authenticate header") {
   raw_client client(world.port);
   client.send("HEAD /now HTTP/1.1\r\n" + host + "\r\n");
   CHECK(contains(client.read_response(false), "\r\nContent-Length: 4\r\n"));
-  client.send(get("/nothing"));
+  client.send(get_request("/nothing"));
   CHECK_FALSE(contains(client.read_response(), "Content-Length"));
-  client.send(get("/secret"));
+  client.send(get_request("/secret"));
   CHECK(contains(client.read_response(), "\r\nWWW-Authenticate: Bearer\r\n"));
 }
 
 TEST_CASE("a response header cannot contain a line break") {
   http_server_fixture world;
   raw_client client(world.port);
-  client.send(get("/else"));
+  client.send(get_request("/else"));
   CHECK(contains(client.read_response(), "\r\nX-Bad: a  b\r\n"));
 }
 
 TEST_CASE("an exception of the application gives a 500 response") {
   http_server_fixture world;
   raw_client client(world.port);
-  client.send(get("/throw") + get("/now?after"));
+  client.send(get_request("/throw") + get_request("/now?after"));
   auto response = client.read_response();
   CHECK(status_of(response) == 500);
   CHECK(contains(response, "\"effect\":\"none\""));
@@ -266,7 +266,8 @@ TEST_CASE("500 pipelined requests are answered in order") {
   raw_client client(world.port);
   std::string requests;
   for (int i = 0; i < 500; ++i)
-    requests += i % 2 == 0 ? get("/now?" + std::to_string(i)) : get("/later" + std::to_string(i));
+    requests += i % 2 == 0 ? get_request("/now?" + std::to_string(i))
+                           : get_request("/later" + std::to_string(i));
   client.send(requests);
   for (int i = 0; i < 500; ++i) {
     auto response = client.read_response();
@@ -280,7 +281,8 @@ TEST_CASE("a connection serves a thousand requests, then closes") {
   limits.requests_per_connection = 3;
   http_server_fixture world(limits);
   raw_client client(world.port);
-  client.send(get("/now") + get("/now") + get("/now") + get("/now"));
+  client.send(get_request("/now") + get_request("/now") + get_request("/now") +
+              get_request("/now"));
   auto responses = client.read_to_end();
   CHECK(world.application.handled == 3);
   CHECK(responses.find("Connection: close") > responses.rfind("HTTP/1.1"));
@@ -289,7 +291,8 @@ TEST_CASE("a connection serves a thousand requests, then closes") {
 TEST_CASE("a peer that asks to close is answered and closed") {
   http_server_fixture world;
   raw_client client(world.port);
-  client.send(get("/now", "Connection: keep-alive\r\nConnection: close\r\n") + get("/now"));
+  client.send(get_request("/now", "Connection: keep-alive\r\nConnection: close\r\n") +
+              get_request("/now"));
   auto response = client.read_to_end();
   CHECK(contains(response, "\r\nConnection: close\r\n"));
   CHECK(world.application.handled == 1);
@@ -317,7 +320,7 @@ TEST_CASE("several loops share the connections") {
   http_server_fixture world(testing::standard_limits(), 3);
   std::vector<std::unique_ptr<raw_client>> clients;
   for (int i = 0; i < 9; ++i) clients.push_back(std::make_unique<raw_client>(world.port));
-  for (auto& client : clients) client->send(get("/now?a"));
+  for (auto& client : clients) client->send(get_request("/now?a"));
   for (auto& client : clients) CHECK(status_of(client->read_response()) == 200);
   clients.clear();
   CHECK(world.stop(milliseconds{1000}));
@@ -328,7 +331,7 @@ TEST_CASE("several loops share the connections") {
 TEST_CASE("a stop closes idle connections and accepts no more") {
   http_server_fixture world;
   raw_client client(world.port);
-  client.send(get("/now"));
+  client.send(get_request("/now"));
   client.read_response();
   CHECK(world.stop(milliseconds{1000}));
   CHECK(client.read_to_end().empty());

@@ -109,11 +109,11 @@ class tls_client {
   std::string buffer_;
 };
 
-std::string get(const std::string& target) {
+std::string https_get(const std::string& target) {
   return "GET " + target + " HTTP/1.1\r\nHost: shop.test\r\n\r\n";
 }
 
-const std::string handshake =
+const std::string upgrade_request =
     "GET /v1/ws?ticket=good HTTP/1.1\r\nHost: shop.test\r\nConnection: Upgrade\r\n"
     "Upgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"
     "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n";
@@ -141,7 +141,7 @@ TEST_CASE("a listener with an invalid certificate does not start") {
 TEST_CASE("HTTP on the TLS port and TLS on the HTTP port are closed within a second") {
   shop_keys keys;
   http_server_fixture secret(testing::standard_limits(), 1, keys.files());
-  for (const auto& bytes : {get("/now"), std::string("\x16\x03\x01"), std::string(64, 'x')}) {
+  for (const auto& bytes : {https_get("/now"), std::string("\x16\x03\x01"), std::string(64, 'x')}) {
     raw_client client(secret.port);
     client.send(bytes);
     if (bytes.size() < 8) client.finish_sending();
@@ -167,7 +167,7 @@ TEST_CASE("old TLS and other protocols are refused") {
     tls_client client(world.port, version);
     REQUIRE(client.connected());
     CHECK(SSL_version(client.session()) == version);
-    client.send(get("/now?a"));
+    client.send(https_get("/now?a"));
     CHECK(contains(client.read_response(), "now a"));
   }
 }
@@ -187,16 +187,16 @@ TEST_CASE("requests are served over TLS: pipelined, large, in one record or many
   http_server_fixture world(testing::standard_limits(), 1, keys.files());
   tls_client client(world.port);
   REQUIRE(client.connected());
-  client.send(get("/now?1") + get("/now?2") + get("/now?3"));
+  client.send(https_get("/now?1") + https_get("/now?2") + https_get("/now?3"));
   for (const auto* each : {"now 1", "now 2", "now 3"})
     CHECK(contains(client.read_response(), each));
   const std::string body(900'000, 'p');
   client.send("POST /echo HTTP/1.1\r\nHost: shop.test\r\nContent-Length: 900000\r\n\r\n" + body);
   CHECK(contains(client.read_response(), body));
-  const auto request = get("/now?slow");
+  const auto request = https_get("/now?slow");
   for (const char byte : request) client.send(std::string(1, byte));
   CHECK(contains(client.read_response(), "now slow"));
-  client.send(get("/big"));
+  client.send(https_get("/big"));
   CHECK(client.read_response().size() > 8'000'000);
   client.send("GET /now HTTP/1.1\r\nHost: shop.test\r\nConnection: close\r\n\r\n");
   CHECK(status_of(client.read_response()) == 200);
@@ -220,7 +220,7 @@ TEST_CASE("a WebSocket over TLS echoes, accepts early frames and closes cleanly"
   http_server_fixture world(testing::standard_limits(), 1, keys.files());
   tls_client client(world.port);
   REQUIRE(client.connected());
-  client.send(handshake + frame(0x81, "early"));
+  client.send(upgrade_request + frame(0x81, "early"));
   CHECK(status_of(client.read_response()) == 101);
   CHECK(client.read_bytes(7).substr(2) == "early");
   std::string many;
@@ -249,7 +249,7 @@ TEST_CASE("a renewed certificate is used for new connections without a restart")
   keys.put("second");
   world.server.reload();
   CHECK(comes([&] { return tls_client(world.port).certified() == "second"; }));
-  before.send(get("/now?still"));
+  before.send(https_get("/now?still"));
   CHECK(contains(before.read_response(), "now still"));
 }
 
@@ -259,9 +259,9 @@ TEST_CASE("a stop closes TLS connections in every state") {
   raw_client silent(world.port);
   tls_client idle(world.port);
   tls_client live(world.port);
-  live.send(handshake);
+  live.send(upgrade_request);
   CHECK(status_of(live.read_response()) == 101);
-  idle.send(get("/now"));
+  idle.send(https_get("/now"));
   idle.read_response();
   CHECK(world.stop(milliseconds{3000}));
   CHECK(silent.read_to_end().empty());

@@ -46,7 +46,7 @@ struct websocket_fixture : http_server_fixture {
 std::string text(std::string_view payload) { return frame(0x81, payload); }
 constexpr int text_first = 0x81;
 
-std::string close_frame(int code) {
+std::string close_with_code(int code) {
   return frame(0x88, std::string{static_cast<char>(code >> 8), static_cast<char>(code)});
 }
 
@@ -160,11 +160,11 @@ TEST_CASE("a protocol violation closes the connection with its code") {
                              9)) == 1002);
   }
   SECTION("close payload of 1 byte") { CHECK(closes(frame(0x88, "x")) == 1002); }
-  SECTION("code 1005") { CHECK(closes(close_frame(1005)) == 1002); }
-  SECTION("code 2999") { CHECK(closes(close_frame(2999)) == 1002); }
+  SECTION("code 1005") { CHECK(closes(close_with_code(1005)) == 1002); }
+  SECTION("code 2999") { CHECK(closes(close_with_code(2999)) == 1002); }
   SECTION("bad reason") { CHECK(closes(frame(0x88, "\x03\xE8\xFF")) == 1007); }
-  SECTION("code 5000") { CHECK(closes(close_frame(5000)) == 1002); }
-  SECTION("code 65535") { CHECK(closes(close_frame(65535)) == 1002); }
+  SECTION("code 5000") { CHECK(closes(close_with_code(5000)) == 1002); }
+  SECTION("code 65535") { CHECK(closes(close_with_code(65535)) == 1002); }
   SECTION("2,000 empty fragments") {
     std::string bytes = frame(0x01, "");
     for (int i = 0; i < 2000; ++i) bytes += frame(0x00, "");
@@ -199,7 +199,7 @@ TEST_CASE("messages are echoed in order, fragments are joined, pings are answere
   CHECK(world.client.read_frame().second == "a");
   std::vector<std::string> next{world.client.read_frame().second, world.client.read_frame().second};
   CHECK(next == std::vector<std::string>{"ping", "bc"});
-  world.client.send(close_frame(1000));
+  world.client.send(close_with_code(1000));
 }
 
 TEST_CASE("frames may arrive byte by byte") {
@@ -211,7 +211,7 @@ TEST_CASE("frames may arrive byte by byte") {
 
 TEST_CASE("a close is answered with the same code, and the session ends") {
   websocket_fixture world;
-  world.client.send(close_frame(3001));
+  world.client.send(close_with_code(3001));
   CHECK(world.client.read_close_code() == 3001);
   world.client.finish_sending();
   CHECK(world.client.read_to_end().empty());
@@ -222,7 +222,7 @@ TEST_CASE("the application can close the connection after its last message") {
   websocket_fixture world;
   world.client.send(text("close"));
   CHECK(world.client.read_close_code() == 4401);
-  world.client.send(close_frame(4401));
+  world.client.send(close_with_code(4401));
   CHECK(world.client.read_to_end().empty());
   while (world.application.open_websockets > 0) std::this_thread::yield();
 }
@@ -267,7 +267,7 @@ TEST_CASE("a stop notifies clients and closes with 1012") {
   world.server.stop(milliseconds{60'000}, [&] { stopped.set_value(); });
   CHECK(world.client.read_frame().second == "draining");
   CHECK(world.client.read_close_code() == 1012);
-  world.client.send(close_frame(1012));
+  world.client.send(close_with_code(1012));
   world.client.disconnect();
   CHECK(stopped.get_future().wait_for(seconds(5)) == std::future_status::ready);
 }
