@@ -72,36 +72,34 @@ problem line_quantity_exceeded() {
                                                                                  line_quantity_max);
 }
 
-contents contents_of(const state& s) {
-  return {.id = s.id, .owner = s.owner, .phase = s.phase, .lines = s.lines, .version = s.version};
+contents contents_of(state s) {
+  return {.id = s.id,
+          .owner = s.owner,
+          .phase = s.phase,
+          .lines = std::move(s.lines),
+          .version = s.version};
 }
 
-/// Returns the quote of a line's listing. A line that was added since the gateway read the quotes
-/// is shown as it is.
-std::optional<listing::quote> quote_of_line(const sale_line& line, const add_item& c) {
-  const auto& item = line.item;
-  if (item.listing_id == c.listing.listing_id) return c.listing;
-  for (const auto& one : c.others)
-    if (one.listing_id == item.listing_id) return one.quote;
-  return listing::quote{.listing_id = item.listing_id,
-                        .seller_id = item.seller_id,
-                        .title = item.title,
-                        .unit_price = item.unit_price,
-                        .available = item.quantity,
-                        .sale_status = listing::sale_status::on_sale,
-                        .version = 0};
-}
+void reprice_line(sale_line& line, const listing::quote* now, std::vector<line_problem>& problems);
+std::string to_view_json(const contents& cart, std::vector<line_problem> problems);
 
 /// Returns the decision for `add_item`: the event, and as reply the cart at the prices quoted in
-/// the command.
+/// the command. A line that was added since the gateway read the quotes is shown as it is.
 decision_result add_line(const state& s, const add_item& c, event added) {
   state after = s;
   cart::apply(after, added);
-  std::vector<std::optional<listing::quote>> quotes;
-  for (const auto& line : after.lines) quotes.push_back(quote_of_line(line, c));
-  return decision<event>{
-      .events = {std::move(added)},
-      .reply = {.content = reply_bytes{show_at_current_prices(contents_of(after), quotes)}}};
+  std::vector<line_problem> problems;
+  for (auto& line : after.lines) {
+    const auto& id = line.item.listing_id;
+    const auto other = std::find_if(c.others.begin(), c.others.end(),
+                                    [&](const line_quote& one) { return one.listing_id == id; });
+    if (id == c.listing.listing_id) reprice_line(line, &c.listing, problems);
+    else if (other != c.others.end())
+      reprice_line(line, other->quote ? &*other->quote : nullptr, problems);
+  }
+  auto json = to_view_json(contents_of(std::move(after)), std::move(problems));
+  return decision<event>{.events = {std::move(added)},
+                         .reply = {.content = reply_bytes{std::move(json)}}};
 }
 
 decision_result handle(const state& s, const open& c, const context& ctx) {
@@ -293,20 +291,19 @@ void apply(state& s, const event& e) {
 
 namespace {
 
-/// Updates the price and title of a line from the current quote. Returns what has changed or
-/// prevents its purchase.
-std::vector<line_problem> reprice_line(sale_line& line, const std::optional<listing::quote>& now) {
-  std::vector<line_problem> found;
+/// Updates the price and title of a line from the current quote, which is null if the listing no
+/// longer exists. Appends to `problems` what has changed or prevents the purchase.
+void reprice_line(sale_line& line, const listing::quote* now, std::vector<line_problem>& problems) {
   const auto add = [&](code which, std::string detail, problem_meta meta = {}) {
-    found.push_back({.line_id = std::to_string(line.number),
-                     .code = which,
-                     .detail = std::move(detail),
-                     .meta = std::move(meta)});
+    problems.push_back({.line_id = std::to_string(line.number),
+                        .code = which,
+                        .detail = std::move(detail),
+                        .meta = std::move(meta)});
   };
   auto& item = line.item;
   if (!now) {
     add(code::gone, "this listing no longer exists");
-    return found;
+    return;
   }
   if (now->unit_price != item.unit_price) {
     const bool same_currency = now->unit_price.currency == item.unit_price.currency;
@@ -320,30 +317,28 @@ std::vector<line_problem> reprice_line(sale_line& line, const std::optional<list
   else if (now->available < item.quantity)
     add(code::insufficient_stock, "fewer are available than the line has",
         {.available = now->available});
-  return found;
 }
 
-/// Returns the lines that can be bought: a line has no problem, or only a new price.
-std::vector<sale_line> purchasable_lines(const contents& cart,
-                                         const std::vector<line_problem>& problems) {
-  auto lines = cart.lines;
-  for (const auto& one : problems)
-    if (one.code != code::price_changed)
-      std::erase_if(
-          lines, [&](const sale_line& line) { return std::to_string(line.number) == one.line_id; });
-  return lines;
+/// Returns whether the line has no problem, or only a new price.
+bool is_purchasable(const line_view& line, const std::vector<line_problem>& problems) {
+  return std::none_of(problems.begin(), problems.end(), [&](const line_problem& one) {
+    return one.code != code::price_changed && one.line_id == line.id;
+  });
 }
 
 std::string to_view_json(const contents& cart, std::vector<line_problem> problems) {
   // An empty cart has no currency, but clients expect a total with one, so show 0 EUR.
   const auto currency =
       cart.lines.empty() ? *currency::from_text("EUR") : cart.lines[0].item.unit_price.currency;
-  const auto lines = purchasable_lines(cart, problems);
-  const auto sum = lines.empty() ? money{0, currency} : sum_line_totals(lines);
-  check(sum.has_value(), "the lines of a cart are bounded, so their sum does not overflow");
+  auto lines = make_line_views(cart.lines);
+  std::optional<money> sum = money{0, currency};
+  for (const auto& line : lines) {
+    if (is_purchasable(line, problems)) sum = add(*sum, line.line_total);
+    check(sum.has_value(), "the lines of a cart are bounded, so their sum does not overflow");
+  }
   return to_json(view{.id = cart.id,
                       .status = cart.phase,
-                      .lines = make_line_views(cart.lines),
+                      .lines = std::move(lines),
                       .problems = std::move(problems),
                       .totals = {.items = *sum},
                       .version = cart.version,
@@ -354,14 +349,13 @@ std::string to_view_json(const contents& cart, std::vector<line_problem> problem
 
 std::string view_json(const state& s, const entity_id&) { return to_view_json(contents_of(s), {}); }
 
-std::string show_at_current_prices(const contents& cart,
+std::string show_at_current_prices(contents cart,
                                    const std::vector<std::optional<listing::quote>>& quotes) {
   check(quotes.size() == cart.lines.size(), "every line has a quote");
-  contents current = cart;
   std::vector<line_problem> problems;
   for (std::size_t i = 0; i < quotes.size() && cart.phase == phase::open; ++i)
-    for (auto& one : reprice_line(current.lines[i], quotes[i])) problems.push_back(std::move(one));
-  return to_view_json(current, std::move(problems));
+    reprice_line(cart.lines[i], quotes[i] ? &*quotes[i] : nullptr, problems);
+  return to_view_json(cart, std::move(problems));
 }
 
 // -- ask ------------------------------------------------------------------------------------------

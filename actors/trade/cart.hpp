@@ -232,7 +232,7 @@ RESALEHUB_DESCRIBE(view, id, status, lines, problems, totals, version, allowed_a
 /// purchase: price_changed (meta: old, new), currency_mismatch, insufficient_stock (meta:
 /// available), gone, or invalid_transition if the listing is not on sale. A line with another
 /// problem than price_changed does not count in the totals.
-std::string show_at_current_prices(const contents& cart,
+std::string show_at_current_prices(contents cart,
                                    const std::vector<std::optional<listing::quote>>& quotes);
 
 }  // namespace resalehub::cart

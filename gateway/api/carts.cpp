@@ -18,8 +18,8 @@ task<result<answer>> read_priced_cart(request_context& context, cart_id id) {
   auto quotes = co_await fetch_quotes(context, contents->lines);
   if (!quotes) co_return std::move(quotes).problem();
   answer out;
-  out.bytes = cart::show_at_current_prices(*contents, *quotes);
   out.version = contents->version;
+  out.bytes = cart::show_at_current_prices(std::move(*contents), *quotes);
   co_return out;
 }
 
@@ -52,17 +52,22 @@ handler_result add_item(request_context& context) {
   const auto& body = context.body<cart::add_item_body>();
   const auto listing = parse_id<listing_id>(body.listing_id);
   if (!listing) co_return listing.problem();
-  auto contents = unpacked<cart::contents>(
-      co_await context.send(context.query<cart::query>(*id, cart::read_contents{})));
+  std::vector<request_envelope> queries;
+  queries.push_back(context.query<cart::query>(*id, cart::read_contents{}));
+  queries.push_back(context.query<listing::query>(*listing, listing::read_quote{}));
+  auto responses = co_await context.loop.entities->send_all(std::move(queries));
+  auto contents = unpacked<cart::contents>(std::move(responses[0]));
   if (!contents) co_return std::move(contents).problem();
-  const auto quote = co_await fetch_quote(context, *listing);
-  const auto others = co_await fetch_quotes(context, contents->lines);
+  const auto quote = unpacked<listing::quote>(std::move(responses[1]));
+  std::erase_if(contents->lines,
+                [&](const sale_line& line) { return line.item.listing_id == *listing; });
+  auto others = co_await fetch_quotes(context, contents->lines);
   // Send the command even if the listing's price could not be read: if this is a retry, the cart
   // returns its first response.
   cart::add_item command{.listing = quote ? *quote : listing::quote{},
                          .quantity = body.quantity.value};
   for (std::size_t i = 0; others && i < others->size(); ++i)
-    command.others.push_back({contents->lines[i].item.listing_id, (*others)[i]});
+    command.others.push_back({contents->lines[i].item.listing_id, std::move((*others)[i])});
   auto request = context.command<cart::command>(*id, std::move(command));
   auto response = co_await context.send(std::move(request));
   co_return to_http_response(replayed_response_or_problem(std::move(response), quote));
