@@ -336,6 +336,15 @@ std::string view_json(const state& s, const entity_id& viewer) {
   });
 }
 
+std::string push_json(const state& s) {
+  return to_json(live_view{.id = s.id,
+                           .price = s.details.price.value,
+                           .quantity = s.quantity,
+                           .available = s.available(),
+                           .status = s.phase,
+                           .version = s.version_for_clients});
+}
+
 namespace {
 
 bool may_see(const state& s, const entity_id& viewer) {
@@ -351,6 +360,10 @@ sale_status sale_status_of(phase now) {
 result<answer> answer_query(const state& s, const read&, const context& ctx) {
   if (!may_see(s, ctx.caller)) return entity_not_found();
   return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+}
+result<answer> answer_query(const state& s, const read_live_view&, const context& ctx) {
+  if (!may_see(s, ctx.caller)) return entity_not_found();
+  return answer{.bytes = push_json(s), .version = s.version};
 }
 result<answer> answer_query(const state& s, const read_quote&, const context& ctx) {
   if (!may_see(s, {})) return entity_not_found();

@@ -219,9 +219,11 @@ RESALEHUB_DESCRIBE(reservation_converted, checkout)
 struct read {};  ///< The reply is the `view`. Only the seller can read a draft or removed listing.
 /// The reply is an encoded `quote`, or not_found for a draft or removed listing.
 struct read_quote {};
-using query = std::variant<read, read_quote>;
+struct read_live_view {};  ///< Like `read`, but the reply is the `live_view`.
+using query = std::variant<read, read_quote, read_live_view>;
 RESALEHUB_DESCRIBE(read)
 RESALEHUB_DESCRIBE(read_quote)
+RESALEHUB_DESCRIBE(read_live_view)
 
 // -- answers --------------------------------------------------------------------------------------
 
@@ -241,6 +243,17 @@ struct view {
 };
 RESALEHUB_DESCRIBE(view, id, seller_id, seller, details, quantity, available, status, version,
                    created_at, updated_at, published_at, allowed_actions)
+
+/// The part of the `view` that is sent on the listing's live channel.
+struct live_view {
+  listing_id id;
+  money price;
+  std::int64_t quantity;
+  std::int64_t available;
+  phase status;
+  std::uint64_t version;
+};
+RESALEHUB_DESCRIBE(live_view, id, price, quantity, available, status, version)
 
 enum class sale_status { off_sale, on_sale, sold_out };
 BOOST_DESCRIBE_ENUM(sale_status, off_sale, on_sale, sold_out)

@@ -60,10 +60,11 @@ instant updated_at(const state& s) {
 
 std::vector<user_id> members_of(const state& s) { return {s.subject.buyer, s.subject.seller}; }
 
-/// Pushes `room.updated` to each of the members, with that member's view of the room.
-void push_room_to_members(const std::vector<user_id>& members, std::vector<effect>& effects) {
+void push_room_to_members(const std::vector<user_id>& members, const change_notice& notice,
+                          std::vector<effect>& effects) {
+  const auto json = to_json(notice);
   for (const auto& member : members)
-    effects.push_back(push{.channel = user_channel(member), .type = "room.updated", .body = {}});
+    effects.push_back(push{.channel = user_channel(member), .type = "room.updated", .body = json});
 }
 
 /// Sends each member's room list the room's unread count and the time of its last message. `after`
@@ -78,8 +79,8 @@ void report_to_room_lists(const std::vector<user_id>& members, const state& afte
                                 .room_version = after.version}}));
 }
 
-/// Completes a decision that changes what these members see in their lists of rooms: pushes the
-/// room to them, and reports to their lists now, or later if the last report is recent.
+/// Completes a decision that changes what these members see in their lists of rooms: pushes
+/// `room.updated` to them, and reports to their lists now, or later if the last report is recent.
 decision<event> with_member_notifications(const state& s, decision<event> d,
                                           const std::vector<user_id>& members, instant now) {
   const bool is_recent = now >= s.reported_at && now - s.reported_at < report_interval;
@@ -90,7 +91,9 @@ decision<event> with_member_notifications(const state& s, decision<event> d,
     d.events.push_back(report_scheduled{});
     d.effects.push_back(set_timer_at<command>("report", s.reported_at + report_interval, report{}));
   }
-  push_room_to_members(members, d.effects);
+  const auto* new_message = std::get_if<posted>(&d.events.front());
+  const auto last_seq = new_message ? new_message->seq : s.last_seq;
+  push_room_to_members(members, {.room_id = s.id, .last_seq = last_seq}, d.effects);
   if (!reports_now) return d;
   state after = s;
   for (const auto& e : d.events) room::apply(after, e);
@@ -118,7 +121,7 @@ decision_result handle(const state& s, const open& c, const context& ctx) {
   // message is also reported at once.
   state after = s;
   room::apply(after, d.events.front());
-  push_room_to_members(members_of(after), d.effects);
+  push_room_to_members(members_of(after), {.room_id = after.id, .last_seq = 0}, d.effects);
   report_to_room_lists(members_of(after), after, d.effects);
   return d;
 }

@@ -199,6 +199,11 @@ struct read_receipt {
   user_id reader_id;
   std::uint64_t seq;
 };
+/// Body of the live message "room.updated".
+struct change_notice {
+  resalehub::room_id room_id;
+  std::uint64_t last_seq;
+};
 struct member_view {
   std::uint64_t last_seq;
 };
@@ -206,6 +211,7 @@ RESALEHUB_DESCRIBE(context_view, listing_id, order_id)
 RESALEHUB_DESCRIBE(view, id, participants, people, context, last_message, last_seq, read_seq,
                    unread, updated_at, version)
 RESALEHUB_DESCRIBE(read_receipt, room_id, reader_id, seq)
+RESALEHUB_DESCRIBE(change_notice, room_id, last_seq)
 RESALEHUB_DESCRIBE(member_view, last_seq)
 
 }  // namespace resalehub::room

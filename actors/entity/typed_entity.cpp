@@ -23,13 +23,6 @@ const store_row& only_stored_row(const std::vector<effect>& effects) {
   return *row;
 }
 
-/// Returns the user whose channel this is ("user:<id>"), or none for other channels.
-entity_id user_of_channel(std::string_view channel) {
-  constexpr std::string_view prefix = "user:";
-  if (!channel.starts_with(prefix)) return {};
-  return entity_id_from_text(channel.substr(prefix.size())).value_or(entity_id{});
-}
-
 }  // namespace
 
 bool hides_existence(const problem& refusal) {
@@ -49,8 +42,7 @@ void find_changed_rows(std::vector<index_row> before, std::vector<index_row> aft
                       std::back_inserter(out.rows_erased), is_less_by_index_and_key);
 }
 
-void render_replies_and_pushes(const loaded_entity& entity, const entity_id& caller,
-                               packed_decision& out) {
+void render_replies(const loaded_entity& entity, const entity_id& caller, packed_decision& out) {
   if (std::holds_alternative<reply_view>(out.reply.content)) {
     out.reply.content = reply_bytes{entity.view_json(caller)};
   } else if (std::holds_alternative<reply_stored_row>(out.reply.content)) {
@@ -61,9 +53,6 @@ void render_replies_and_pushes(const loaded_entity& entity, const entity_id& cal
   for (auto& one : out.deferred_replies)
     if (std::holds_alternative<reply_view>(one.content))
       one.content = reply_bytes{entity.view_json(one.by)};
-  for (auto& one : out.effects)
-    if (auto* pushed = std::get_if<push>(&one); pushed != nullptr && pushed->body.empty())
-      pushed->body = entity.view_json(user_of_channel(pushed->channel));
 }
 
 }  // namespace resalehub::typed_entity_detail

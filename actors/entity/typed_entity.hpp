@@ -62,10 +62,8 @@ std::uint64_t version_for_clients(const State& state, const context& ctx) {
   if constexpr (requires { state.version_for_clients; }) return state.version_for_clients;
   else return ctx.version;
 }
-/// Replaces each `reply_view` and `reply_stored_row` in `out` by `reply_bytes`, and the empty body
-/// of a push by the view of the entity.
-void render_replies_and_pushes(const loaded_entity& entity, const entity_id& caller,
-                               packed_decision& out);
+/// Replaces each `reply_view` and `reply_stored_row` in `out` by `reply_bytes`.
+void render_replies(const loaded_entity& entity, const entity_id& caller, packed_decision& out);
 
 }  // namespace typed_entity_detail
 
@@ -91,7 +89,12 @@ class typed_entity final : public loaded_entity {
                         .effects = std::move(decided->effects),
                         .deferred_replies = std::move(decided->deferred_replies)};
     apply_events(decided->events, out);
-    typed_entity_detail::render_replies_and_pushes(*this, ctx.caller, out);
+    typed_entity_detail::render_replies(*this, ctx.caller, out);
+    if constexpr (requires(const State& state) { push_json(state); }) {
+      for (auto& one : out.effects)
+        if (auto* pushed = std::get_if<push>(&one); pushed != nullptr && pushed->body.empty())
+          pushed->body = push_json(state_);
+    }
     return out;
   }
 

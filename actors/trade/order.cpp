@@ -71,6 +71,10 @@ std::string view_json(const state& s, const entity_id& viewer) {
                       .allowed_actions = table.allowed_actions(s.phase, viewer_role)});
 }
 
+std::string push_json(const state& s) {
+  return to_json(order_updated{.order_id = s.id, .status = s.phase});
+}
+
 result<answer> ask(const state& s, const query&, const context& ctx) {
   const bool may_see =
       s.phase != phase::absent && (ctx.caller == s.details.buyer || ctx.caller == s.details.seller);

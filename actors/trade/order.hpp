@@ -91,6 +91,12 @@ struct view {
   std::uint64_t version;
   std::vector<std::string> allowed_actions;
 };
+/// Body of the live message "order.updated".
+struct order_updated {
+  resalehub::order_id order_id;
+  phase status;
+};
+RESALEHUB_DESCRIBE(order_updated, order_id, status)
 RESALEHUB_DESCRIBE(totals_view, total)
 RESALEHUB_DESCRIBE(view, id, order_group_id, checkout_id, buyer_id, buyer, seller_id, seller,
                    status, payment_status, lines, totals, placed_at, version, allowed_actions)

@@ -318,13 +318,13 @@ task<live_connection::refusal> live_connection::subscribe(const std::string& cha
 }
 
 /// Confirms the subscription to a channel that reports changes. The confirmation of a listing's
-/// channel contains the listing, so that the client misses no change before the first message.
+/// channel has its price and stock, so that the client misses no change before the first message.
 task<live_connection::refusal> live_connection::confirm_unnumbered_subscription(
     const std::string& channel, std::string_view ref) {
   std::string data = R"({"head_seq":0})";
   if (const auto id = listing_of_channel(channel)) {
     auto response = co_await loop_.entities->send(
-        make_request(*id, request_mode::query, packed(listing::query{listing::read{}})));
+        make_request(*id, request_mode::query, packed(listing::query{listing::read_live_view{}})));
     if (!response && response.problem().code == code::not_found)
       co_return unknown_channel_problem();
     if (!response) co_return std::move(response).problem();

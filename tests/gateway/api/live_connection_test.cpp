@@ -365,11 +365,10 @@ TEST_CASE("a user's own channel reports chat rooms, orders and the cart") {
   auto received = anna.take_messages();
   const auto room = of_type(received, "room.updated");
   CHECK(room["ch"] == "user");
-  CHECK(room["data"]["last_message"]["text"] == "hello");
-  CHECK(room["data"]["unread"] == 1);
+  CHECK(room["data"] == json{{"room_id", chat.room}, {"last_seq", 1}});
   CHECK(of_type(received, "unread.updated")["data"] ==
         json{{"room_id", chat.room}, {"unread", 1}, {"total", 1}});
-  CHECK(of_type(bob.take_messages(), "room.updated")["data"]["unread"] == 0);
+  CHECK(of_type(bob.take_messages(), "room.updated")["data"] == room["data"]);
 
   const auto cart = chat.api.call("POST", "/v1/carts", {.token = chat.bob.token}).body["id"];
   chat.api.call("POST", "/v1/carts/" + cart.get<std::string>() + "/items",
@@ -386,7 +385,7 @@ TEST_CASE("a user's own channel reports chat rooms, orders and the cart") {
   chat.api.run_ready_work();
   const auto order = of_type(anna.take_messages(), "order.updated");
   CHECK(order["data"]["status"] == "paid");
-  CHECK(order["data"]["buyer"]["id"] == chat.bob.id);
+  CHECK(order["data"].contains("order_id"));
   CHECK(of_type(bob.take_messages(), "order.updated")["data"] == order["data"]);
 
   chat.api.send(bob, message("unsubscribe", "user", json::object()));
@@ -400,7 +399,14 @@ TEST_CASE("a listing's channel shows the listing and then its changes") {
   const auto channel = "listing:" + chat.listing;
   auto live = chat.connect(chat.bob);
   chat.api.send(live, message("subscribe", channel, json::object()));
-  CHECK(live.take_messages()[0]["data"]["snapshot"]["price"]["amount"] == 1000);
+  const auto live_fields = [&] {
+    const json whole = chat.api.call("GET", "/v1/listings/" + chat.listing).body;
+    json part;
+    for (const auto* name : {"id", "price", "quantity", "available", "status", "version"})
+      part[name] = whole[name];
+    return part;
+  };
+  CHECK(live.take_messages()[0]["data"]["snapshot"] == live_fields());
   chat.api.call(
       "PATCH", "/v1/listings/" + chat.listing,
       {.token = chat.anna.token, .body = {{"price", {{"amount", 900}, {"currency", "EUR"}}}}});
@@ -410,7 +416,7 @@ TEST_CASE("a listing's channel shows the listing and then its changes") {
   CHECK(received[0]["type"] == "listing.updated");
   CHECK(received[0]["ch"] == channel);
   CHECK(received[0]["data"]["price"]["amount"] == 900);
-  CHECK(received[0]["data"]["allowed_actions"].empty());
+  CHECK(received[0]["data"] == live_fields());
 
   chat.api.tested_gateway->pushes().on_pushes_lost();
   chat.api.run_ready_work();
