@@ -149,10 +149,8 @@ auto find_reservation(const state& s, const entity_id& checkout, std::uint32_t r
 
 /// Returns how many items the checkouts of this buyer have reserved.
 std::int64_t quantity_reserved_by_buyer(const state& s, const entity_id& buyer) {
-  std::int64_t count = 0;
-  for (const auto& [checkout, reservation] : s.holds)
-    if (reservation.buyer == buyer) count += reservation.quantity;
-  return count;
+  const auto found = s.holds_by_buyer.find(user_id{buyer});
+  return user_id::matches(buyer) && found != s.holds_by_buyer.end() ? found->second.quantity : 0;
 }
 
 /// Refuses a reservation. If the buyer has reserved the missing items in another checkout, the
@@ -160,14 +158,13 @@ std::int64_t quantity_reserved_by_buyer(const state& s, const entity_id& buyer) 
 problem refuse_hold(const state& s, const hold& c, const checkout_id& asking,
                     std::int64_t available) {
   auto refusal = not_enough_stock(available);
-  std::int64_t held_elsewhere = 0;
-  const checkout_id* other = nullptr;
-  for (const auto& [checkout, reservation] : s.holds) {
-    if (checkout == asking || reservation.buyer != c.buyer) continue;
-    held_elsewhere += reservation.quantity;
-    if (other == nullptr) other = &checkout;
-  }
-  if (other == nullptr || available + held_elsewhere < c.quantity) return refusal;
+  const auto own = s.holds_by_buyer.find(c.buyer);
+  if (own == s.holds_by_buyer.end() || s.available() + own->second.quantity < c.quantity)
+    return refusal;
+  const auto& checkouts = own->second.checkouts;
+  const auto other = std::find_if(checkouts.begin(), checkouts.end(),
+                                  [&](const checkout_id& one) { return one != asking; });
+  if (other == checkouts.end()) return refusal;
   return std::move(refusal).with("your_checkout_id", to_text(*other));
 }
 
@@ -255,6 +252,17 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
 
 namespace {
 
+void add_to_buyer(state& s, const checkout_id& checkout, const stock_reservation& reservation) {
+  auto& own = s.holds_by_buyer[reservation.buyer];
+  if (own.checkouts.insert(checkout).second) own.quantity += reservation.quantity;
+}
+void remove_from_buyer(state& s, const checkout_id& checkout,
+                       const stock_reservation& reservation) {
+  auto& own = s.holds_by_buyer[reservation.buyer];
+  if (own.checkouts.erase(checkout) > 0) own.quantity -= reservation.quantity;
+  if (own.checkouts.empty()) s.holds_by_buyer.erase(reservation.buyer);
+}
+
 void apply_event(state& s, const created& e) {
   s.id = e.id;
   s.seller = e.seller;
@@ -288,17 +296,21 @@ void apply_event(state& s, const stock_ran_out&) { s.phase = phase::sold_out; }
 void apply_event(state& s, const restocked&) { s.phase = phase::published; }
 void apply_event(state& s, const stock_reserved& e) {
   const stock_reservation reservation{.round = e.round, .quantity = e.quantity, .buyer = e.buyer};
-  if (s.holds.emplace(e.checkout, reservation).second) s.held += e.quantity;
+  if (!s.holds.emplace(e.checkout, reservation).second) return;
+  s.held += e.quantity;
+  add_to_buyer(s, e.checkout, reservation);
 }
 void apply_event(state& s, const reservation_released& e) {
   const auto found = s.holds.find(e.checkout);
   if (found == s.holds.end()) return;
+  remove_from_buyer(s, e.checkout, found->second);
   s.held -= found->second.quantity;
   if (!has_bug(bug::reservation_released_twice)) s.holds.erase(found);
 }
 void apply_event(state& s, const reservation_converted& e) {
   const auto found = s.holds.find(e.checkout);
   if (found == s.holds.end()) return;
+  remove_from_buyer(s, e.checkout, found->second);
   s.held -= found->second.quantity;
   s.sold += found->second.quantity;
   s.holds.erase(found);
@@ -313,6 +325,10 @@ void apply(state& s, const event& e) {
                            std::holds_alternative<reservation_released>(e) ||
                            std::holds_alternative<reservation_converted>(e);
   if (!is_by_buyer) s.version_for_clients = s.version;
+}
+
+void rebuild_lookups(state& s) {
+  for (const auto& [checkout, reservation] : s.holds) add_to_buyer(s, checkout, reservation);
 }
 
 // -- ask, show ------------------------------------------------------------------------------------

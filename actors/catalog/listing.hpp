@@ -8,6 +8,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -66,6 +67,11 @@ struct stock_reservation {
 };
 RESALEHUB_DESCRIBE(stock_reservation, round, quantity, buyer)
 
+struct buyer_reservations {
+  std::int64_t quantity = 0;  ///< total of all `checkouts`
+  std::set<checkout_id> checkouts;
+};
+
 struct state {
   listing_id id;
   user_id seller;
@@ -75,6 +81,8 @@ struct state {
   std::int64_t sold = 0;
   std::int64_t held = 0;  ///< total quantity of the reservations in `holds`
   std::map<checkout_id, stock_reservation> holds;
+  /// Derived from `holds`, which can have thousands of entries. It is not stored in snapshots.
+  std::map<user_id, buyer_reservations> holds_by_buyer;
   listing::phase phase = phase::absent;
   instant created_at;
   instant updated_at;

@@ -12,6 +12,7 @@
 ///   result<answer> ask(const state&, const query&, const context&);
 ///   std::string view_json(const state&, const entity_id& viewer);  // optional: JSON for clients
 ///   std::string push_json(const state&);  // optional: the body of pushes that have none
+///   void rebuild_lookups(state&);  // optional: sets the members that a snapshot leaves out
 ///   void add_index_rows(const state&, std::vector<index_row>&);    // optional: rows in indexes
 ///
 /// and `const entity_kind& kind()` in its source (entity_kind.hpp, actors/entity_kinds.inc).

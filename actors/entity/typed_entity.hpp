@@ -113,6 +113,7 @@ class typed_entity final : public loaded_entity {
   void restore(std::string_view bytes) override {
     State state{};
     check(unpack(bytes, state), "a stored snapshot can be read");
+    if constexpr (requires { rebuild_lookups(state); }) rebuild_lookups(state);
     state_ = std::move(state);
   }
 

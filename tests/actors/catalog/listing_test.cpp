@@ -2,6 +2,7 @@
 
 #include "actors/entity/channels.hpp"
 #include "actors/entity/row_key.hpp"
+#include "actors/entity_kinds.hpp"
 #include "tests/support/every_entity.hpp"
 
 namespace resalehub::listing {
@@ -249,6 +250,16 @@ TEST_CASE("a quote contains the price and stock that a cart needs") {
   CHECK(q.available == 2);
 }
 
+TEST_CASE("a listing that is loaded from a snapshot knows the reservations of a buyer") {
+  const auto loaded = find_entity_kind(listing_id::kind)->make_entity();
+  loaded->restore(packed(one_held().state()));
+  context ctx{};
+  ctx.caller = bob;
+  quote q{};
+  REQUIRE(unpack(loaded->ask(packed(query{read_quote{}}), ctx)->bytes, q));
+  CHECK(q.available == 2);
+}
+
 TEST_CASE("a change of a listing is pushed to those who look at it") {
   const auto d = on_sale().when(purchase, one_of_it());
   REQUIRE(d.effects<push>().size() == 1);
@@ -375,6 +386,9 @@ TEST_CASE("any accepted sequence keeps a listing's stock consistent") {
       std::int64_t held = 0;
       for (const auto& [checkout, reservation] : s.holds) held += reservation.quantity;
       REQUIRE(s.held == held);
+      std::int64_t held_by_buyers = 0;
+      for (const auto& [buyer, own] : s.holds_by_buyer) held_by_buyers += own.quantity;
+      REQUIRE(held_by_buyers == held);
       REQUIRE(s.available() >= 0);
       REQUIRE((s.phase == phase::sold_out) <= (s.stock() == 0));
       REQUIRE((s.phase == phase::published) <= (s.stock() > 0));
