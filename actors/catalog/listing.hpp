@@ -89,7 +89,7 @@ struct state {
   std::optional<instant> published_at;
   std::uint64_t version = 0;
   /// The version that clients see and name in If-Match. Reservations and purchases do not change
-  /// it, so that they do not get in the way of a seller who edits the listing.
+  /// it, so that they do not get in the way of a seller who edits the listing. Selling out does.
   std::uint64_t version_for_clients = 0;
 
   std::int64_t stock() const { return quantity - sold; }
