@@ -84,6 +84,10 @@ decision_result handle(const state& s, const start& c, const context& ctx) {
   const auto total = sum_line_totals(lines);
   if (!total) return problem{code::out_of_range, "the total is out of range"};
   if (auto to = table.next(s.phase, c, role::buyer); !to) return to.problem();
+  // The row never changes. With `add_index_rows`, every step of the saga would compute it twice.
+  store_row row{.index = buyer_checkouts_index(buyer),
+                .key = row_key::newest_first(ctx.now, checkout_id{ctx.self}),
+                .value = {}};
   return decision<event>{.events = {started{.id = checkout_id{ctx.self},
                                             .purchase = {.buyer = buyer,
                                                          .creation_request = ctx.request,
@@ -91,7 +95,8 @@ decision_result handle(const state& s, const start& c, const context& ctx) {
                                                          .lines = std::move(lines),
                                                          .total = *total,
                                                          .started_at = ctx.now}}},
-                         .reply = {.created = true}};
+                         .reply = {.created = true},
+                         .effects = {std::move(row)}};
 }
 
 // -- decide: reserve, complete, cancel ------------------------------------------------------------
@@ -368,13 +373,6 @@ std::string view_json(const state& s, const entity_id&) {
 result<answer> ask(const state& s, const query&, const context& ctx) {
   if (s.phase == phase::absent || ctx.caller != s.purchase.buyer) return entity_not_found();
   return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
-}
-
-void add_index_rows(const state& s, std::vector<index_row>& rows) {
-  if (s.phase == phase::absent) return;
-  rows.push_back({.index = buyer_checkouts_index(s.purchase.buyer),
-                  .key = row_key::newest_first(s.purchase.started_at, s.id),
-                  .value = {}});
 }
 
 // -- kind -----------------------------------------------------------------------------------------

@@ -139,10 +139,10 @@ TEST_CASE("a checkout is cancelled") {
 // -- show -----------------------------------------------------------------------------------------
 
 TEST_CASE("a buyer's checkouts are listed newest first") {
-  REQUIRE(open_one().rows().size() == 1);
-  CHECK(open_one().rows()[0].index == buyer_checkouts_index(bob));
-  CHECK(open_one().rows()[0].key == row_key::newest_first(noon, self));
-  CHECK(absent().rows().empty());
+  const auto rows = absent().when(bob, start{{}, wanted()}).effects<store_row>();
+  REQUIRE(rows.size() == 1);
+  CHECK(rows[0].index == buyer_checkouts_index(bob));
+  CHECK(rows[0].key == row_key::newest_first(noon, self));
 }
 
 TEST_CASE("only the buyer can see a checkout") {
