@@ -257,6 +257,8 @@ std::optional<checkout_id> checkout_named_in_refusal(const problem& refusal) {
 /// If another checkout of the same buyer has reserved the stock, asks that checkout to release it
 /// and returns true. The same checkout is not asked twice in a row for a line.
 bool saga::take_over_buyers_other_reservation(const step& refused, const problem& why) {
+  // A checkout that will release its stock anyway must not cancel the other one.
+  if (current_.refusal || current_.release_target == release_target::cancelled) return false;
   const auto other = checkout_named_in_refusal(why);
   const auto asked = current_.taken_over.find(refused.number);
   if (!other || (asked != current_.taken_over.end() && asked->second == *other)) return false;

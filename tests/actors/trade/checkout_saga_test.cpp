@@ -74,6 +74,13 @@ TEST_CASE("stock that the buyer has reserved in another checkout is taken over")
   g.when(self, held_by_earlier(hold_bike_again)).then_a<line_refused, releasing_started>();
 }
 
+TEST_CASE("a checkout that is failing or being cancelled takes over nothing") {
+  auto failing = reserving_one().after(self, refused(hold_lamp, code::price_changed));
+  CHECK(steps_of(failing.when(self, held_by_earlier())).empty());
+  auto being_cancelled = after_start(reserving_for(), cancel_requested{second});
+  being_cancelled.when(self, held_by_earlier()).then_a<line_refused>();
+}
+
 TEST_CASE("a checkout gives way to a later one of the same buyer") {
   const auto later = nth<checkout_id>(8);
   const give_way asked{bob, noon + milliseconds{1}};
