@@ -61,18 +61,11 @@ task<result<bool>> is_session_active(loop_state& loop, session_claims claims) {
 
 namespace {
 
-/// Returns the session of an access token. Its result is optional only because recheck_session()
-/// returns the same type.
-task<result<std::optional<session_claims>>> session_of_access_token(loop_state& loop,
-                                                                    std::string_view token) {
+/// Returns the session of an access token that is not cached, and caches it. Its result is optional
+/// only because recheck_session() returns the same type.
+task<result<std::optional<session_claims>>> load_session(loop_state& loop, std::string_view token) {
   const auto& shared = loop.shared;
   const std::int64_t now_us = shared.ports.clock.monotonic_us();
-  const auto* cached = loop.sessions.find(token, shared.now());
-  if (cached != nullptr) {
-    if (now_us - cached->checked_us < 1'000 * shared.options.session_recheck_ms)
-      co_return std::optional{cached->claims};
-    co_return co_await recheck_session(loop, token, cached->checked_us);
-  }
   auto claims = shared.tokens.verify(token, shared.now());
   if (!claims) co_return std::move(claims).problem();
   auto active = co_await is_session_active(loop, *claims);
@@ -95,7 +88,14 @@ task<result<std::optional<session_claims>>> authenticate(loop_state& loop,
   const bool is_cookie = signs_in_by_cookie(request);
   if (is_cookie) *token = cookie_of(request, access_cookie);
   if (!*token) co_return std::optional<session_claims>{};
-  auto session = co_await session_of_access_token(loop, **token);
+  const auto& shared = loop.shared;
+  const std::int64_t now_us = shared.ports.clock.monotonic_us();
+  const auto* cached = loop.sessions.find(**token, shared.now());
+  result<std::optional<session_claims>> session = std::optional<session_claims>{};
+  if (cached == nullptr) session = co_await load_session(loop, **token);
+  else if (now_us - cached->checked_us < 1'000 * shared.options.session_recheck_ms)
+    *session = cached->claims;
+  else session = co_await recheck_session(loop, **token, cached->checked_us);
   if (!session || !is_cookie) co_return session;
   if (auto refusal = check_csrf_token(loop.shared.keys.csrf, request, **session))
     co_return *std::move(refusal);
