@@ -34,7 +34,7 @@ class push_broadcaster final : public push_sink {
     auto encoded = std::make_shared<encoded_pushes>();
     for (const auto& one : batch) encoded->push_back(encode_push(one, shared_.now()));
     for (auto* loop : receivers)
-      boost::asio::post(loop->executor, [loop, encoded] { publish_pushes(*loop, encoded); });
+      boost::asio::post(loop->executor, [loop, encoded] { loop->channels.publish(*encoded); });
   }
 
   void on_pushes_lost() override {

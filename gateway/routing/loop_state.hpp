@@ -3,7 +3,6 @@
 /// except for members that say otherwise; each loop has a `loop_state` of its own, which only that
 /// loop touches. What must be counted exactly for the whole node is counted on the first loop.
 
-#include <deque>
 #include <functional>
 #include <memory>
 #include <string_view>
@@ -61,8 +60,6 @@ struct loop_state {
   rate_limiter limits;
   live_channels channels;
   name_cache names;
-  /// Batches of pushes that wait until the display names in them are looked up.
-  std::deque<std::shared_ptr<const encoded_pushes>> waiting_pushes;
   bool catching_up = false;     ///< catch_up_channels() is running
   bool catch_up_again = false;  ///< run catch_up_channels() again when it has finished
 };

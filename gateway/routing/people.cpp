@@ -1,9 +1,8 @@
 #include "gateway/routing/people.hpp"
 
 #include <algorithm>
-#include <boost/asio/co_spawn.hpp>
-#include <boost/asio/detached.hpp>
 #include <boost/asio/post.hpp>
+#include <cstring>
 #include <utility>
 #include <vector>
 
@@ -25,26 +24,68 @@ constexpr std::size_t id_size = 33;  ///< length of a user id: "usr_" and 29 cha
 /// Timeout for looking up display names. After it, the response is sent without the names.
 constexpr milliseconds wait_max{1'000};
 
-struct unnamed_person {
-  std::size_t name_at;  ///< offset in the JSON at which the display name is inserted
-  user_id id;
-};
-
-std::vector<unnamed_person> find_unnamed_people(std::string_view json) {
-  std::vector<unnamed_person> found;
-  for (auto at = json.find(unnamed); at != std::string_view::npos;
-       at = json.find(unnamed, at + unnamed.size())) {
-    if (at < id_size + before_id.size()) continue;
-    const auto id_at = at - id_size;
-    const auto id = id_from_text<user_id>(json.substr(id_at, id_size));
-    if (id && json.substr(id_at - before_id.size(), before_id.size()) == before_id)
-      found.push_back({.name_at = at + after_id.size(), .id = *id});
-  }
-  return found;
+/// Uses memmem(), because string_view::find() would stop at every quotation mark of the JSON.
+std::size_t find_empty_name(std::string_view json, std::size_t from) {
+  const auto* found = static_cast<const char*>(
+      memmem(json.data() + from, json.size() - from, unnamed.data(), unnamed.size()));
+  return found ? static_cast<std::size_t>(found - json.data()) : std::string_view::npos;
 }
 
-/// Reads the names that the cache does not have, all at once, and adds them to it.
-task<void> look_up_names(loop_state& loop, std::vector<user_id> missing) {
+/// Replaces each empty display name by `*find_name(id)`, unless that pointer is null.
+template <class FindName>
+void replace_empty_names(std::string& json, FindName find_name) {
+  const std::string_view original = json;
+  std::string out;
+  std::size_t copied = 0;
+  for (auto at = find_empty_name(original, 0); at != std::string_view::npos;
+       at = find_empty_name(original, at + unnamed.size())) {
+    if (at < id_size + before_id.size()) continue;
+    const auto id_at = at - id_size;
+    const auto id = id_from_text<user_id>(original.substr(id_at, id_size));
+    if (!id || original.substr(id_at - before_id.size(), before_id.size()) != before_id) continue;
+    const std::string* name = find_name(*id);
+    if (name == nullptr) continue;
+    if (copied == 0) out.reserve(original.size() + original.size() / 8);
+    const auto quotation_marks_at = at + after_id.size() - 1;
+    out.append(original, copied, quotation_marks_at - copied);
+    write_json(out, *name);
+    copied = quotation_marks_at + 2;
+  }
+  if (copied == 0) return;
+  out.append(original, copied);
+  json = std::move(out);
+}
+
+}  // namespace
+
+const std::string* name_cache::find(const user_id& user, instant now) const {
+  const auto found = names_.find(user);
+  return found != names_.end() && now < found->second.until ? &found->second.name : nullptr;
+}
+
+std::string name_cache::last_known(const user_id& user) const {
+  const auto found = names_.find(user);
+  return found != names_.end() ? found->second.name : std::string{};
+}
+
+void name_cache::insert(const user_id& user, std::string name, instant now) {
+  if (names_.size() >= names_max && !names_.contains(user)) names_.clear();
+  names_.insert_or_assign(user, known_name{.name = std::move(name), .until = now + lifetime});
+}
+
+std::vector<user_id> fill_in_cached_names(loop_state& loop, std::string& json) {
+  std::vector<user_id> missing;
+  replace_empty_names(json, [&](const user_id& id) {
+    const auto* name = loop.names.find(id, loop.shared.now());
+    if (name == nullptr && std::find(missing.begin(), missing.end(), id) == missing.end())
+      missing.push_back(id);
+    return name;
+  });
+  return missing;
+}
+
+task<void> fill_in_missing_names(loop_state& loop, const std::vector<user_id>& missing,
+                                 std::string& json) {
   static const std::string query = packed(user::query{user::read_public_profile{}});
   std::vector<request_envelope> requests;
   for (const auto& id : missing) {
@@ -56,82 +97,24 @@ task<void> look_up_names(loop_state& loop, std::vector<user_id> missing) {
     requests.push_back(std::move(request));
   }
   const auto responses = co_await loop.entities->send_all(std::move(requests));
+  std::unordered_map<user_id, std::string> names;
   for (std::size_t i = 0; i < missing.size(); ++i) {
-    std::string name;
-    if (responses[i])
+    auto& name = names[missing[i]];
+    if (responses[i]) {
       if (auto known = from_own_json<user::public_profile>(responses[i]->bytes))
         name = std::move(known->display_name);
-    // An unknown name is remembered, too, so that not every response waits for an unreachable node.
-    loop.names.insert(missing[i], std::move(name), loop.shared.now());
-  }
-}
-
-task<void> publish_waiting_pushes(loop_state& loop) {
-  while (!loop.waiting_pushes.empty()) {
-    auto batch = *loop.waiting_pushes.front();
-    for (auto& push : batch) {
-      if (!loop.channels.has_subscribers(push.channel) || !has_unnamed_people(*push.text)) continue;
-      auto text = co_await fill_in_names(loop, *push.text);
-      push.text = std::make_shared<const std::string>(std::move(text));
+    } else if (responses[i].problem().code != code::not_found) {
+      name = loop.names.last_known(missing[i]);
     }
-    loop.channels.publish(batch);
-    loop.waiting_pushes.pop_front();
   }
-}
-
-}  // namespace
-
-const std::string* name_cache::find(const user_id& user, instant now) const {
-  const auto found = names_.find(user);
-  return found != names_.end() && now < found->second.until ? &found->second.name : nullptr;
-}
-
-void name_cache::insert(const user_id& user, std::string name, instant now) {
-  if (names_.size() >= names_max) names_.clear();
-  names_.insert_or_assign(user, known_name{.name = std::move(name), .until = now + lifetime});
-}
-
-bool has_unnamed_people(std::string_view json) {
-  return json.find(unnamed) != std::string_view::npos;
-}
-
-task<std::string> fill_in_names(loop_state& loop, std::string json) {
-  const auto people = find_unnamed_people(json);
-  std::vector<user_id> missing;
-  for (const auto& one : people)
-    if (loop.names.find(one.id, loop.shared.now()) == nullptr &&
-        std::find(missing.begin(), missing.end(), one.id) == missing.end())
-      missing.push_back(one.id);
-  if (!missing.empty()) co_await look_up_names(loop, missing);
-  std::string out;
-  out.reserve(json.size() + 24 * people.size());
-  std::size_t copied = 0;
-  for (const auto& one : people) {
-    const auto* name = loop.names.find(one.id, loop.shared.now());
-    if (name == nullptr) continue;
-    // Copy the JSON up to the opening quotation mark of the empty display name.
-    out.append(json, copied, one.name_at - 1 - copied);
-    write_json(out, *name);
-    copied = one.name_at + 1;
-  }
-  out.append(json, copied);
-  co_return out;
+  // A failed lookup is cached, too, so that not every response waits for an unreachable node.
+  for (const auto& id : missing) loop.names.insert(id, names[id], loop.shared.now());
+  replace_empty_names(json, [&](const user_id& id) { return &names[id]; });
 }
 
 void forget_name_on_all_loops(gateway_services& shared, const user_id& user) {
   for (const auto& loop : shared.loops)
     boost::asio::post(loop->executor, [state = loop.get(), user] { state->names.remove(user); });
-}
-
-void publish_pushes(loop_state& loop, std::shared_ptr<const encoded_pushes> batch) {
-  const bool is_idle = loop.waiting_pushes.empty();
-  const bool has_people = std::any_of(batch->begin(), batch->end(), [&](const encoded_push& one) {
-    return loop.channels.has_subscribers(one.channel) && has_unnamed_people(*one.text);
-  });
-  if (is_idle && !has_people) return loop.channels.publish(*batch);
-  loop.waiting_pushes.push_back(std::move(batch));
-  if (is_idle)
-    boost::asio::co_spawn(loop.executor, publish_waiting_pushes(loop), boost::asio::detached);
 }
 
 }  // namespace resalehub

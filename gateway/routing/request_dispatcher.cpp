@@ -181,8 +181,8 @@ task<http_response> request_dispatcher::respond(http_request& request) {
     response = outcome ? *std::move(outcome) : to_response(outcome.problem(), request);
   }
   apply_if_none_match(context, response);
-  if (has_unnamed_people(response.body))
-    response.body = co_await fill_in_names(loop, std::move(response.body));
+  const auto unnamed_people = fill_in_cached_names(loop, response.body);
+  if (!unnamed_people.empty()) co_await fill_in_missing_names(loop, unnamed_people, response.body);
   add_route_headers(context, limit, response);
   compress_response(request, response);
   co_return response;
