@@ -33,7 +33,7 @@ category_tree category_tree::built_in() {
 }
 
 result<category_tree> category_tree::from_json_text(std::string_view json) {
-  auto list = from_json<category_list>(json);
+  auto list = from_json<category_file>(json);
   if (!list) {
     auto why = std::move(list).problem();
     for (const auto& one : why.errors) why.detail += " " + one.pointer + " " + one.detail + ".";
@@ -42,8 +42,12 @@ result<category_tree> category_tree::from_json_text(std::string_view json) {
   category_tree tree;
   if (auto added = tree.add_categories(list->data, {}); !added) return std::move(added).problem();
   if (tree.ids_.empty()) return problem{code::validation_failed, "there is no category"};
-  tree.json_ = to_json(*list);
+  tree.roots_ = std::move(list->data);
   return tree;
+}
+
+std::string category_tree::json(const currency& main_currency) const {
+  return to_json(category_list{.data = roots_, .currency = main_currency});
 }
 
 result<done> category_tree::add_categories(const std::vector<category>& siblings,

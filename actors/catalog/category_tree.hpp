@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "base/described.hpp"
+#include "base/money.hpp"
 #include "base/result.hpp"
 
 namespace resalehub {
@@ -21,28 +22,35 @@ struct category {
   std::map<std::string, std::string> names;
   std::vector<category> children;
 };
-struct category_list {
+/// The content of the configuration file.
+struct category_file {
   std::vector<category> data;
 };
+/// The response of GET /v1/categories.
+struct category_list {
+  std::vector<category> data;
+  resalehub::currency currency;  ///< the main currency of the market
+};
 BOOST_DESCRIBE_STRUCT(category, (), (id, names, children))
-BOOST_DESCRIBE_STRUCT(category_list, (), (data))
+BOOST_DESCRIBE_STRUCT(category_file, (), (data))
+BOOST_DESCRIBE_STRUCT(category_list, (), (data, currency))
 
 class category_tree {
  public:
   /// Returns the categories of config/categories.json.
   static category_tree built_in();
-  /// Reads a `category_list`. The detail of an error is a sentence for the operator.
+  /// Reads a `category_file`. The detail of an error is a sentence for the operator.
   static result<category_tree> from_json_text(std::string_view json);
 
   bool contains(std::string_view id) const { return ids_.contains(id); }
   /// Returns all categories as the JSON of a `category_list`.
-  const std::string& json() const { return json_; }
+  std::string json(const currency& main_currency) const;
 
  private:
   result<done> add_categories(const std::vector<category>& siblings, std::string_view parent);
 
   std::set<std::string, std::less<>> ids_;
-  std::string json_;
+  std::vector<category> roots_;
 };
 
 }  // namespace resalehub

@@ -41,7 +41,8 @@ handler_result edit_listing(request_context& context) {
 }
 
 handler_result list_categories(request_context& context) {
-  auto out = json_response(200, context.shared().options.categories->json());
+  const auto& options = context.shared().options;
+  auto out = json_response(200, options.categories->json(options.main_currency));
   out.fields.emplace_back("Cache-Control", "public, max-age=300");
   co_return out;
 }
@@ -223,12 +224,14 @@ resource listing_routes() {
           {.method = get,
            .pattern = "/v1/categories",
            .summary = "Returns the tree of categories.",
-           .description = "Each listing belongs to one of them. The names are by language.",
+           .description = "Each listing belongs to one of them. The names are by language. "
+                          "`currency` is the main currency of the market.",
            .caller = access::anonymous,
            .handler = list_categories,
            .responses = {json_response_of<category_list>(200, "All categories.")},
            .example_values = R"({
-             "id": "bikes", "names": {"en": "Bicycles", "de": "Fahrräder"}, "children": []
+             "id": "bikes", "names": {"en": "Bicycles", "de": "Fahrräder"}, "children": [],
+             "currency": "EUR"
            })"},
           {.method = post,
            .pattern = "/v1/listings",

@@ -11,8 +11,10 @@ TEST_CASE("the built-in categories have names in English and German") {
     CHECK(tree.contains(id));
   CHECK(tree.contains("bikes.city"));
   CHECK_FALSE(tree.contains("Bikes"));
-  CHECK(tree.json().starts_with(
-      R"({"data":[{"id":"bikes","names":{"de":"Fahrräder","en":"Bicycles"},"children":[{)"));
+  CHECK(
+      tree.json(*currency::from_text("EUR"))
+          .starts_with(
+              R"({"data":[{"id":"bikes","names":{"de":"Fahrräder","en":"Bicycles"},"children":[{)"));
 }
 
 TEST_CASE("an invalid tree of categories is refused with a sentence for the operator") {

@@ -175,6 +175,7 @@ TEST_CASE("a listing names a category of the tree, and a filter includes subcate
                                 {.token = anna.token, .body = {{"category", "Bikes"}}});
   CHECK(refused.status == 422);
   CHECK(refused.body["errors"][0]["pointer"] == "/category");
+  CHECK(api.call("GET", "/v1/categories").body["currency"] == "EUR");
   const auto tree = api.call("GET", "/v1/categories").body["data"];
   CHECK(tree[0]["names"]["de"] == "Fahrräder");
   CHECK(tree[0]["children"][0]["id"] == "bikes.city");
