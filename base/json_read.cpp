@@ -63,7 +63,8 @@ void json_reader::read(std::uint32_t at, const path& where, instant& value) {
 void json_reader::read(std::uint32_t at, const path& where, currency& value) {
   constexpr std::string_view what = "an ISO 4217 currency, as EUR";
   if (!expect_kind(at, where, token_kind::text, what)) return;
-  const auto found = currency::from_text(text_at(at));
+  const auto found = source_ == text_source::this_program ? currency::from_stored_text(text_at(at))
+                                                          : currency::from_text(text_at(at));
   if (found) value = *found;
   else refuse(where, code::validation_failed, "must be " + std::string{what});
 }

@@ -368,7 +368,7 @@ bool take_value(message_pack_reader& in, currency& value) {
   std::string_view text;
   if (!in.read_text(text)) return false;
   if (text.empty()) return value = {}, true;
-  const auto known = currency::from_text(text);
+  const auto known = currency::from_stored_text(text);
   if (known) value = *known;
   return known.has_value();
 }

@@ -41,10 +41,20 @@ constexpr currency_row currencies[] = {
 static_assert(std::is_sorted(std::begin(currencies), std::end(currencies),
                              [](auto a, auto b) { return a.code < b.code; }));
 
+// Move a withdrawn currency here instead of deleting it: stored amounts must stay readable.
+constexpr currency_row withdrawn_currencies[] = {{"ANG", 2}, {"BGN", 2}, {"ZWL", 2}};
+
 const currency_row* find_currency(std::string_view code) {
   const auto before = [](const currency_row& a, std::string_view b) { return a.code < b; };
   const auto* row = std::lower_bound(std::begin(currencies), std::end(currencies), code, before);
   return row != std::end(currencies) && row->code == code ? row : nullptr;
+}
+
+const currency_row* find_stored_currency(std::string_view code) {
+  if (const auto* row = find_currency(code)) return row;
+  for (const auto& row : withdrawn_currencies)
+    if (row.code == code) return &row;
+  return nullptr;
 }
 
 }  // namespace
@@ -54,12 +64,17 @@ std::optional<currency> currency::from_text(std::string_view code) {
   return currency{{code[0], code[1], code[2]}};
 }
 
+std::optional<currency> currency::from_stored_text(std::string_view code) {
+  if (find_stored_currency(code) == nullptr) return std::nullopt;
+  return currency{{code[0], code[1], code[2]}};
+}
+
 std::string currency::text() const {
   return code_[0] == '\0' ? std::string{} : std::string{code_.data(), code_.size()};
 }
 
 int currency::decimal_places() const {
-  const auto* row = find_currency({code_.data(), code_.size()});
+  const auto* row = find_stored_currency({code_.data(), code_.size()});
   return row == nullptr ? 0 : row->exponent;
 }
 

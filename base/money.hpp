@@ -19,6 +19,8 @@ class currency {
   currency() = default;  ///< creates "no currency", which the sum of an empty list has
   /// Returns nothing if `code` is not the code of a current currency, such as "EUR".
   static std::optional<currency> from_text(std::string_view code);
+  /// Like from_text(), but also accepts withdrawn currencies, which stored data may contain.
+  static std::optional<currency> from_stored_text(std::string_view code);
   std::string text() const;
   int decimal_places() const;  ///< number of decimal places: EUR 2, JPY 0, KWD 3
   friend auto operator<=>(const currency&, const currency&) = default;

@@ -284,3 +284,9 @@ TEST_CASE("texts of the program's own JSON are not validated again") {
   CHECK(from_own_json<text<1, 3>>(R"("  long text")").value() == "  long text");
   CHECK(!from_own_json<text<1, 3>>("7").ok());
 }
+
+TEST_CASE("a withdrawn currency is refused in requests only") {
+  const std::string amount = R"({"amount":3,"currency":"BGN"})";
+  CHECK_FALSE(from_json<money>(amount).ok());
+  CHECK(from_own_json<money>(amount).ok());
+}

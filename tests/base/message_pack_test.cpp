@@ -224,3 +224,14 @@ TEST_CASE("the encoding does not change") {
   CHECK(packed(toy::thing_id{258, {}}) ==
         std::string("\xC4\x12\x01\x02", 4) + std::string(16, '\0'));
 }
+
+TEST_CASE("a stored amount in a withdrawn currency stays readable") {
+  for (const std::string withdrawn : {"ANG", "BGN", "ZWL"}) {
+    auto bytes = packed(money{3, *currency::from_text("EUR")});
+    bytes.replace(bytes.find("EUR"), 3, withdrawn);
+    money stored;
+    REQUIRE(unpack(bytes, stored));
+    CHECK(stored.currency.text() == withdrawn);
+    CHECK(stored.currency.decimal_places() == 2);
+  }
+}
