@@ -81,6 +81,9 @@ bool is_prose(text_form form) { return form == text_form::paragraph; }
 
 bool is_trimmable_space(utf8proc_int32_t point, text_form form) {
   if (is_prose(form) && (point == '\n' || point == '\t')) return true;
+  const bool is_break_or_tab =
+      (point >= '\t' && point <= '\r') || point == 0x85 || point == 0x2028 || point == 0x2029;
+  if (form == text_form::title && is_break_or_tab) return true;
   return utf8proc_category(point) == UTF8PROC_CATEGORY_ZS;
 }
 

@@ -17,6 +17,7 @@ namespace resalehub {
 enum class text_form {
   line,             ///< normalised (NFC); no control characters or bidirectional overrides, and at
                     ///< least one visible character unless it is empty
+  title,            ///< like `line`, but line breaks and tabs at the ends are trimmed
   paragraph,        ///< like `line`, but line feeds and tabs are allowed
   printable_ascii,  ///< printable ASCII characters except the space
   secret,           ///< any UTF-8 without NUL, never changed: passwords, tokens
@@ -55,7 +56,7 @@ struct bounded_integer {
   friend auto operator<=>(const bounded_integer&, const bounded_integer&) = default;
 };
 
-/// An amount of money from 1 to money_amount_max, in minor units such as cents.
+/// An amount of money from 0 to money_amount_max, in minor units such as cents.
 struct price {
   money value;
   price() = default;

@@ -12,6 +12,7 @@ std::string text_schema(std::size_t min, std::size_t max, text_form form) {
     case text_form::printable_ascii: out += R"(,"pattern":"^[!-~]*$")"; break;
     case text_form::secret: out += R"(,"format":"password")"; break;
     case text_form::line:
+    case text_form::title:
     case text_form::paragraph: break;
   }
   return out + "}";

@@ -100,3 +100,13 @@ TEST_CASE("joiners inside a word are accepted") {
   CHECK_FALSE(refused("\u0645\u06CC\u200C\u062E\u0648"));
   CHECK_FALSE(refused("\U0001F468\u200D\U0001F469"));
 }
+
+TEST_CASE("line breaks and tabs are trimmed at the ends of a title, but not of a name") {
+  for (const std::string space : {"\n", "\r", "\r\n", "\t", "\u2028", "\u2029"}) {
+    CHECK(normalised(space + " Lamp" + space, text_form::title) == "Lamp");
+    CHECK(refused("a" + space + "b", text_form::title));
+    CHECK(refused(space, text_form::title));
+    CHECK(refused("Anna" + space));
+  }
+  CHECK(refused("a\u202Eb", text_form::title));
+}
