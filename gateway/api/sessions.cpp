@@ -116,7 +116,7 @@ result<http_response> make_session_response(const request_context& context,
   auto out = json_response(status, R"({"user":)" + grant->user_json);
   if (transport == token_transport::cookies) {
     out.body += R"(,"csrf_token":")" + tokens.csrf + '"';
-    set_session_cookies({.secure = shared.options.secure_cookies,
+    set_session_cookies({.secure = shared.options.secure_cookies || context.request.uses_tls,
                          .access_lifetime_s = shared.tokens.lifetime_s(),
                          .refresh_lifetime_s = shared.options.refresh_lifetime_s},
                         tokens, out);

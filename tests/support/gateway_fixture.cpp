@@ -92,6 +92,7 @@ http_request gateway_fixture::request_of(const std::string& method, const std::s
   out.path = target.substr(0, mark);
   if (mark != std::string::npos) out.query = target.substr(mark + 1);
   out.remote_address = with.address;
+  out.uses_tls = with.uses_tls;
   out.request_id = "req_test";
   if (!with.token.empty()) out.fields.emplace_back("authorization", "Bearer " + with.token);
   if (!with.key.empty()) out.fields.emplace_back("idempotency-key", with.key);

@@ -49,6 +49,7 @@ struct request_parts {
   std::string raw_body;
   std::map<std::string, std::string> fields;
   std::string address = "192.0.2.1";  ///< the client's IP address
+  bool uses_tls = false;
 };
 
 struct received_response {

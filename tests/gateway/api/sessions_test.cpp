@@ -338,3 +338,15 @@ TEST_CASE("a new password ends the other sessions") {
   CHECK(api.call("GET", "/v1/me", {.token = anna.token}).code() == "session_revoked");
   CHECK(shop.sign_in("anna").status == 401);
 }
+
+TEST_CASE("cookies are Secure if the client reaches a proxy over TLS") {
+  gateway_fixture api;
+  const auto anna = api.sign_up("anna");
+  const auto response =
+      api.call("POST", "/v1/auth/login",
+               {.body = {{"email", anna.email}, {"password", "a long password"}, {"cookie", true}},
+                .uses_tls = true});
+  REQUIRE(response.cookies.size() == 3);
+  for (const auto& [name, value] : response.cookies)
+    CHECK(value.find("; Secure") != std::string::npos);
+}
