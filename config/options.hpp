@@ -55,8 +55,12 @@ struct options {
       "http.trusted_proxies",
       {},
       "Addresses or networks (10.0.0.0/8) of reverse proxies in front of this node. The client's "
-      "address is taken from their header Forwarded or X-Forwarded-For; otherwise all clients "
+      "address is taken from their header X-Forwarded-For; otherwise all clients "
       "behind a proxy share one rate limit."};
+  option<bool> http_use_forwarded{
+      all, "http.use_forwarded", false,
+      "Read the header Forwarded (RFC 7239) of trusted proxies instead of X-Forwarded-For and "
+      "X-Forwarded-Proto."};
   option<std::int64_t> http_threads{
       all,
       "http.threads",

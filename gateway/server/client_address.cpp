@@ -104,8 +104,10 @@ std::optional<ip::address> find_client(const trusted_proxies& proxies,
 
 }  // namespace
 
-result<trusted_proxies> trusted_proxies::parse(const std::vector<std::string>& entries) {
+result<trusted_proxies> trusted_proxies::parse(const std::vector<std::string>& entries,
+                                               proxy_headers headers) {
   trusted_proxies out;
+  out.headers_ = headers;
   for (const auto& entry : entries) {
     const problem invalid{code::validation_failed,
                           "http.trusted_proxies: " + entry +
@@ -135,19 +137,14 @@ bool trusted_proxies::contains(const ip::address& address) const {
 }
 
 void apply_proxy_headers(const trusted_proxies& proxies, http_request& request) {
+  if (proxies.empty()) return;
   const auto peer = read_address(request.remote_address);
   if (!peer || !proxies.contains(*peer)) return;
-  const auto forwarded = read_forwarded(request);
-  const auto x_forwarded = read_x_forwarded(request);
-  // Many proxies set either Forwarded or X-Forwarded-For and pass on the other one as the client
-  // sent it. If they disagree, believe neither.
-  const bool has_both = !forwarded.addresses.empty() && !x_forwarded.addresses.empty();
-  const auto client = find_client(
-      proxies, forwarded.addresses.empty() ? x_forwarded.addresses : forwarded.addresses);
-  if (has_both && find_client(proxies, x_forwarded.addresses) != client) return;
-  if (client) request.remote_address = client->to_string();
-  const auto protocol = forwarded.protocol.empty() ? x_forwarded.protocol : forwarded.protocol;
-  if (!protocol.empty()) request.uses_tls = equal_ignoring_case(protocol, "https");
+  const auto chain = proxies.headers() == proxy_headers::forwarded ? read_forwarded(request)
+                                                                   : read_x_forwarded(request);
+  if (const auto client = find_client(proxies, chain.addresses))
+    request.remote_address = client->to_string();
+  if (!chain.protocol.empty()) request.uses_tls = equal_ignoring_case(chain.protocol, "https");
 }
 
 }  // namespace resalehub

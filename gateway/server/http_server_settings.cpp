@@ -55,8 +55,10 @@ std::optional<problem> check_trusted_proxies(const options& set) {
 http_limits public_http_limits(const options& set) {
   auto limits = admin_http_limits(set);
   limits.host_names = *set.http_names;
+  const auto headers =
+      *set.http_use_forwarded ? proxy_headers::forwarded : proxy_headers::x_forwarded;
   // check_trusted_proxies() has refused invalid entries at start.
-  if (auto parsed = trusted_proxies::parse(*set.http_trusted_proxies))
+  if (auto parsed = trusted_proxies::parse(*set.http_trusted_proxies, headers))
     limits.proxies = *std::move(parsed);
   return limits;
 }

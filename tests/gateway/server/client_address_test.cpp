@@ -10,8 +10,9 @@ using header_fields = std::vector<std::pair<std::string, std::string>>;
 
 /// Returns the address that a request from `peer` with these headers is counted for. The proxies
 /// 10.0.0.0/8 and fd00::1 are trusted.
-http_request client_of(const std::string& peer, header_fields fields) {
-  static const auto proxies = trusted_proxies::parse({"10.0.0.0/8", "fd00::1"}).value();
+http_request client_of(const std::string& peer, header_fields fields,
+                       proxy_headers headers = proxy_headers::x_forwarded) {
+  const auto proxies = trusted_proxies::parse({"10.0.0.0/8", "fd00::1"}, headers).value();
   http_request request;
   request.remote_address = peer;
   request.fields = std::move(fields);
@@ -19,8 +20,9 @@ http_request client_of(const std::string& peer, header_fields fields) {
   return request;
 }
 
-std::string address_of(const std::string& peer, header_fields fields) {
-  return client_of(peer, std::move(fields)).remote_address;
+std::string address_of(const std::string& peer, header_fields fields,
+                       proxy_headers headers = proxy_headers::x_forwarded) {
+  return client_of(peer, std::move(fields), headers).remote_address;
 }
 
 }  // namespace
@@ -28,9 +30,10 @@ std::string address_of(const std::string& peer, header_fields fields) {
 TEST_CASE("a trusted proxy names the client in Forwarded or X-Forwarded-For") {
   CHECK(address_of("10.0.0.7", {{"x-forwarded-for", "192.0.2.1"}}) == "192.0.2.1");
   CHECK(address_of("::ffff:10.0.0.7", {{"x-forwarded-for", "192.0.2.1:4711"}}) == "192.0.2.1");
-  CHECK(address_of("fd00::1", {{"forwarded", "for=\"[2001:db8::1]:80\";proto=https"}}) ==
-        "2001:db8::1");
-  CHECK(address_of("10.0.0.7", {{"forwarded", "For=192.0.2.1, for=10.0.0.8"}}) == "192.0.2.1");
+  CHECK(address_of("fd00::1", {{"forwarded", "for=\"[2001:db8::1]:80\";proto=https"}},
+                   proxy_headers::forwarded) == "2001:db8::1");
+  CHECK(address_of("10.0.0.7", {{"forwarded", "For=192.0.2.1, for=10.0.0.8"}},
+                   proxy_headers::forwarded) == "192.0.2.1");
 }
 
 TEST_CASE("a client cannot choose the address that it is counted for") {
@@ -41,8 +44,13 @@ TEST_CASE("a client cannot choose the address that it is counted for") {
   CHECK(address_of("10.0.0.7", {{"x-forwarded-for", "198.51.100.1"},
                                 {"x-forwarded-for", "192.0.2.1"}}) == "192.0.2.1");
   // The proxy sets one header and passes on the other one.
-  CHECK(address_of("10.0.0.7", {{"forwarded", "for=198.51.100.1"},
-                                {"x-forwarded-for", "192.0.2.1"}}) == "10.0.0.7");
+  const header_fields both{{"forwarded", "for=198.51.100.1;proto=http"},
+                           {"x-forwarded-for", "192.0.2.1"},
+                           {"x-forwarded-proto", "https"}};
+  CHECK(address_of("10.0.0.7", both) == "192.0.2.1");
+  CHECK(client_of("10.0.0.7", both).uses_tls);
+  CHECK(address_of("10.0.0.7", both, proxy_headers::forwarded) == "198.51.100.1");
+  CHECK_FALSE(client_of("10.0.0.7", both, proxy_headers::forwarded).uses_tls);
   CHECK(address_of("10.0.0.7", {{"x-forwarded-for", "192.0.2.1, unknown"}}) == "10.0.0.7");
   CHECK(address_of("10.0.0.7", {}) == "10.0.0.7");
 }
