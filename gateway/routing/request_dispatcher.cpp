@@ -10,6 +10,7 @@
 #include "gateway/routing/content_negotiation.hpp"
 #include "gateway/routing/cors.hpp"
 #include "gateway/routing/idempotency.hpp"
+#include "gateway/server/client_address.hpp"
 
 namespace resalehub {
 namespace {
@@ -30,8 +31,8 @@ task<std::optional<problem>> check_access(request_context& context) {
     if (context.row.caller == access::optional_sign_in && (has_ended || context.has_dead_cookies))
       co_return std::nullopt;
     // A forged token costs the server a signature check, so limit refused tokens per address.
-    const auto limit = co_await take_rate_limit_permit(context.loop, rate_class::read,
-                                                       context.request.remote_address);
+    const auto bucket = client_limit_key(context.request);
+    const auto limit = co_await take_rate_limit_permit(context.loop, rate_class::read, bucket);
     co_return limit.allowed ? std::move(caller).problem() : rate_limited_problem(limit);
   }
   context.caller = *std::move(caller);
@@ -193,8 +194,8 @@ task<std::optional<http_response>> request_dispatcher::find_page(
   const bool is_read = request.method == http_method::get || request.method == http_method::head;
   if (pages_ == nullptr || !is_read) co_return std::nullopt;
   auto& loop = shared_.loop_of(co_await boost::asio::this_coro::executor);
-  const auto limit =
-      co_await take_rate_limit_permit(loop, rate_class::read, request.remote_address);
+  const auto bucket = client_limit_key(request);
+  const auto limit = co_await take_rate_limit_permit(loop, rate_class::read, bucket);
   if (!limit.allowed) co_return to_response(rate_limited_problem(limit), request);
   co_return co_await pages_(loop, request);
 }
@@ -226,7 +227,7 @@ task<std::optional<problem>> request_dispatcher::check_request(request_context& 
   // Do not move the conditional expression into co_await, because g++ 12 would evaluate both
   // branches: see request_handler.
   const auto bucket =
-      context.caller ? to_text(context.caller->user) : context.request.remote_address;
+      context.caller ? to_text(context.caller->user) : client_limit_key(context.request);
   limit = co_await take_rate_limit_permit(context.loop, context.row.rate_limit(), bucket);
   if (!limit.allowed) co_return rate_limited_problem(limit);
   if (auto refusal = check_headers_and_parameters(context)) co_return refusal;

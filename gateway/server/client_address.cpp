@@ -147,4 +147,19 @@ void apply_proxy_headers(const trusted_proxies& proxies, http_request& request) 
   if (!chain.protocol.empty()) request.uses_tls = equal_ignoring_case(chain.protocol, "https");
 }
 
+std::string client_limit_key(const ip::address& address) {
+  if (address.is_v4()) return address.to_string();
+  const auto v6 = address.to_v6();
+  if (v6.is_v4_mapped()) return ip::make_address_v4(ip::v4_mapped, v6).to_string();
+  auto bytes = v6.to_bytes();
+  std::fill(bytes.begin() + 8, bytes.end(), std::uint8_t{0});
+  return ip::address_v6(bytes).to_string();
+}
+
+std::string client_limit_key(const http_request& request) {
+  if (request.remote_address.find(':') == std::string::npos) return request.remote_address;
+  const auto address = read_address(request.remote_address);
+  return address ? client_limit_key(*address) : request.remote_address;
+}
+
 }  // namespace resalehub

@@ -41,4 +41,9 @@ class trusted_proxies {
 /// client. Does nothing if the request does not come from a trusted proxy.
 void apply_proxy_headers(const trusted_proxies& proxies, http_request& request);
 
+/// Returns the key under which a client's connections and requests are counted: an IPv4 address, or
+/// the first 64 bits of an IPv6 address, because a client can choose the rest.
+std::string client_limit_key(const boost::asio::ip::address& address);
+std::string client_limit_key(const http_request& request);
+
 }  // namespace resalehub

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "cluster/network/as_error.hpp"
+#include "gateway/server/client_address.hpp"
 #include "gateway/server/http_session.hpp"
 
 namespace resalehub {
@@ -28,17 +29,6 @@ constexpr milliseconds accept_error_pause{100};
 constexpr std::chrono::seconds files_check_every{5};
 /// Limit for connections that are being sent a 503. Further ones are closed without a response.
 constexpr std::size_t rejections_max = 128;
-
-/// Returns the key under which connections per client are counted: an IPv4 address, or the first 64
-/// bits of an IPv6 address, because a client can choose the rest.
-std::string client_limit_key(const asio::ip::address& address) {
-  if (address.is_v4()) return address.to_string();
-  auto v6 = address.to_v6();
-  if (v6.is_v4_mapped()) return asio::ip::make_address_v4(asio::ip::v4_mapped, v6).to_string();
-  auto bytes = v6.to_bytes();
-  std::fill(bytes.begin() + 8, bytes.end(), std::uint8_t{0});
-  return asio::ip::address_v6(bytes).to_string();
-}
 
 std::string display_address(const asio::ip::address& address) {
   if (address.is_v6() && address.to_v6().is_v4_mapped()) return client_limit_key(address);

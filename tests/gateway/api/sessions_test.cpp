@@ -350,3 +350,19 @@ TEST_CASE("cookies are Secure if the client reaches a proxy over TLS") {
   for (const auto& [name, value] : response.cookies)
     CHECK(value.find("; Secure") != std::string::npos);
 }
+
+TEST_CASE("password guesses from the owner's IPv6 network share one limit") {
+  auto options = gateway_fixture::fast_test_options();
+  options.rates[rate_class_index(rate_class::login)] = {.permits = 5, .window_s = 60};
+  gateway_fixture api{options};
+  const auto anna = api.sign_up("anna");
+  const auto login = [&](const std::string& address, const std::string& password) {
+    return api.call("POST", "/v1/auth/login",
+                    {.body = {{"email", anna.email}, {"password", password}}, .address = address});
+  };
+  REQUIRE(login("2001:db8::1", "a long password").status == 200);
+  for (int i = 2; i <= 5; ++i)
+    CHECK(login("2001:db8::" + std::to_string(i), "a guess").code() == "unauthenticated");
+  CHECK(login("2001:db8::6", "a guess").code() == "rate_limited");
+  CHECK(login("2001:db8:0:1::1", "a guess").code() == "unauthenticated");
+}
