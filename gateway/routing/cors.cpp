@@ -26,7 +26,7 @@ std::optional<std::string_view> request_origin_if_allowed(const gateway_options&
 
 bool is_origin_allowed(const gateway_options& options, const http_request& request) {
   if (request.count("origin") == 0) return true;
-  if (!options.origins.empty()) return request_origin_if_allowed(options, request).has_value();
+  if (request_origin_if_allowed(options, request)) return true;
   const auto origin = request.field("origin");
   const auto host = request.field("host");
   return origin && host &&

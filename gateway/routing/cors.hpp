@@ -11,8 +11,8 @@
 namespace resalehub {
 
 /// Returns whether the origin of a WebSocket handshake is allowed. A request without Origin does
-/// not come from a browser and is allowed. If no origins are configured, only the origin of the
-/// Host header is allowed.
+/// not come from a browser and is allowed. So are the configured origins and the origin of the
+/// Host header.
 bool is_origin_allowed(const gateway_options& options, const http_request& request);
 
 /// Allows the page to read this response if its origin is configured.

@@ -41,11 +41,11 @@ def test_a_ticket_of_an_ended_session_is_refused(node, market, buyer):
     assert status_of(node, ticket) == 401
 
 
-def test_only_configured_origins_may_connect(start_node):
+def test_only_configured_origins_and_the_own_host_may_connect(start_node):
     node = start_node({"http.origins": "https://shop.example"})
     bea = Market(node.http).person("Bea")
     for origin, status in (("https://shop.example", 101), ("https://shop.example:444", 403),
-                           (f"http://{node.http}", 403)):
+                           (f"http://{node.http}", 101)):
         assert status_of(node, bea.ticket(), {"Origin": origin}) == status, origin
 
 
