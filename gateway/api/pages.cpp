@@ -20,7 +20,7 @@ constexpr std::uint32_t sitemap_listings_max = 1000;
 // The pages load nothing from other servers, and no other site can show them in a frame. React sets
 // styles through the DOM, which this policy allows.
 constexpr std::string_view security_policy =
-    "default-src 'self'; img-src 'self' data: blob:; connect-src 'self' ws: wss:; "
+    "default-src 'self'; img-src 'self' data: blob:; connect-src 'self'; "
     "object-src 'none'; base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
 
 std::string escape_html(std::string_view text) {
@@ -172,7 +172,11 @@ task<http_response> sitemap_response(loop_state& loop, const http_request& reque
 http_response robots_response(const http_request& request) {
   http_response out{.content_type = "text/plain; charset=utf-8", .route = "pages"};
   out.fields = {{"Cache-Control", "public, max-age=3600"}};
-  out.body = "User-agent: *\nDisallow: /v1/\nSitemap: " + site_address(request) + "/sitemap.xml\n";
+  // Search engines render the pages, which load their content from the allowed routes.
+  out.body =
+      "User-agent: *\nAllow: /v1/listings\nAllow: /v1/categories\nAllow: /v1/users\n"
+      "Disallow: /v1/\nSitemap: " +
+      site_address(request) + "/sitemap.xml\n";
   return out;
 }
 

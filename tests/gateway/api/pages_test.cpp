@@ -32,6 +32,7 @@ TEST_CASE("a browser gets the shop at every address of a page, with a security p
     CHECK(page.status == 200);
     CHECK(contains(page.text, "<!doctype html>"));
     CHECK(contains(page.fields.at("Content-Security-Policy"), "frame-ancestors 'none'"));
+    CHECK(contains(page.fields.at("Content-Security-Policy"), "connect-src 'self';"));
     CHECK(page.fields.at("Cache-Control") == "no-cache");
   }
   CHECK(api.call("GET", "/v1/nothing", as_browser).code() == "not_found");
@@ -75,6 +76,8 @@ TEST_CASE("the page of a listing describes it for messengers and search engines"
                  "<loc>http://shop.test" + path + "</loc>"));
   CHECK(contains(api.call("GET", "/robots.txt", as_browser).text,
                  "Sitemap: http://shop.test/sitemap.xml"));
+  for (const std::string allowed : {"/v1/listings", "/v1/categories", "/v1/users"})
+    CHECK(contains(api.call("GET", "/robots.txt", as_browser).text, "Allow: " + allowed));
 }
 
 TEST_CASE("long responses are compressed for clients that accept gzip") {
