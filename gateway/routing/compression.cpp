@@ -36,10 +36,13 @@ std::optional<std::string> gzip(std::string_view text) {
 void compress_response(const http_request& request, http_response& response) {
   const bool is_read = request.method == http_method::get || request.method == http_method::head;
   if (!is_read || response.body.size() < compressed_body_bytes_min) return;
-  const bool is_compressed =
-      std::any_of(response.fields.begin(), response.fields.end(),
-                  [](const auto& one) { return one.first == "Content-Encoding"; });
-  if (is_compressed) return;
+  // Embedded files have chosen their encoding: the build compresses those that gain from it.
+  const bool is_encoding_chosen =
+      std::any_of(response.fields.begin(), response.fields.end(), [](const auto& one) {
+        return one.first == "Content-Encoding" ||
+               (one.first == "Vary" && one.second == "Accept-Encoding");
+      });
+  if (is_encoding_chosen) return;
   response.fields.emplace_back("Vary", "Accept-Encoding");
   if (!accepts_gzip(request)) return;
   auto body = gzip(response.body);

@@ -159,6 +159,8 @@ task<http_response> request_dispatcher::respond(http_request& request) {
   if (!matched && matched.problem().code == code::not_found) {
     auto page = co_await find_page(request);
     if (page) response = *std::move(page);
+    if (header_of(response, "Cache-Control") == nullptr)
+      response.fields.emplace_back("Cache-Control", "no-store");
     compress_response(request, response);
     co_return response;
   }

@@ -1,6 +1,7 @@
 #include <catch2/catch.hpp>
 
 #include "gateway/api/web_files.hpp"
+#include "gateway/routing/compression.hpp"
 #include "tests/support/gateway_fixture.hpp"
 
 using namespace resalehub;
@@ -116,4 +117,21 @@ TEST_CASE("a problem never repeats half a character") {
     CHECK(api.call("GET", "/v1/listings?" + name + "=1").code() == "unknown_parameter");
   }
   CHECK(api.call("GET", "/v1/listings?%FF=1").code() == "malformed_request");
+}
+
+TEST_CASE("a file whose encoding is chosen is not compressed per request") {
+  http_request request;
+  request.fields.emplace_back("accept-encoding", "gzip");
+  http_response response;
+  response.body.assign(4096, 'x');
+  response.fields.emplace_back("Vary", "Accept-Encoding");
+  compress_response(request, response);
+  CHECK(response.body.size() == 4096);
+  CHECK(response.fields.size() == 1);
+}
+
+TEST_CASE("the 404 for an unknown path is not cached") {
+  gateway_fixture api;
+  for (const auto* path : {"/v1/nothing", "/assets/nothing.js"})
+    CHECK(api.call("GET", path).fields.at("Cache-Control") == "no-store");
 }
