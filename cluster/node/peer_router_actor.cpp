@@ -309,6 +309,7 @@ void peer_router_actor::handle_message(node_number from, remote_scan& remote) {
 }
 
 void peer_router_actor::handle_message(node_number, remote_rows& rows) {
+  if (rows.redirect) learn_leader(*rows.redirect);
   forwarder_.receive(std::move(rows));
 }
 
