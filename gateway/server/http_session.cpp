@@ -71,6 +71,9 @@ task<void> http_session::run(std::shared_ptr<http_session>) {
 task<void> http_session::send_overloaded(std::shared_ptr<http_session>) {
   loop_->add_session(*this);
   workspace_ = loop_->borrow_workspace();
+  // A reused workspace still contains another client's request.
+  workspace_->request = http_request{};
+  workspace_->request.remote_address = remote_address_;
   loop_->assign_request_id(workspace_->request.request_id);
   open_ = false;
   queue_response(to_response(problem{code::overloaded, "There are too many connections."},

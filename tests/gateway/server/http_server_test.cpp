@@ -367,3 +367,14 @@ TEST_CASE("an unavailable address is reported as an error") {
 }
 
 }  // namespace resalehub
+
+TEST_CASE("the response to a connection over the limit ignores other clients' requests") {
+  auto limits = testing::standard_limits();
+  limits.connections = 1;
+  http_server_fixture world(limits);
+  raw_client first(world.port);
+  first.send("HEAD /now HTTP/1.1\r\n" + host + "\r\n");
+  first.read_response(false);
+  raw_client second(world.port);
+  CHECK(contains(second.read_to_end(), "overloaded"));  // a response to HEAD would have no body
+}
