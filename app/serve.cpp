@@ -71,6 +71,11 @@ class payment_forwarder final : public external_port {
       return done(problem{code::provider_error, "the payment provider is not available yet"});
     to->perform(key, request, deadline, std::move(done));
   }
+  std::optional<request_envelope> as_entity_request(const std::string& key,
+                                                    const std::string& request) override {
+    auto* to = target.load();
+    return to ? to->as_entity_request(key, request) : std::nullopt;
+  }
   std::atomic<external_port*> target{nullptr};
 };
 

@@ -39,6 +39,7 @@ RESALEHUB_BUG(listed_before_applied, "a list does not wait until all committed e
 RESALEHUB_BUG(delivered_with_fresh_ids, "a repeated delivery has another request id")
 RESALEHUB_BUG(outbox_not_loaded, "a new leader does not load the outbox")
 RESALEHUB_BUG(outbox_numbers_reused, "the outbox rows of an entity are numbered from 0 each time")
+RESALEHUB_BUG(cut_chain_forgotten, "a batch is closed without storing the unfinished steps of its chains")
 RESALEHUB_BUG(timer_early, "a timer fires up to a second too early")
 RESALEHUB_BUG(timer_twice, "a timer that is being delivered fires again")
 

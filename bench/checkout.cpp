@@ -9,6 +9,7 @@ namespace resalehub::bench {
 namespace {
 
 constexpr double flat_within = 2;
+constexpr double log_entries_max = 12;
 
 // -- adding to a cart -----------------------------------------------------------------------------
 
@@ -79,6 +80,20 @@ void report_adding(const settings& all, const endpoint& to, const std::vector<st
   compare("checkout.add_p99", 0.99);
 }
 
+/// Counts the log entries of a purchase. There is only one buyer, because several share entries.
+void report_log_entries(const settings& all, const server& node, const shop& where, report& into) {
+  const auto before = usage_of(node);
+  const auto run = buy_for(all.seconds, {node.http()}, where, 1);
+  const auto after = usage_of(node);
+  figure found{.name = "checkout.log_entries",
+               .value = (after.log_entries - before.log_entries) / static_cast<double>(run.count),
+               .unit = "entries",
+               .most = log_entries_max};
+  add_latency(found, run.latency);
+  add_costs(found, before, after, run.count);
+  into.add(std::move(found));
+}
+
 }  // namespace
 
 void measure_checkout(const settings& all, report& into) {
@@ -109,6 +124,7 @@ void measure_checkout(const settings& all, report& into) {
   add_costs(found, before, after, count);
   found.details.emplace_back("requests_per_s", median(requests_per_s));
   into.add(std::move(found));
+  report_log_entries(all, node, where, into);
   report_adding(all, node.http(), where.listings, into);
 }
 

@@ -96,8 +96,8 @@ double metric(std::string_view exposition, std::string_view name) {
 }
 
 usage& usage::operator+=(const usage& other) {
-  for (auto member :
-       {&usage::server_s, &usage::generator_s, &usage::syncs, &usage::commits, &usage::log_bytes})
+  for (auto member : {&usage::server_s, &usage::generator_s, &usage::syncs, &usage::commits,
+                      &usage::log_entries, &usage::log_bytes})
     this->*member += other.*member;
   return *this;
 }
@@ -108,6 +108,7 @@ usage usage_of(const server& node) {
           .generator_s = own_processor_s(),
           .syncs = metric(page, "resalehub_log_syncs_total"),
           .commits = metric(page, "resalehub_commits_total"),
+          .log_entries = metric(page, "resalehub_batches_total"),
           .log_bytes = metric(page, "resalehub_log_bytes_total")};
 }
 
@@ -120,6 +121,7 @@ void add_costs(figure& to, const usage& before, const usage& after, std::uint64_
   if (after.syncs == before.syncs) return;
   to.details.emplace_back("syncs", each(&usage::syncs));
   to.details.emplace_back("commits", each(&usage::commits));
+  to.details.emplace_back("log_entries", each(&usage::log_entries));
   to.details.emplace_back("log_bytes", each(&usage::log_bytes));
 }
 

@@ -60,7 +60,7 @@ double metric(std::string_view exposition, std::string_view name);
 /// Resources that the server and this process (the load generator) have used since their start. The
 /// difference of two values is the cost of a run.
 struct usage {
-  double server_s = 0, generator_s = 0, syncs = 0, commits = 0, log_bytes = 0;
+  double server_s = 0, generator_s = 0, syncs = 0, commits = 0, log_entries = 0, log_bytes = 0;
 
   usage& operator+=(const usage& other);  ///< adds up several runs
 };

@@ -222,6 +222,7 @@ usage usage_of(const local_nodes& nodes) {
     sum += {.server_s = processor_s(nodes.nodes()[i].id),
             .syncs = metric(page, "resalehub_log_syncs_total"),
             .commits = metric(page, "resalehub_commits_total"),
+            .log_entries = metric(page, "resalehub_batches_total"),
             .log_bytes = metric(page, "resalehub_log_bytes_total")};
   }
   sum.generator_s = own_processor_s();

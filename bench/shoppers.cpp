@@ -86,35 +86,35 @@ shop::shop(const endpoint& to) {
   listings = publish_listings(to, seller, {.listings = shop_listings});
 }
 
-purchases_outcome buy_for(double seconds, const std::vector<endpoint>& endpoints,
-                          const shop& where) {
+purchases_outcome buy_for(double seconds, const std::vector<endpoint>& endpoints, const shop& where,
+                          std::size_t buyers) {
   std::vector<shopper> shoppers;
-  for (std::size_t i = 0; i < shoppers_count; ++i)
+  for (std::size_t i = 0; i < buyers; ++i)
     shoppers.emplace_back(where.people[i], where.listings, 17 * i);
   const auto begin = now_ns();
-  std::vector<std::int64_t> begun(shoppers_count, begin);
+  std::vector<std::int64_t> begun(buyers, begin);
   const auto measured_from = begin + static_cast<std::int64_t>(seconds / 5 * 1e9);
   const auto measured_to = measured_from + static_cast<std::int64_t>(seconds * 1e9);
   purchases_outcome out;
   std::uint64_t measured = 0;
-  const auto run = run_load(
-      endpoints, {.connections = shoppers_count, .warm_up_s = seconds / 5, .measured_s = seconds},
-      {.ask =
-           [&](std::size_t which, std::string& request) {
-             append(request, shoppers[which].ask());
-             return true;
-           },
-       .take =
-           [&](std::size_t which, const reply& answer) {
-             if (!shoppers[which].take(answer)) return;
-             const auto now = now_ns();
-             ++out.count;
-             if (now >= measured_from && now < measured_to) {
-               ++measured;
-               out.latency.record(now - begun[which]);
-             }
-             begun[which] = now;
-           }});
+  const auto run =
+      run_load(endpoints, {.connections = buyers, .warm_up_s = seconds / 5, .measured_s = seconds},
+               {.ask =
+                    [&](std::size_t which, std::string& request) {
+                      append(request, shoppers[which].ask());
+                      return true;
+                    },
+                .take =
+                    [&](std::size_t which, const reply& answer) {
+                      if (!shoppers[which].take(answer)) return;
+                      const auto now = now_ns();
+                      ++out.count;
+                      if (now >= measured_from && now < measured_to) {
+                        ++measured;
+                        out.latency.record(now - begun[which]);
+                      }
+                      begun[which] = now;
+                    }});
   out.per_s = static_cast<double>(measured) / seconds;
   out.requests_per_s = run.per_s();
   out.repeats = run.repeats;

@@ -30,7 +30,7 @@ struct purchases_outcome {
 };
 
 /// Distributes the buyers over the endpoints in turn.
-purchases_outcome buy_for(double seconds, const std::vector<endpoint>& endpoints,
-                          const shop& where);
+purchases_outcome buy_for(double seconds, const std::vector<endpoint>& endpoints, const shop& where,
+                          std::size_t buyers = shoppers_count);
 
 }  // namespace resalehub::bench

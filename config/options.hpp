@@ -419,6 +419,13 @@ struct options {
       {1, 1'000'000},
       "Messages to other entities that a partition sends at the same time, and as many calls of "
       "external services. Further ones wait."};
+  option<std::int64_t> outbox_chain_steps{
+      all,
+      "outbox.chain_steps",
+      1024,
+      {0, 1'000'000},
+      "Messages between entities of one partition that are decided within one log entry. Further "
+      "ones are sent after its commit."};
   option<milliseconds> checkout_hold_ms{
       all,
       "checkout.hold_ms",

@@ -8,7 +8,8 @@
 namespace resalehub::sandbox_charge {
 
 charge_id derive_id(std::string_view key) {
-  return {derive_slot("charge", key), derive_ulid("charge", key)};
+  const auto checkout = id_from_text<checkout_id>(key.substr(0, key.find('/')));
+  return {checkout ? checkout->slot : derive_slot("charge", key), derive_ulid("charge", key)};
 }
 
 // -- decide ---------------------------------------------------------------------------------------

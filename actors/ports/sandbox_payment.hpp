@@ -15,7 +15,7 @@
 namespace resalehub::sandbox_charge {
 
 /// Derives the id of a charge from the key of the call, so that repeated calls reach the same
-/// charge.
+/// charge. If the key is "<checkout id>/...", the charge lives in the partition of that checkout.
 charge_id derive_id(std::string_view key);
 
 /// The name of the index that lists all captured charges.

@@ -21,15 +21,15 @@ class decision_writer {
       : partition_(partition), entity_(entity), slot_(slot), rows_(rows), effects_(effects) {}
 
   void operator()(send& effect) {
-    add_to_outbox(queued_send{.to = effect.to,
-                              .command = std::move(effect.command),
-                              .tag = std::move(effect.tag)});
+    add_delivery(queued_send{.to = effect.to,
+                             .command = std::move(effect.command),
+                             .tag = std::move(effect.tag)});
   }
   void operator()(call_port& effect) {
-    add_to_outbox(queued_call{.port = std::move(effect.port),
-                              .key = std::move(effect.key),
-                              .request = std::move(effect.request),
-                              .tag = std::move(effect.tag)});
+    add_delivery(queued_call{.port = std::move(effect.port),
+                             .key = std::move(effect.key),
+                             .request = std::move(effect.request),
+                             .tag = std::move(effect.tag)});
   }
   void operator()(push& effect) { effects_.pushes.push_back(std::move(effect)); }
   void operator()(store_row& effect) {
@@ -49,22 +49,23 @@ class decision_writer {
 
   std::uint64_t next_number = 0;
   stored_commit commit;
+  std::vector<keyed_delivery> deliveries;
 
  private:
   std::string timer_key(const std::string& name, instant due) const {
     return keys::timer_key(partition_, due, entity_, name);
   }
   void erase_timer(const std::string& name) {
+    std::erase_if(commit.armed, [&](const stored_timer& timer) { return timer.name == name; });
     std::erase_if(slot_.timers, [&](const stored_timer& timer) {
       if (timer.name != name) return false;
       rows_.erase(family::queue, timer_key(timer.name, timer.due));
       return true;
     });
   }
-  void add_to_outbox(queued_effect effect) {
-    auto key = keys::outbox_key(partition_, entity_, next_number++);
-    rows_.put(family::queue, key, encoded(effect));
-    effects_.deliveries.emplace_back(std::move(key), std::move(effect));
+  void add_delivery(queued_effect effect) {
+    deliveries.push_back(
+        {.key = keys::outbox_key(partition_, entity_, next_number++), .effect = std::move(effect)});
   }
 
   const keys::partition_number partition_;
@@ -76,8 +77,9 @@ class decision_writer {
 
 }  // namespace
 
-void write_decision(const commit_context& context, entity_response& response, cached_entity& slot,
-                    write_list& rows, commit_effects& effects) {
+std::vector<keyed_delivery> write_decision(const commit_context& context, entity_response& response,
+                                           cached_entity& slot, write_list& rows,
+                                           commit_effects& effects) {
   const auto partition = context.partition;
   const auto& entity = response.entity;
   auto& decision = std::get<packed_decision>(response.content);
@@ -107,6 +109,7 @@ void write_decision(const commit_context& context, entity_response& response, ca
              encoded(stored_record{.version = response.version,
                                    .state = std::move(response.snapshot),
                                    .timers = slot.timers}));
+  return std::move(writer.deliveries);
 }
 
 void write_idempotency_record(keys::partition_number partition, instant now,

@@ -19,8 +19,7 @@ namespace resalehub {
 /// The deliveries, timers and pushes that the entity host starts when a batch of decisions is
 /// committed.
 struct commit_effects {
-  /// Each delivery is paired with the key of its outbox row.
-  std::vector<std::pair<std::string, queued_effect>> deliveries;
+  std::vector<keyed_delivery> deliveries;
   std::vector<push> pushes;
   instant earliest_timer{INT64_MAX};
 };
@@ -32,11 +31,13 @@ struct commit_context {
   std::string fired_timer;    ///< name of the timer that sent the command; empty if none did
 };
 
-/// Adds to `rows` everything that the decision in `response` stores: events, snapshot, index rows,
-/// timers and deliveries. Updates the list of timers in `slot`. Moves the contents out of
-/// `response`.
-void write_decision(const commit_context& context, entity_response& response, cached_entity& slot,
-                    write_list& rows, commit_effects& effects);
+/// Adds the events, snapshot, index rows and timers of the decision in `response` to `rows`, and
+/// returns its deliveries, which the caller must carry out or store. Updates the list of timers in
+/// `slot`. Moves the contents out of `response`.
+[[nodiscard]] std::vector<keyed_delivery> write_decision(const commit_context& context,
+                                                         entity_response& response,
+                                                         cached_entity& slot, write_list& rows,
+                                                         commit_effects& effects);
 
 /// Stores the response to a request, so that retries get the same response. The record is stored
 /// under the day of `now`. If the response is in a row of its own, the record only refers to that

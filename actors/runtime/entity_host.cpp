@@ -60,6 +60,23 @@ void log_entity_response(keys::partition_number partition, const pending_request
              {"version", response.version}});
 }
 
+/// Returns the command that passes the outcome of a delivery to its sender.
+std::string encode_answer_command(const std::string& tag, result<std::string> outcome) {
+  receive_answer command{.tag = tag, .value = {}, .refused = {}};
+  if (outcome) command.value = std::move(*outcome);
+  else command.refused = std::move(outcome).problem();
+  return encoded(command);
+}
+
+/// Returns the reply or refusal in a response; nothing if it is deferred or may change in a retry.
+std::optional<result<std::string>> final_outcome_of(const entity_response& response) {
+  if (const auto* why = std::get_if<problem>(&response.content); why && !outbox::is_retryable(*why))
+    return *why;
+  if (const auto* decision = std::get_if<packed_decision>(&response.content))
+    if (const auto* reply = std::get_if<reply_bytes>(&decision->reply.content)) return reply->bytes;
+  return std::nullopt;
+}
+
 }  // namespace
 
 entity_host::entity_host(caf::event_based_actor& partition, keys::partition_number number,
@@ -188,7 +205,9 @@ void entity_host::on_entity_response(entity_response response) {
   ++slot.responses_received;
   entry->awaiting_entity = false;
   if (is_logged(log_level::debug)) log_entity_response(number_, *entry, response);
-  if (std::holds_alternative<already_answered>(response.content)) {
+  if (finish_chain_step(response, *entry)) {
+    // Nobody waits for a response to a step of a chain.
+  } else if (std::holds_alternative<already_answered>(response.content)) {
     erase_if_finished(number, *entry);
   } else if (const auto* why = std::get_if<problem>(&response.content)) {
     on_refusal(response, *entry, *why);
@@ -257,7 +276,7 @@ void entity_host::add_to_batch(entity_response& response, pending_request& entry
   for (const auto& deferred : decision.deferred_replies)
     answer_deferred_request(response, deferred);
   const auto& trigger = entry.envelope.trigger_key;
-  write_decision(
+  auto deliveries = write_decision(
       {.partition = number_,
        .by = entry.envelope.by,
        .random_bits = ports_.entropy->next(),
@@ -265,6 +284,7 @@ void entity_host::add_to_batch(entity_response& response, pending_request& entry
            keys::is_timer(trigger) ? std::string(keys::parse_timer(trigger).name) : std::string{}},
       response, slot, open_batch_.rows, open_batch_.effects);
   count(ports_.metrics, &runtime_metrics::commits);
+  for (auto& delivery : deliveries) deliver(std::move(delivery));
 }
 
 /// Erases the timer or outbox row that caused this request, in the same log entry as its decision.
@@ -350,6 +370,10 @@ void entity_host::respond_after_leadership_proof(std::uint64_t number, pending_r
 // -- step 4: from the batch to the log ------------------------------------------------------------
 
 std::string entity_host::take_batch() {
+  if (has_bug(bug::cut_chain_forgotten)) chain_steps_.clear();
+  for (auto& [number, delivery] : std::exchange(chain_steps_, {}))
+    store_in_outbox(std::move(delivery));
+  erase_finished_deliveries();
   const auto next = open_batch_.number + 1;
   auto bytes = open_batch_.rows.take();
   count(ports_.metrics, &runtime_metrics::batches);
@@ -463,6 +487,79 @@ void entity_host::list(scan request) {
 
 // -- deliveries -----------------------------------------------------------------------------------
 
+/// Starts a delivery as a step of a chain if possible. Otherwise the outbox sends it after the
+/// commit.
+void entity_host::deliver(keyed_delivery delivery) {
+  auto request = make_chain_request(delivery);
+  if (!request) return store_in_outbox(std::move(delivery));
+  const auto id = request->id;
+  const auto number = requests_.add(*std::move(request));
+  // If the batch is closed before the step ends, the outbox sends the same request as a retry.
+  requests_.index_by_request_id(number, id);
+  chain_steps_.emplace(number, std::move(delivery));
+  ++open_batch_.chain_steps;
+  send_to_entity(number);
+}
+
+/// Returns the request for a delivery if its receiver can decide it in the open batch.
+std::optional<request_envelope> entity_host::make_chain_request(const keyed_delivery& delivery) {
+  // A batch without rows is never proposed, so the sender would wait for its commit in vain.
+  if (open_batch_.chain_steps >= limits_.chain_steps_max || !has_batch()) return std::nullopt;
+  std::optional<request_envelope> request;
+  if (const auto* call = std::get_if<queued_call>(&delivery.effect)) {
+    const auto port = ports_.external_ports.find(call->port);
+    if (port != ports_.external_ports.end())
+      request = port->second->as_entity_request(call->key, call->request);
+  } else if (const auto& command = std::get<queued_send>(delivery.effect);
+             ports_.partition_of(command.to.slot) == number_) {
+    request = make_delivery_request(delivery.key, command);
+  }
+  if (!request || ports_.partition_of(request->to.slot) != number_) return std::nullopt;
+  const bool is_retry = requests_.find(request->id).second != nullptr;
+  const auto* receiver = entities_.find(request->to);
+  const bool has_failed = receiver != nullptr && !receiver->actor;
+  if (is_retry || has_failed || ports_.kinds(request->to.kind) == nullptr) return std::nullopt;
+  return request;
+}
+
+/// Returns true if the response ends a step of a chain. The step leaves no outbox row and no
+/// idempotency record, and its answer to the sender is the next step. A step without a final
+/// outcome goes on as an ordinary delivery.
+bool entity_host::finish_chain_step(entity_response& response, pending_request& entry) {
+  auto step = chain_steps_.extract(response.request_number);
+  if (step.empty()) return false;
+  auto outcome = final_outcome_of(response);
+  if (!outcome || !entry.waiters.empty()) {
+    store_in_outbox(std::move(step.mapped()));
+    return false;
+  }
+  if (outcome->ok()) add_to_batch(response, entry, std::nullopt);
+  requests_.erase(response.request_number);
+  auto& [key, effect] = step.mapped();
+  const auto tag = std::visit([](auto& one) { return std::move(one.tag); }, effect);
+  if (tag.empty()) {
+    count(ports_.metrics, &runtime_metrics::deliveries);
+  } else {
+    queued_send to_sender{.to = keys::parse_outbox(key).entity,
+                          .command = encode_answer_command(tag, *std::move(outcome)),
+                          .tag = {}};
+    deliver({.key = std::move(key), .effect = std::move(to_sender)});
+  }
+  return true;
+}
+
+void entity_host::store_in_outbox(keyed_delivery delivery) {
+  open_batch_.rows.put(family::queue, delivery.key, encoded(delivery.effect));
+  open_batch_.effects.deliveries.push_back(std::move(delivery));
+}
+
+/// Finished deliveries are not worth a log entry of their own, so their rows wait for the next
+/// batch or tick.
+void entity_host::erase_finished_deliveries() {
+  for (const auto& key : finished_deliveries_) open_batch_.rows.erase(family::queue, key);
+  finished_deliveries_.clear();
+}
+
 void entity_host::on_delivery_results(std::vector<response_envelope> responses) {
   const auto now = ports_.clock->steady_now();
   for (auto& [ticket, outcome] : responses) {
@@ -480,21 +577,18 @@ void entity_host::on_delivery_results(external_response response) {
 
 /// Sends the outcome of a delivery to the entity that started it, as a command. The decision on
 /// that command erases the row of the delivery. A delivery without a tag has no such command, so
-/// its row is erased at once.
+/// the next batch erases its row.
 void entity_host::on_delivered(const std::string& key, const std::string& tag,
                                result<std::string> outcome) {
   if (tag.empty()) {
-    open_batch_.rows.erase(family::queue, key);
+    finished_deliveries_.push_back(key);
     outbox_.remove(key);
     return;
   }
-  receive_answer command{.tag = tag, .value = {}, .refused = {}};
-  if (outcome) command.value = std::move(*outcome);
-  else command.refused = std::move(outcome).problem();
   request_envelope request;
   request.to = request.by = keys::parse_outbox(key).entity;
   request.id = derive_request_id("answered", key);
-  request.body = encoded(command);
+  request.body = encode_answer_command(tag, std::move(outcome));
   request.deadline = no_request_deadline;
   request.trigger_key = key;
   accept_request(std::move(request));
@@ -510,6 +604,7 @@ void entity_host::tick() {
     fire_timer(std::move(key), std::move(command));
   });
   outbox_.start_deliveries(ports_.clock->steady_now());
+  erase_finished_deliveries();
   erase_old_idempotency_records(now);
 }
 
@@ -567,6 +662,7 @@ void entity_host::on_actor_down(const caf::actor_addr& actor) {
   for (auto number : requests_.request_numbers_awaiting(*id)) {
     auto* entry = requests_.find(number);
     entry->awaiting_entity = false;
+    if (auto step = chain_steps_.extract(number)) store_in_outbox(std::move(step.mapped()));
     // A deferred reply has already answered the request.
     if (entry->phase != request_phase::processing) {
       erase_if_finished(number, *entry);
@@ -604,6 +700,8 @@ void entity_host::stop_leading(const problem& why) {
   if (!has_bug(bug::uncommitted_state_kept)) entities_.evict_all();
   scans_.refuse_all(why);
   outbox_.clear();
+  chain_steps_.clear();
+  finished_deliveries_.clear();
   timers_.clear();
   unconfirmed_.clear();
   if (has_bug(bug::commit_term_unchecked)) return;

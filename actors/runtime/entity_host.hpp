@@ -21,6 +21,10 @@
 ///   7. `on_applied` reports that the state store has the rows. From now on retries find the
 ///      response there, timers can fire, and the entity can be evicted.
 ///
+/// A delivery to an entity of the same partition does not wait for step 5: the receiver decides at
+/// once, the sender gets its answer, and this chain of decisions is one log entry
+/// (docs/decisions/0015-chains-in-one-log-entry.md).
+///
 /// Entities decide ahead of the commit: a request sees the decisions before it at once. This is
 /// safe because of three invariants: a response is sent only after everything that it depends on is
 /// committed; a request id takes effect once; a decision is lost only together with the leadership,
@@ -35,6 +39,7 @@
 #include <caf/fwd.hpp>
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -59,6 +64,9 @@ class entity_host {
   void on_entity_response(entity_response response);
 
   bool has_batch() const { return !open_batch_.rows.empty(); }
+  /// Returns true if a chain is still adding decisions to the open batch. Closing the batch now is
+  /// safe, but the rest of the chain then needs further log entries.
+  bool has_running_chain() const { return !chain_steps_.empty(); }
   std::size_t batch_bytes() const { return open_batch_.rows.bytes().size(); }
   /// Closes the open batch and returns its encoded rows, which become one log entry.
   std::string take_batch();
@@ -104,6 +112,7 @@ class entity_host {
     std::uint64_t index = 0;   ///< index of the log entry
     write_list rows;
     commit_effects effects;
+    std::size_t chain_steps = 0;  ///< how many steps of chains were started for this batch
     std::vector<std::string> fired_timers;  ///< keys of the timer rows that this batch erases
     /// Numbers of the requests whose responses wait for this batch.
     std::vector<std::uint64_t> requests;
@@ -132,6 +141,11 @@ class entity_host {
   void erase_if_finished(std::uint64_t number, const pending_request& entry);
   void reload_failed_entities();
 
+  void deliver(keyed_delivery delivery);
+  std::optional<request_envelope> make_chain_request(const keyed_delivery& delivery);
+  bool finish_chain_step(entity_response& response, pending_request& entry);
+  void store_in_outbox(keyed_delivery delivery);
+  void erase_finished_deliveries();
   void on_delivered(const std::string& key, const std::string& tag, result<std::string> outcome);
   void fire_timer(std::string key, std::string command);
   void erase_old_idempotency_records(instant now);
@@ -151,6 +165,10 @@ class entity_host {
   decision_batch open_batch_;  ///< the decisions since the last `take_batch`
   /// The batches that `take_batch` has closed and that are not applied yet.
   std::deque<decision_batch> batches_in_flight_;
+  /// The deliveries of the open batch that their receivers are deciding, by request number.
+  std::map<std::uint64_t, keyed_delivery> chain_steps_;
+  /// Keys of the outbox rows that the next batch erases.
+  std::vector<std::string> finished_deliveries_;
   std::uint64_t committed_batch_ = 0;
   std::uint64_t applied_batch_ = 0;
   std::uint64_t committed_index_ = 0;

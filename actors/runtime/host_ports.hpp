@@ -26,6 +26,7 @@ struct host_limits {
   /// Limit on concurrent deliveries to entities; the same limit holds for concurrent calls of
   /// external services.
   std::size_t outbox_in_flight;
+  std::size_t chain_steps_max;   ///< deliveries and answers that one log entry decides at once
   milliseconds retry_join_wait;  ///< a retry waits this long for the running first attempt
   std::size_t batch_bytes_max = 1u << 20;  ///< size limit for one log entry
   /// One log entry erases at most this many expired idempotency records.
@@ -47,6 +48,8 @@ struct host_ports {
   std::function<const entity_kind*(kind_prefix)> kinds;
   /// The external services, by the port name that a `call_port` effect uses.
   std::map<std::string, external_port*> external_ports;
+  /// Returns the partition that contains a slot.
+  std::function<keys::partition_number(slot_number)> partition_of;
   runtime_metrics* metrics = nullptr;
   /// The current level of free disk space. If null, the host assumes that there is enough.
   const std::atomic<disk_space_level>* disk_space = nullptr;

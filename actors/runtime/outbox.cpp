@@ -34,6 +34,17 @@ milliseconds delivery_retry_delay(const host_limits& limits, int attempts) {
 
 }  // namespace
 
+request_envelope make_delivery_request(const std::string& key, const queued_send& delivery) {
+  request_envelope request;
+  request.to = delivery.to;
+  request.by = keys::parse_outbox(key).entity;
+  request.mode = request_mode::keyed;
+  request.record_refusal = true;
+  request.id = derive_request_id("outbox", key);
+  request.body = delivery.command;
+  return request;
+}
+
 outbox::outbox(caf::actor_addr partition, const host_ports& ports, const host_limits& limits,
                delivery_callback on_delivered)
     : partition_(partition),
@@ -92,14 +103,8 @@ void outbox::start_attempt(const std::string& key, pending_delivery& entry, stea
   in_flight_.emplace(ticket, delivery{key, &queue});
   const auto deadline = now + limits_.delivery_deadline;
   if (const auto* command = std::get_if<queued_send>(&entry.effect)) {
-    request_envelope request;
-    request.to = command->to;
-    request.by = keys::parse_outbox(key).entity;
-    request.mode = request_mode::keyed;
-    request.record_refusal = true;
-    request.id = has_bug(bug::delivered_with_fresh_ids) ? ports_.entropy->random_request_id()
-                                                        : derive_request_id("outbox", key);
-    request.body = command->command;
+    auto request = make_delivery_request(key, *command);
+    if (has_bug(bug::delivered_with_fresh_ids)) request.id = ports_.entropy->random_request_id();
     request.deadline = deadline;
     request.ticket = ticket;
     request.sink = sink_;

@@ -26,6 +26,10 @@ struct external_response {
   result<std::string> outcome;
 };
 
+/// Returns the request that delivers a command, without deadline and sink. `key` is the key of the
+/// delivery's row; all attempts get the same request id from it.
+request_envelope make_delivery_request(const std::string& key, const queued_send& delivery);
+
 class outbox {
  public:
   /// Receives the definitive outcome of a delivery, with the key of its row and the sender's tag.

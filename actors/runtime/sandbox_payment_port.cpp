@@ -28,14 +28,20 @@ class sandbox_payment_port final : public external_port {
 
   void perform(const std::string& key, const std::string& request, steady_instant deadline,
                callback done) override {
+    auto charge = *as_entity_request(key, request);
+    charge.deadline = deadline;
+    charge.sink = std::make_shared<charge_response_sink>(std::move(done));
+    entities_.send(std::move(charge));
+  }
+
+  std::optional<request_envelope> as_entity_request(const std::string& key,
+                                                    const std::string& request) override {
     request_envelope charge;
     charge.to = sandbox_charge::derive_id(key);
     charge.mode = request_mode::keyed;
     charge.id = derive_request_id("sandbox_payment", key, request);
     charge.body = request;
-    charge.deadline = deadline;
-    charge.sink = std::make_shared<charge_response_sink>(std::move(done));
-    entities_.send(std::move(charge));
+    return charge;
   }
 
  private:

@@ -60,6 +60,11 @@ struct queued_call {
   std::string tag;
 };
 using queued_effect = std::variant<queued_send, queued_call>;
+/// A delivery with the key that its row has, or would have, in the outbox.
+struct keyed_delivery {
+  std::string key;
+  queued_effect effect;
+};
 
 BOOST_DESCRIBE_STRUCT(stored_timer, (), (name, due))
 BOOST_DESCRIBE_STRUCT(stored_record, (), (version, state, timers))

@@ -302,8 +302,6 @@ void apply_event(state& s, const payment_captured& e) {
   s.captured_at = e.at;
   s.pending_steps.clear();
   if (s.purchase.cart) s.pending_steps.insert({.kind = step_kind::complete_cart});
-  for (const auto& line : s.purchase.lines)
-    s.pending_steps.insert(s.step_of_line(step_kind::convert, line.number));
   for (std::uint32_t n = 0; n < s.orders.size(); ++n)
     s.pending_steps.insert({.kind = step_kind::place_order, .number = n});
 }

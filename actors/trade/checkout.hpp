@@ -50,22 +50,21 @@ enum class step_kind {
   charge,         ///< have the payment captured
   cancel_charge,  ///< have the payment cancelled
   complete_cart,  ///< remove what was bought from the cart
-  convert,        ///< turn reserved stock into sold stock
   place_order,
   close_cart,  ///< report to the account of the buyer that the cart is empty
   take_over,   ///< have another checkout of the buyer release the stock of a line
 };
 BOOST_DESCRIBE_ENUM(step_kind, hold, release, claim_cart, charge, cancel_charge, complete_cart,
-                    convert, place_order, close_cart, take_over)
+                    place_order, close_cart, take_over)
 
 /// One action of the saga at another entity or at the payment provider. The encoded step is the tag
 /// of the delivery, so that the answer can be matched to its step.
 struct step {
   step_kind kind;
-  /// The number of the line's `hold` in `state::holds` for hold, release, convert and take_over;
+  /// The number of the line's `hold` in `state::holds` for hold, release and take_over;
   /// the value of `state::attempt` for claim_cart, charge and cancel_charge.
   std::uint32_t attempt = 0;
-  /// Number of the line (hold, release, convert, take_over) or of the order (place_order).
+  /// Number of the line (hold, release, take_over) or of the order (place_order).
   std::uint32_t number = 0;
   friend auto operator<=>(const step&, const step&) = default;
 };

@@ -86,7 +86,6 @@ effect make_step_effect(const state& s, const step& which) {
                                       .unit_price = item.unit_price});
     }
     case step_kind::release: return to_listing(listing::release{which.attempt});
-    case step_kind::convert: return to_listing(listing::convert{which.attempt});
     case step_kind::claim_cart:
       return to_cart(cart::claim{.attempt = which.attempt, .wanted = bought_lines(s)});
     case step_kind::complete_cart: return to_cart(cart::complete{bought_lines(s)});
@@ -198,7 +197,6 @@ void saga::handle(const receive_answer& c) {
     case step_kind::cancel_charge: return on_payment_answer(done, c);
     case step_kind::complete_cart: return on_complete_cart_answer(done, c);
     case step_kind::release:
-    case step_kind::convert:
     case step_kind::place_order:
     case step_kind::close_cart: break;
   }
@@ -395,6 +393,11 @@ void saga::on_payment_captured(const std::optional<charge_id>& charge) {
                                 .orders = std::move(orders),
                                 .at = ctx_.now});
   add_effect(cancel_timer{hold_timer});
+  // The buyer does not wait for the listings: only this checkout can end its reservations, so they
+  // cannot refuse, and the outbox delivers the commands in any case.
+  for (const auto& [number, item] : current_.purchase.lines)
+    add_effect(
+        send_to<listing::command>(item.listing_id, listing::convert{current_.holds.at(number)}));
   send_pending_steps();
 }
 

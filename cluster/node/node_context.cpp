@@ -45,6 +45,8 @@ node_context::node_context(const node_actors_options& given_options,
            .pushes = ports.watchers,
            .kinds = ports.kinds,
            .external_ports = ports.external_ports,
+           .partition_of =
+               [this](slot_number slot) { return partition_of(slot, options.partitions); },
            .metrics = &counters,
            .disk_space = &disk_space},
       limits(options.limits),

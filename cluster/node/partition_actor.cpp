@@ -207,13 +207,13 @@ void partition_actor::flush() {
 
 /// Proposes the decisions that the host has gathered as one log entry. While an earlier entry is
 /// being synced, the host gathers more decisions: the log writer could not start on a second entry
-/// anyway, and each entry has a fixed cost.
+/// anyway, and each entry has a fixed cost. A chain of decisions also gets the time to finish.
 ///
 /// The replica syncs and replicates the entry (replica::persist). When the entry is committed,
 /// replica::apply calls entity_host::on_committed, which answers requests and starts deliveries.
 void partition_actor::propose() {
-  const bool must_wait =
-      replica_.has_pending_appends() && host_.batch_bytes() < node_.limits.batch_bytes_max;
+  const bool must_wait = (replica_.has_pending_appends() || host_.has_running_chain()) &&
+                         host_.batch_bytes() < node_.limits.batch_bytes_max;
   if (unproposed_.empty()) {
     if (!host_.has_batch() || must_wait) return;
     unproposed_ = host_.take_batch();

@@ -279,7 +279,9 @@ void peer_router_actor::handle_message(node_number from, remote_request& remote)
   request.expected_version = remote.expected_version;
   request.trace = std::move(remote.trace);
   request.ticket = remote.ticket;
-  request.sink = std::make_shared<peer_response_sink>(node_.sender, from);
+  auto& sink = response_sinks_[from];
+  if (!sink) sink = std::make_shared<peer_response_sink>(node_.sender, from);
+  request.sink = sink;
   request.from_node = from;
   node_.send_to_partition(std::move(request));
 }

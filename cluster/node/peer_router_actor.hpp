@@ -6,6 +6,7 @@
 
 #include <caf/actor.hpp>
 #include <caf/event_based_actor.hpp>
+#include <map>
 #include <memory>
 #include <set>
 #include <string>
@@ -110,6 +111,8 @@ class peer_router_actor : public caf::event_based_actor, private request_forward
   std::set<node_number> peers_with_missed_pushes_;
   bool pushes_missed_ = false;  ///< clients of this node may lack pushes of other nodes
   std::shared_ptr<scan_sink> own_rows_;
+  /// One sink for each node, so that responses that are ready together travel in one message.
+  std::map<node_number, std::shared_ptr<response_sink>> response_sinks_;
   int ticks_ = 0;
 };
 

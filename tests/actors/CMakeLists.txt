@@ -20,6 +20,7 @@ target_compile_definitions(actors_test PRIVATE
   RESALEHUB_TESTS="${CMAKE_SOURCE_DIR}/tests" RESALEHUB_DOCS="${CMAKE_SOURCE_DIR}/docs")
 
 resalehub_test(runtime
+  runtime/chain_test.cpp
   runtime/disk_space_test.cpp
   runtime/entity_host_test.cpp
   runtime/eviction_test.cpp

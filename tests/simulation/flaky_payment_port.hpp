@@ -18,6 +18,10 @@ class flaky_payment_port final : public external_port {
 
   void perform(const std::string& key, const std::string& request, steady_instant deadline,
                callback done) override;
+  std::optional<request_envelope> as_entity_request(const std::string& key,
+                                                    const std::string& request) override {
+    return random_.below(4) == 0 ? inner_->as_entity_request(key, request) : std::nullopt;
+  }
 
  private:
   enum class behaviour : std::uint8_t { normal, late, fails_before, fails_after };

@@ -37,6 +37,7 @@ node_actors_options options_for(const run_options& of) {
     out.sync_every_bytes = 16'384;
     out.entities_memory_bytes = 8'192 * of.partitions;
     out.limits.outbox_in_flight = 4;
+    out.limits.chain_steps_max = of.seed % 8;  // so that chains end after every possible step
     out.limits.batch_bytes_max = 2048;
   }
   return out;

@@ -41,8 +41,6 @@ inline constexpr step hold_bike{.kind = step_kind::hold, .attempt = 1, .number =
 inline constexpr step hold_lamp{.kind = step_kind::hold, .attempt = 1, .number = 2};
 inline constexpr step release_bike{.kind = step_kind::release, .attempt = 1, .number = 1};
 inline constexpr step release_lamp{.kind = step_kind::release, .attempt = 1, .number = 2};
-inline constexpr step convert_bike{.kind = step_kind::convert, .attempt = 1, .number = 1};
-inline constexpr step convert_lamp{.kind = step_kind::convert, .attempt = 1, .number = 2};
 inline constexpr step claim_cart{.kind = step_kind::claim_cart, .attempt = 1};
 inline constexpr step charge_bob{.kind = step_kind::charge, .attempt = 1};
 inline constexpr step cancel_charge{.kind = step_kind::cancel_charge, .attempt = 1};

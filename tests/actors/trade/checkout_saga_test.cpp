@@ -216,22 +216,22 @@ TEST_CASE("an unreadable provider response is retried, not treated as a decline"
 TEST_CASE("a captured payment creates one order per seller and closes the cart") {
   const auto d = paying().when(self, payment_answer(charge_bob, payment::captured{charge}));
   d.then_a<payment_captured>();
-  CHECK(steps_of(d) ==
-        steps{order_from_eve, order_from_ann, convert_lamp, convert_bike, complete_cart});
+  CHECK(steps_of(d) == steps{order_from_eve, order_from_ann, complete_cart});
   CHECK(d.effects<cancel_timer>().at(0).timer == "hold");
   REQUIRE(d.state().orders.size() == 2);
   CHECK(d.state().orders[0].seller == ann);
   CHECK(d.state().orders[0].order_id != d.state().orders[1].order_id);
   CHECK(d.state().orders[0].order_id.slot == bob.slot);
+  for (const int line : {0, 1})
+    CHECK(d.effects<send>().at(line).command == packed(listing::command{listing::convert{1}}));
   order::command sent;
-  REQUIRE(unpack(d.effects<send>().at(1).command, sent));
+  REQUIRE(unpack(d.effects<send>().at(3).command, sent));
   CHECK((std::get<order::place>(sent).details.total == money{2000, ten.currency}));
 
   auto g = completing_one().after(self, cart_answer(true));
-  for (const auto& one : {close_cart, order_from_ann, order_from_eve, convert_bike})
-    g.after(self, accepted(one));
-  g.when(self, accepted(convert_lamp))
-      .then(step_finished{convert_lamp}, completed{})
+  for (const auto& one : {close_cart, order_from_ann}) g.after(self, accepted(one));
+  g.when(self, accepted(order_from_eve))
+      .then(step_finished{order_from_eve}, completed{})
       .completes_deferred(nth_request(1));
 }
 

@@ -118,9 +118,8 @@ TEST_CASE("a checkout is cancelled") {
                  .after(bob, cancel{})
                  .after(self, payment_answer(cancel_charge, payment::captured{charge}))
                  .after(self, cart_answer(true));
-    for (const auto& one : {close_cart, order_from_ann, order_from_eve, convert_bike})
-      g.after(self, accepted(one));
-    g.when(self, accepted(convert_lamp))
+    for (const auto& one : {close_cart, order_from_ann}) g.after(self, accepted(one));
+    g.when(self, accepted(order_from_eve))
         .completes_deferred(nth_request(1))
         .completes_deferred(nth_request(2), code::checkout_completed);
   }
