@@ -182,9 +182,9 @@ struct options {
       {0, 600'000},
       "How long a retried request waits for the first attempt with the same Idempotency-Key. "
       "Afterwards it gets 409."};
-  option<std::int64_t> limits_asks_in_flight_per_partition{
+  option<std::int64_t> limits_requests_per_partition{
       all,
-      "limits.asks_in_flight_per_partition",
+      "limits.requests_per_partition",
       4096,
       {1, 1'000'000},
       "Unanswered requests that a partition accepts. Further ones are refused with 503."};
@@ -426,9 +426,9 @@ struct options {
       {0, 1'000'000},
       "Messages between entities of one partition that are decided within one log entry. Further "
       "ones are sent after its commit."};
-  option<milliseconds> checkout_hold_ms{
+  option<milliseconds> checkout_reservation_ms{
       all,
-      "checkout.hold_ms",
+      "checkout.reservation_ms",
       900'000,
       {100, 86'400'000},
       "How long a checkout reserves its items. Afterwards they are for sale again."};

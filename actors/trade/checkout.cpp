@@ -130,7 +130,7 @@ decision_result handle(const state& s, const reserve& c, const context& ctx) {
   if (s.phase == phase::reserved) return decision<event>{};
   if (auto to = table.next(s.phase, c, role::buyer); !to) return to.problem();
   saga d{s, ctx};
-  d.reserve({.request = ctx.request, .by = ctx.caller}, c.hold_ms, {});
+  d.reserve({.request = ctx.request, .by = ctx.caller}, c.reservation_ms, {});
   d.reply(reply_later);
   return std::move(d).take_decision();
 }
@@ -147,7 +147,7 @@ decision_result handle(const state& s, const complete& c, const context& ctx) {
   saga d{s, ctx};
   const deferred_request asked{.request = ctx.request, .by = ctx.caller};
   if (s.phase == phase::reserved) d.pay(asked, method);
-  else d.reserve(asked, c.hold_ms, method);
+  else d.reserve(asked, c.reservation_ms, method);
   d.reply(reply_later);
   return std::move(d).take_decision();
 }

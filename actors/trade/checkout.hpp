@@ -166,13 +166,13 @@ struct start {
   std::vector<wanted_line> lines = {};
 };
 struct reserve {
-  milliseconds hold_ms;  ///< how long the stock is reserved
+  milliseconds reservation_ms;  ///< how long the stock is reserved
 };
 /// Sent by the buyer to pay. Reserves the stock first if necessary. The reply is the `view`.
 struct complete {
   /// A payment method is required unless the checkout's total is 0.
   std::optional<std::string> payment_method;
-  milliseconds hold_ms;
+  milliseconds reservation_ms;
 };
 struct cancel {};
 
@@ -198,8 +198,8 @@ using command = std::variant<start, reserve, complete, cancel, give_way, expire_
                              retry_step, receive_answer>;
 RESALEHUB_DESCRIBE(wanted_line, listing, quantity)
 RESALEHUB_DESCRIBE(start, cart, lines)
-RESALEHUB_DESCRIBE(reserve, hold_ms)
-RESALEHUB_DESCRIBE(complete, payment_method, hold_ms)
+RESALEHUB_DESCRIBE(reserve, reservation_ms)
+RESALEHUB_DESCRIBE(complete, payment_method, reservation_ms)
 RESALEHUB_DESCRIBE(cancel)
 RESALEHUB_DESCRIBE(give_way, buyer, reserving_since)
 RESALEHUB_DESCRIBE(expire_reservation, round)

@@ -148,11 +148,11 @@ void saga::reply_to_deferred_requests(const reply_content& to_waiting,
 
 // -- the buyer's commands -------------------------------------------------------------------------
 
-void saga::reserve(const deferred_request& asked, milliseconds hold_ms,
+void saga::reserve(const deferred_request& asked, milliseconds reservation_ms,
                    std::optional<std::string> payment_method) {
   add_event(reserving_started{.waiting = asked,
                               .at = ctx_.now,
-                              .expires_at = ctx_.now + hold_ms,
+                              .expires_at = ctx_.now + reservation_ms,
                               .payment_method = std::move(payment_method)});
   // This timer ends the reservation in any case. If a listing never answers, it releases the stock
   // of the others.

@@ -74,7 +74,7 @@ class saga {
   void reply(resalehub::reply what) { decision_.reply = std::move(what); }
 
   /// Reserves the stock of all lines. If there is a `payment_method`, the payment follows.
-  void reserve(const deferred_request& asked, milliseconds hold_ms,
+  void reserve(const deferred_request& asked, milliseconds reservation_ms,
                std::optional<std::string> payment_method);
   /// Starts the payment for the reserved stock.
   void pay(const deferred_request& asked, const std::string& payment_method);

@@ -8,7 +8,7 @@ namespace {
 host_limits host_limits_of(const options& set) {
   return {.memory_bytes =
               static_cast<std::size_t>(*set.entities_memory_bytes / *set.cluster_partitions),
-          .pending_requests_max = set.limits_asks_in_flight_per_partition,
+          .pending_requests_max = set.limits_requests_per_partition,
           .outbox_in_flight = set.outbox_in_flight,
           .chain_steps_max = set.outbox_chain_steps,
           .retry_join_wait = *set.limits_idempotency_wait_ms};

@@ -78,7 +78,7 @@ handler_result reserve_checkout(request_context& context) {
 
 handler_result complete_checkout(request_context& context) {
   const auto& body = context.body<checkout::complete_body>();
-  checkout::complete command{.payment_method = {}, .hold_ms = reservation_duration(context)};
+  checkout::complete command{.payment_method = {}, .reservation_ms = reservation_duration(context)};
   if (body.payment_method) command.payment_method = body.payment_method->value;
   return send_to_entity(context, checkout_id::kind, request_mode::command,
                         packed(checkout::command{std::move(command)}));

@@ -59,7 +59,7 @@ gateway_options gateway_options_of(const options& set) {
                     .threads = set.auth_argon2_threads,
                     .queue_max = set.auth_argon2_queue},
       .request_deadline_ms = set.limits_request_deadline_ms->count(),
-      .reservation_ms = set.checkout_hold_ms->count(),
+      .reservation_ms = set.checkout_reservation_ms->count(),
       .categories = std::make_shared<const category_tree>(*std::move(categories)),
       .main_currency = *main_currency,
       .rates = rate_rules_from_options(set),

@@ -139,7 +139,7 @@ def test_another_card_is_taken_after_a_declined_one(browse, market):
 
 
 def test_expired_reservation_can_be_made_again(browse):
-    with Node({"checkout.hold_ms": 4000}) as node:
+    with Node({"checkout.reservation_ms": 4000}) as node:
         market = Market(node.http, node.admin)
         page = browse(market.person())
         buy_now(page, market.seller().sell())

@@ -48,8 +48,9 @@ TEST_CASE("a value out of range is refused with its key, source and range") {
   options all;
   CHECK(with_environment(all, "RESALEHUB_HTTP_PORT=-1") ==
         "http.port (environment RESALEHUB_HTTP_PORT): -1 is not within 0 to 65535");
-  CHECK(with_flag(all, "checkout.hold_ms", "99") ==
-        "checkout.hold_ms (flag --checkout.hold_ms): 99 is not within 100 to 86400000");
+  CHECK(
+      with_flag(all, "checkout.reservation_ms", "99") ==
+      "checkout.reservation_ms (flag --checkout.reservation_ms): 99 is not within 100 to 86400000");
   CHECK(with_flag(all, "log.level", "loud") ==
         "log.level (flag --log.level): \"loud\" is not one of debug, info, warning, error, off");
   CHECK(with_flag(all, "http.port", "99999999999999999999") ==

@@ -8,7 +8,7 @@ from harness.story import CARD_WITH_SECOND_STEP, DECLINED_CARD, SILENT_CARD
 from harness.waiting import wait_until
 from harness.writers import CONNECTION_ERRORS
 
-OPTIONS = {"checkout.hold_ms": 2_000}
+OPTIONS = {"checkout.reservation_ms": 2_000}
 
 
 def is_expired(checkout):
@@ -102,11 +102,11 @@ def test_a_reservation_that_expired_during_downtime_ends_at_startup(node, market
 
 def test_a_reservation_survives_a_kill_and_expires_later(node, seller, buyer):
     node.kill()
-    node.restart({"checkout.hold_ms": 6_000})
+    node.restart({"checkout.reservation_ms": 6_000})
     bicycle = seller.sell()
     checkout = buyer.reserve(buyer.check_out(bicycle))
     node.kill()
-    node.restart({"checkout.hold_ms": 2_000})
+    node.restart({"checkout.reservation_ms": 2_000})
     assert seller.get_listing(bicycle)["available"] == 0
     assert buyer.get_checkout(checkout) == checkout
     wait_until_released(seller, bicycle, 1, seconds=12)

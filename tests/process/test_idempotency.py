@@ -145,7 +145,7 @@ def test_a_retry_of_a_running_request_is_refused_as_in_progress(start_node):
 
 def test_a_request_past_its_deadline_can_be_retried(start_node):
     node = start_node({"limits.request_deadline_ms": 400, "limits.idempotency_wait_ms": 200,
-                       "checkout.hold_ms": 2_000})
+                       "checkout.reservation_ms": 2_000})
     market = Market(node.http, node.admin)
     buyer, seller = market.person("Bea"), market.seller("Sam")
     thing = seller.sell()

@@ -34,9 +34,9 @@ def test_help_needs_no_running_node():
 
 def test_each_option_is_explained_with_its_value_and_its_source(tmp_path):
     file = tmp_path / "shop.toml"
-    file.write_text("[limits]\nsignup_per_min = 7\nlogin_per_min = 8\n[checkout]\nhold_ms = 1500\n")
+    file.write_text("[limits]\nsignup_per_min = 7\nlogin_per_min = 8\n[checkout]\nreservation_ms = 1500\n")
     status, printed, _ = run_program(
-        "config", "explain", "--json", "--config", file, "--checkout.hold_ms=2000",
+        "config", "explain", "--json", "--config", file, "--checkout.reservation_ms=2000",
         environment={"RESALEHUB_LIMITS_LOGIN_PER_MIN": "9"})
     assert status == 0
     rows = {row["name"]: row for row in json.loads(printed)}
@@ -44,8 +44,8 @@ def test_each_option_is_explained_with_its_value_and_its_source(tmp_path):
     assert str(file) in rows["limits.signup_per_min"]["source"]
     assert rows["limits.login_per_min"]["value"] == 9
     assert "environment" in rows["limits.login_per_min"]["source"]
-    assert rows["checkout.hold_ms"]["value"] == 2000
-    assert "flag" in rows["checkout.hold_ms"]["source"]
+    assert rows["checkout.reservation_ms"]["value"] == 2000
+    assert "flag" in rows["checkout.reservation_ms"]["source"]
     assert rows["http.port"]["source"] == "default"
     assert all(row["sentence"] for row in rows.values())
     status, plain, _ = run_program("config", "explain")
@@ -72,7 +72,7 @@ def test_an_invalid_option_is_refused_with_a_message(tmp_path):
     broken.write_text("[limits\n")
     for words, environment in (
             (["--limits.surprise=1"], {}), (["--surprise"], {}), (["surprise"], {}),
-            (["--http.port=70000"], {}), (["--http.port=x"], {}), (["--checkout.hold_ms=-1"], {}),
+            (["--http.port=70000"], {}), (["--http.port=x"], {}), (["--checkout.reservation_ms=-1"], {}),
             (["--log.level=loud"], {}), (["--http", "here"], {}),
             (["--config", unknown], {}), (["--config", broken], {}),
             (["--config", tmp_path / "absent.toml"], {}),
@@ -175,7 +175,7 @@ def test_a_stop_closes_idle_connections_at_once(start_node):
 
 
 def test_an_unresponsive_client_does_not_delay_a_stop(start_node):
-    node = start_node({"server.stop_ms": 500, "checkout.hold_ms": 60_000,
+    node = start_node({"server.stop_ms": 500, "checkout.reservation_ms": 60_000,
                        "limits.request_deadline_ms": 60_000})
     market = Market(node.http, node.admin)
     buyer = market.person("Bea")

@@ -131,7 +131,7 @@ def test_a_purchase_killed_after_any_commit_completes_when_retried(killer):
 
 def test_a_purchase_killed_after_any_commit_completes_or_is_undone(killer):
     interrupted = []
-    with Node({"checkout.hold_ms": 3_000}, environment=killer.environment) as node:
+    with Node({"checkout.reservation_ms": 3_000}, environment=killer.environment) as node:
         market = Market(node.http, node.admin)
         assert kill_once_per_commit(killer, node, market, interrupted.append) >= 5
         for purchase in interrupted:

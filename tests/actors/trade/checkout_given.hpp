@@ -31,7 +31,7 @@ inline const auto group = nth<order_group_id>(1);
 inline const money ten{1000, *currency::from_text("EUR")};
 inline const money dollars{1000, *currency::from_text("USD")};
 inline const money thirty{3000, *currency::from_text("EUR")};
-inline constexpr milliseconds hold_ms{900'000};
+inline constexpr milliseconds reservation_ms{900'000};
 inline const deferred_request first{nth_request(1), bob};
 inline const deferred_request second{nth_request(2), bob};
 
@@ -96,7 +96,7 @@ inline started begun() {
 inline reserving_started reserving_for(std::optional<std::string> payment_method = {}) {
   return {.waiting = first,
           .at = noon,
-          .expires_at = noon + hold_ms,
+          .expires_at = noon + reservation_ms,
           .payment_method = std::move(payment_method)};
 }
 inline payment_captured paid() {

@@ -9,10 +9,10 @@ using namespace checkout_words;
 // -- reserving ------------------------------------------------------------------------------------
 
 TEST_CASE("a reservation is complete when every listing has confirmed") {
-  const auto d = open_one().when(bob, reserve{hold_ms});
+  const auto d = open_one().when(bob, reserve{reservation_ms});
   d.then(reserving_for()).is_deferred();
   CHECK(steps_of(d) == steps{hold_lamp, hold_bike});
-  CHECK(d.effects<set_timer>().at(0).at == noon + hold_ms);
+  CHECK(d.effects<set_timer>().at(0).at == noon + reservation_ms);
 
   auto g = reserving_one();
   g.when(self, accepted(hold_bike)).then(line_held{1});
@@ -20,8 +20,8 @@ TEST_CASE("a reservation is complete when every listing has confirmed") {
   last.then(line_held{2}, reserved{}).completes_deferred(nth_request(1));
   // The end is counted from the beginning: no listing can shift it by a late answer.
   CHECK(last.effects<set_timer>().empty());
-  CHECK(last.state().expires_at == noon + hold_ms);
-  g.at(noon + hold_ms)
+  CHECK(last.state().expires_at == noon + reservation_ms);
+  g.at(noon + reservation_ms)
       .when(self, accepted(hold_lamp))
       .then(line_held{2}, releasing_started{release_target::expired});
 }
@@ -106,9 +106,14 @@ TEST_CASE("a checkout gives way to a later one of the same buyer") {
 // -- requests that run already --------------------------------------------------------------------
 
 TEST_CASE("a retry of a running request is deferred without a second effect") {
-  CHECK(reserving_one().when(bob, reserve{hold_ms}).then().is_deferred().made().effects.empty());
+  CHECK(reserving_one()
+            .when(bob, reserve{reservation_ms})
+            .then()
+            .is_deferred()
+            .made()
+            .effects.empty());
   CHECK(paying()
-            .when(bob, complete{"pm_card_visa", hold_ms})
+            .when(bob, complete{"pm_card_visa", reservation_ms})
             .then()
             .is_deferred()
             .made()
@@ -145,7 +150,7 @@ TEST_CASE("an unexpected answer changes nothing") {
 
 TEST_CASE("stock held after its reservation has failed is released") {
   const auto d = open_one()
-                     .after(bob, reserve{hold_ms})
+                     .after(bob, reserve{reservation_ms})
                      .after(self, refused(hold_bike, code::insufficient_stock))
                      .after(self, refused(hold_lamp, code::insufficient_stock))
                      .when(self, accepted(hold_bike));
@@ -159,8 +164,10 @@ TEST_CASE("stock held after its reservation has failed is released") {
 
 TEST_CASE("completing an open checkout reserves first, then pays") {
   auto g = open_one();
-  g.when(bob, complete{"pm_card_visa", hold_ms}).then(reserving_for("pm_card_visa")).is_deferred();
-  const auto d = g.after(bob, complete{"pm_card_visa", hold_ms})
+  g.when(bob, complete{"pm_card_visa", reservation_ms})
+      .then(reserving_for("pm_card_visa"))
+      .is_deferred();
+  const auto d = g.after(bob, complete{"pm_card_visa", reservation_ms})
                      .after(self, accepted(hold_bike))
                      .when(self, accepted(hold_lamp));
   d.then(line_held{2}, reserved{}, payment_started{first, "pm_card_visa"});
@@ -174,7 +181,7 @@ TEST_CASE("a purchase that costs nothing needs no payment") {
   for (auto& line : free.purchase.lines) line.item.unit_price = free.purchase.total;
   const bool has_cart = GENERATE(true, false);
   if (!has_cart) free.purchase.cart.reset();
-  auto g = with({free}).after(bob, complete{{}, hold_ms}).after(self, accepted(hold_bike));
+  auto g = with({free}).after(bob, complete{{}, reservation_ms}).after(self, accepted(hold_bike));
   if (has_cart) g.after(self, accepted(hold_lamp));
   const auto d = g.when(self, accepted(has_cart ? claim_cart : hold_lamp));
   CHECK(d.effects<call_port>().empty());
@@ -192,7 +199,7 @@ TEST_CASE("a declined payment keeps the reservation for another payment method")
       paying()
           .after(self, payment_answer(charge_bob, payment::declined{"generic_decline"}))
           .with_request_id(nth_request(2))
-          .when(bob, complete{"pm_card_visa", hold_ms});
+          .when(bob, complete{"pm_card_visa", reservation_ms});
   again.then(payment_started{second, "pm_card_visa"});
   CHECK(steps_of(again) == steps{{.kind = step_kind::claim_cart, .attempt = 2}});
 }

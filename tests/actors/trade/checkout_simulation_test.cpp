@@ -22,7 +22,7 @@ using namespace given_words;
 namespace {
 
 const money ten{1000, *currency::from_text("EUR")};
-constexpr milliseconds hold_ms{60'000};
+constexpr milliseconds reservation_ms{60'000};
 
 /// Checks after every commit that a listing never sells more than it has.
 void check_stock(entity_simulator& world, const entity_id& self) {
@@ -83,10 +83,10 @@ class shop {
     const auto& [id, buyer] = checkouts[world.draw(checkouts.size())];
     switch (world.draw(8)) {
       case 0:
-      case 1: return send(id, buyer, checkout::reserve{hold_ms});
+      case 1: return send(id, buyer, checkout::reserve{reservation_ms});
       case 2:
       case 3:
-      case 4: return send(id, buyer, checkout::complete{method(), hold_ms});
+      case 4: return send(id, buyer, checkout::complete{method(), reservation_ms});
       case 5: return send(id, buyer, checkout::cancel{});
       default: world.ask_again(asks[world.draw(asks.size())]);
     }
@@ -245,7 +245,8 @@ TEST_CASE("only one of many buyers gets the last item") {
     std::vector<std::size_t> purchases;
     for (const auto& [id, buyer] : s.checkouts)
       purchases.push_back(s.world.ask(
-          id, buyer, packed(checkout::command{checkout::complete{"pm_card_visa", hold_ms}})));
+          id, buyer,
+          packed(checkout::command{checkout::complete{"pm_card_visa", reservation_ms}})));
     s.world.run();
     s.check_at_rest();
     int bought = 0;
@@ -266,7 +267,8 @@ TEST_CASE("the reservation expires when the payment provider never answers") {
     s.world.run();
     const auto [id, buyer] = s.checkouts.front();
     const auto asked = s.world.ask(
-        id, buyer, packed(checkout::command{checkout::complete{"pm_sandbox_timeout", hold_ms}}));
+        id, buyer,
+        packed(checkout::command{checkout::complete{"pm_sandbox_timeout", reservation_ms}}));
     s.world.run();
     s.check_at_rest();
     REQUIRE(!s.world.answer_of(asked)->ok());

@@ -50,14 +50,16 @@ TEST_CASE("a checkout is created from a cart, or from a listing and a quantity")
 }
 
 TEST_CASE("an expired reservation is over before its timer fires") {
-  auto late = reserved_one().at(noon + hold_ms);
-  late.when(bob, complete{"pm_card_visa", hold_ms}).refused(code::reservation_expired);
-  late.when(bob, reserve{hold_ms}).refused(code::reservation_expired);
+  auto late = reserved_one().at(noon + reservation_ms);
+  late.when(bob, complete{"pm_card_visa", reservation_ms}).refused(code::reservation_expired);
+  late.when(bob, reserve{reservation_ms}).refused(code::reservation_expired);
 }
 
 TEST_CASE("a card number is refused as payment method") {
-  reserved_one().when(bob, complete{"4242424242424242", hold_ms}).refused(code::validation_failed);
-  reserved_one().when(bob, complete{{}, hold_ms}).refused(code::validation_failed);
+  reserved_one()
+      .when(bob, complete{"4242424242424242", reservation_ms})
+      .refused(code::validation_failed);
+  reserved_one().when(bob, complete{{}, reservation_ms}).refused(code::validation_failed);
 }
 
 TEST_CASE("users cannot send the checkout's internal commands") {
@@ -72,11 +74,11 @@ TEST_CASE("users cannot send the checkout's internal commands") {
 TEST_CASE("a second payment during a running one is refused") {
   paying()
       .with_request_id(nth_request(2))
-      .when(bob, complete{"pm_card_visa", hold_ms})
+      .when(bob, complete{"pm_card_visa", reservation_ms})
       .refused(code::invalid_transition);
   completing_one()
       .with_request_id(nth_request(2))
-      .when(bob, complete{"pm_card_visa", hold_ms})
+      .when(bob, complete{"pm_card_visa", reservation_ms})
       .refused(code::invalid_transition);
 }
 
@@ -174,8 +176,8 @@ TEST_CASE("every command in every phase of a checkout is accepted or refused by 
       {"cancelled", cancelled_one()}};
   for (auto& [name, g] : phases) g.with_request_id(nth_request(3));
   CHECK(matrix<given_checkout, command>(phases, {{bob, start{bob_cart, wanted()}},
-                                                 {bob, reserve{hold_ms}},
-                                                 {bob, complete{"pm_card_visa", hold_ms}},
+                                                 {bob, reserve{reservation_ms}},
+                                                 {bob, complete{"pm_card_visa", reservation_ms}},
                                                  {bob, cancel{}},
                                                  {self, expire_reservation{1}},
                                                  {self, retry_step{charge_bob}},
@@ -216,7 +218,8 @@ TEST_CASE("any accepted sequence keeps a checkout's amounts consistent") {
       case 2: return {bob, reserve{milliseconds{20'000}}};
       case 3:
       case 4: return {bob, complete{"pm_card_visa", milliseconds{20'000}}};
-      case 5: return {bob, random() % 8 == 0 ? command{cancel{}} : command{reserve{hold_ms}}};
+      case 5:
+        return {bob, random() % 8 == 0 ? command{cancel{}} : command{reserve{reservation_ms}}};
       case 6: return {self, random() % 4 == 0 ? command{expire_reservation{s.round}} : answer()};
       default: return {self, answer()};
     }
