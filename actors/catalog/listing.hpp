@@ -81,7 +81,7 @@ struct state {
   std::int64_t sold = 0;
   std::int64_t held = 0;  ///< total quantity of the reservations in `holds`
   std::map<checkout_id, stock_reservation> holds;
-  /// Derived from `holds`, which can have thousands of entries. It is not stored in snapshots.
+  /// The reservations by buyer, to avoid searching thousands of `holds`. Not stored in snapshots.
   std::map<user_id, buyer_reservations> holds_by_buyer;
   listing::phase phase = phase::absent;
   instant created_at;

@@ -86,7 +86,7 @@ struct deferred_reply {
   bool created = false;
 };
 
-// -- effects: carried out after the decision is committed -----------------------------------------
+// -- effects: they happen only if the decision is committed ---------------------------------------
 
 /// Sends a command to another entity. The runtime retries until the receiver answers; the receiver
 /// processes the command only once. If `tag` is not empty, the sender gets the answer as a

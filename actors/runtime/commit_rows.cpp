@@ -49,7 +49,7 @@ class decision_writer {
 
   std::uint64_t next_number = 0;
   stored_commit commit;
-  std::vector<keyed_delivery> deliveries;
+  std::vector<outgoing_delivery> deliveries;
 
  private:
   std::string timer_key(const std::string& name, instant due) const {
@@ -77,9 +77,9 @@ class decision_writer {
 
 }  // namespace
 
-std::vector<keyed_delivery> write_decision(const commit_context& context, entity_response& response,
-                                           cached_entity& slot, write_list& rows,
-                                           commit_effects& effects) {
+std::vector<outgoing_delivery> write_decision(const commit_context& context,
+                                              entity_response& response, cached_entity& slot,
+                                              write_list& rows, commit_effects& effects) {
   const auto partition = context.partition;
   const auto& entity = response.entity;
   auto& decision = std::get<packed_decision>(response.content);

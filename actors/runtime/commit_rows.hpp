@@ -19,7 +19,7 @@ namespace resalehub {
 /// The deliveries, timers and pushes that the entity host starts when a batch of decisions is
 /// committed.
 struct commit_effects {
-  std::vector<keyed_delivery> deliveries;
+  std::vector<outgoing_delivery> deliveries;
   std::vector<push> pushes;
   instant earliest_timer{INT64_MAX};
 };
@@ -34,10 +34,10 @@ struct commit_context {
 /// Adds the events, snapshot, index rows and timers of the decision in `response` to `rows`, and
 /// returns its deliveries, which the caller must carry out or store. Updates the list of timers in
 /// `slot`. Moves the contents out of `response`.
-[[nodiscard]] std::vector<keyed_delivery> write_decision(const commit_context& context,
-                                                         entity_response& response,
-                                                         cached_entity& slot, write_list& rows,
-                                                         commit_effects& effects);
+[[nodiscard]] std::vector<outgoing_delivery> write_decision(const commit_context& context,
+                                                            entity_response& response,
+                                                            cached_entity& slot, write_list& rows,
+                                                            commit_effects& effects);
 
 /// Stores the response to a request, so that retries get the same response. The record is stored
 /// under the day of `now`. If the response is in a row of its own, the record only refers to that

@@ -72,8 +72,8 @@ class entity_actor : public caf::event_based_actor {
   bool snapshot_is_due() const;
   bool has_deferred_reply_for(const request_id& request) const;
 
-  /// A request that got a deferred reply. The reply was sent to the host in response number
-  /// `response`.
+  /// A request whose deferred reply has been sent to the host. `response` is the number of the
+  /// `entity_response` that carried the reply.
   struct answered_request {
     std::uint64_t response = 0;
     request_id request;

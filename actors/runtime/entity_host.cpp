@@ -125,7 +125,10 @@ void entity_host::accept_request(request_envelope request) {
 /// wait for an external service long after its client has gone, so it does not count. But if there
 /// are too many of those, commands are refused, because they could add more.
 bool entity_host::is_too_busy_for(const request_envelope& request) const {
-  if (!request.trigger_key.empty() || requests_.size() < limits_.pending_requests_max) return false;
+  // Timers and the answers to deliveries, which an entity sends to itself, finish pending requests.
+  const bool is_own =
+      !request.trigger_key.empty() || (request.record_refusal && request.by == request.to);
+  if (is_own || requests_.size() < limits_.pending_requests_max) return false;
   if (requests_.size() - requests_.abandoned_request_count() >= limits_.pending_requests_max)
     return true;
   return is_command(request) && requests_.size() >= abandoned_factor * limits_.pending_requests_max;
@@ -205,8 +208,8 @@ void entity_host::on_entity_response(entity_response response) {
   ++slot.responses_received;
   entry->awaiting_entity = false;
   if (is_logged(log_level::debug)) log_entity_response(number_, *entry, response);
-  if (finish_chain_step(response, *entry)) {
-    // Nobody waits for a response to a step of a chain.
+  if (auto outcome = take_chain_outcome(response, *entry)) {
+    finish_chain_step(response, *entry, *std::move(outcome));
   } else if (std::holds_alternative<already_answered>(response.content)) {
     erase_if_finished(number, *entry);
   } else if (const auto* why = std::get_if<problem>(&response.content)) {
@@ -284,7 +287,7 @@ void entity_host::add_to_batch(entity_response& response, pending_request& entry
            keys::is_timer(trigger) ? std::string(keys::parse_timer(trigger).name) : std::string{}},
       response, slot, open_batch_.rows, open_batch_.effects);
   count(ports_.metrics, &runtime_metrics::commits);
-  for (auto& delivery : deliveries) deliver(std::move(delivery));
+  for (auto& delivery : deliveries) start_delivery(std::move(delivery));
 }
 
 /// Erases the timer or outbox row that caused this request, in the same log entry as its decision.
@@ -370,9 +373,7 @@ void entity_host::respond_after_leadership_proof(std::uint64_t number, pending_r
 // -- step 4: from the batch to the log ------------------------------------------------------------
 
 std::string entity_host::take_batch() {
-  if (has_bug(bug::cut_chain_forgotten)) chain_steps_.clear();
-  for (auto& [number, delivery] : std::exchange(chain_steps_, {}))
-    store_in_outbox(std::move(delivery));
+  move_chains_to_outbox();
   erase_finished_deliveries();
   const auto next = open_batch_.number + 1;
   auto bytes = open_batch_.rows.take();
@@ -489,22 +490,23 @@ void entity_host::list(scan request) {
 
 /// Starts a delivery as a step of a chain if possible. Otherwise the outbox sends it after the
 /// commit.
-void entity_host::deliver(keyed_delivery delivery) {
+void entity_host::start_delivery(outgoing_delivery delivery) {
   auto request = make_chain_request(delivery);
   if (!request) return store_in_outbox(std::move(delivery));
   const auto id = request->id;
   const auto number = requests_.add(*std::move(request));
   // If the batch is closed before the step ends, the outbox sends the same request as a retry.
   requests_.index_by_request_id(number, id);
-  chain_steps_.emplace(number, std::move(delivery));
-  ++open_batch_.chain_steps;
+  running_chain_steps_.emplace(number, std::move(delivery));
+  ++open_batch_.chain_steps_started;
   send_to_entity(number);
 }
 
 /// Returns the request for a delivery if its receiver can decide it in the open batch.
-std::optional<request_envelope> entity_host::make_chain_request(const keyed_delivery& delivery) {
+std::optional<request_envelope> entity_host::make_chain_request(const outgoing_delivery& delivery) {
   // A batch without rows is never proposed, so the sender would wait for its commit in vain.
-  if (open_batch_.chain_steps >= limits_.chain_steps_max || !has_batch()) return std::nullopt;
+  if (open_batch_.chain_steps_started >= limits_.chain_steps_max || !has_batch())
+    return std::nullopt;
   std::optional<request_envelope> request;
   if (const auto* call = std::get_if<queued_call>(&delivery.effect)) {
     const auto port = ports_.external_ports.find(call->port);
@@ -522,18 +524,24 @@ std::optional<request_envelope> entity_host::make_chain_request(const keyed_deli
   return request;
 }
 
-/// Returns true if the response ends a step of a chain. The step leaves no outbox row and no
-/// idempotency record, and its answer to the sender is the next step. A step without a final
-/// outcome goes on as an ordinary delivery.
-bool entity_host::finish_chain_step(entity_response& response, pending_request& entry) {
-  auto step = chain_steps_.extract(response.request_number);
-  if (step.empty()) return false;
-  auto outcome = final_outcome_of(response);
-  if (!outcome || !entry.waiters.empty()) {
-    store_in_outbox(std::move(step.mapped()));
-    return false;
-  }
-  if (outcome->ok()) add_to_batch(response, entry, std::nullopt);
+/// Returns the outcome if the response ends a step of a chain. A step without a final outcome goes
+/// on as an ordinary delivery.
+std::optional<result<std::string>> entity_host::take_chain_outcome(const entity_response& response,
+                                                                   const pending_request& entry) {
+  const auto step = running_chain_steps_.find(response.request_number);
+  if (step == running_chain_steps_.end()) return std::nullopt;
+  if (auto outcome = final_outcome_of(response); outcome && entry.waiters.empty()) return outcome;
+  store_in_outbox(std::move(running_chain_steps_.extract(step).mapped()));
+  return std::nullopt;
+}
+
+/// Adds the receiver's decision to the batch, and sends its answer to the sender as the next step.
+/// The answer can use the same key, because the step leaves no outbox row and no idempotency
+/// record.
+void entity_host::finish_chain_step(entity_response& response, pending_request& entry,
+                                    result<std::string> outcome) {
+  auto step = running_chain_steps_.extract(response.request_number);
+  if (outcome.ok()) add_to_batch(response, entry, std::nullopt);
   requests_.erase(response.request_number);
   auto& [key, effect] = step.mapped();
   const auto tag = std::visit([](auto& one) { return std::move(one.tag); }, effect);
@@ -541,14 +549,19 @@ bool entity_host::finish_chain_step(entity_response& response, pending_request& 
     count(ports_.metrics, &runtime_metrics::deliveries);
   } else {
     queued_send to_sender{.to = keys::parse_outbox(key).entity,
-                          .command = encode_answer_command(tag, *std::move(outcome)),
+                          .command = encode_answer_command(tag, std::move(outcome)),
                           .tag = {}};
-    deliver({.key = std::move(key), .effect = std::move(to_sender)});
+    start_delivery({.key = std::move(key), .effect = std::move(to_sender)});
   }
-  return true;
 }
 
-void entity_host::store_in_outbox(keyed_delivery delivery) {
+void entity_host::move_chains_to_outbox() {
+  if (has_bug(bug::cut_chain_forgotten)) running_chain_steps_.clear();
+  for (auto& [number, delivery] : std::exchange(running_chain_steps_, {}))
+    store_in_outbox(std::move(delivery));
+}
+
+void entity_host::store_in_outbox(outgoing_delivery delivery) {
   open_batch_.rows.put(family::queue, delivery.key, encoded(delivery.effect));
   open_batch_.effects.deliveries.push_back(std::move(delivery));
 }
@@ -598,6 +611,7 @@ void entity_host::on_delivered(const std::string& key, const std::string& tag,
 
 void entity_host::tick() {
   requests_.time_out_waiters(ports_.clock->steady_now());
+  move_chains_to_outbox();  // so that a slow receiver cannot keep the batch open
   if (!leading_ || draining_) return;
   const auto now = ports_.clock->now();
   timers_.fire_due(now, [this](std::string key, std::string command) {
@@ -662,7 +676,7 @@ void entity_host::on_actor_down(const caf::actor_addr& actor) {
   for (auto number : requests_.request_numbers_awaiting(*id)) {
     auto* entry = requests_.find(number);
     entry->awaiting_entity = false;
-    if (auto step = chain_steps_.extract(number)) store_in_outbox(std::move(step.mapped()));
+    if (auto step = running_chain_steps_.extract(number)) store_in_outbox(std::move(step.mapped()));
     // A deferred reply has already answered the request.
     if (entry->phase != request_phase::processing) {
       erase_if_finished(number, *entry);
@@ -700,7 +714,7 @@ void entity_host::stop_leading(const problem& why) {
   if (!has_bug(bug::uncommitted_state_kept)) entities_.evict_all();
   scans_.refuse_all(why);
   outbox_.clear();
-  chain_steps_.clear();
+  running_chain_steps_.clear();
   finished_deliveries_.clear();
   timers_.clear();
   unconfirmed_.clear();

@@ -66,7 +66,7 @@ class entity_host {
   bool has_batch() const { return !open_batch_.rows.empty(); }
   /// Returns true if a chain is still adding decisions to the open batch. Closing the batch now is
   /// safe, but the rest of the chain then needs further log entries.
-  bool has_running_chain() const { return !chain_steps_.empty(); }
+  bool has_running_chain() const { return !running_chain_steps_.empty(); }
   std::size_t batch_bytes() const { return open_batch_.rows.bytes().size(); }
   /// Closes the open batch and returns its encoded rows, which become one log entry.
   std::string take_batch();
@@ -99,8 +99,8 @@ class entity_host {
   /// Evicts all entities and refuses all requests with `why`.
   void stop_leading(const problem& why);
   bool is_leading() const { return leading_; }
-  /// Prepares a transfer of the leadership: running requests finish, but no new timers fire and no
-  /// new deliveries start.
+  /// Prepares a transfer of the leadership: running requests finish, but no new timers fire and the
+  /// outbox starts no deliveries.
   void start_draining() { draining_ = true; }
   bool is_drained() const;
   void stop_draining() { draining_ = false; }
@@ -112,7 +112,7 @@ class entity_host {
     std::uint64_t index = 0;   ///< index of the log entry
     write_list rows;
     commit_effects effects;
-    std::size_t chain_steps = 0;  ///< how many steps of chains were started for this batch
+    std::size_t chain_steps_started = 0;  ///< how many steps of chains were started for this batch
     std::vector<std::string> fired_timers;  ///< keys of the timer rows that this batch erases
     /// Numbers of the requests whose responses wait for this batch.
     std::vector<std::uint64_t> requests;
@@ -141,10 +141,14 @@ class entity_host {
   void erase_if_finished(std::uint64_t number, const pending_request& entry);
   void reload_failed_entities();
 
-  void deliver(keyed_delivery delivery);
-  std::optional<request_envelope> make_chain_request(const keyed_delivery& delivery);
-  bool finish_chain_step(entity_response& response, pending_request& entry);
-  void store_in_outbox(keyed_delivery delivery);
+  void start_delivery(outgoing_delivery delivery);
+  std::optional<request_envelope> make_chain_request(const outgoing_delivery& delivery);
+  std::optional<result<std::string>> take_chain_outcome(const entity_response& response,
+                                                        const pending_request& entry);
+  void finish_chain_step(entity_response& response, pending_request& entry,
+                         result<std::string> outcome);
+  void move_chains_to_outbox();
+  void store_in_outbox(outgoing_delivery delivery);
   void erase_finished_deliveries();
   void on_delivered(const std::string& key, const std::string& tag, result<std::string> outcome);
   void fire_timer(std::string key, std::string command);
@@ -166,7 +170,7 @@ class entity_host {
   /// The batches that `take_batch` has closed and that are not applied yet.
   std::deque<decision_batch> batches_in_flight_;
   /// The deliveries of the open batch that their receivers are deciding, by request number.
-  std::map<std::uint64_t, keyed_delivery> chain_steps_;
+  std::map<std::uint64_t, outgoing_delivery> running_chain_steps_;
   /// Keys of the outbox rows that the next batch erases.
   std::vector<std::string> finished_deliveries_;
   std::uint64_t committed_batch_ = 0;

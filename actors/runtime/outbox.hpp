@@ -1,10 +1,11 @@
 #pragma once
 /// Delivers the commands that a partition's entities send to other entities, and their calls to
-/// external services. A decision's commit stores each delivery as a row; the outbox starts it after
-/// the commit and retries it until there is a definitive outcome. The row is erased by the commit
-/// that processes this outcome, so after a change of leadership the new leader delivers what is
-/// left. Deliveries may happen more than once, but each carries a request id derived from its row's
-/// key and so takes effect once. Part of the entity host, on the partition's actor.
+/// external services. A decision's commit stores each delivery that is not part of a chain
+/// (entity_host.hpp) as a row; the outbox starts it after the commit and retries it until there is
+/// a definitive outcome. The row is erased by the commit that processes this outcome, so after a
+/// change of leadership the new leader delivers what is left. Deliveries may happen more than once,
+/// but each carries a request id derived from its row's key and so takes effect once. Part of the
+/// entity host, on the partition's actor.
 
 #include <caf/actor_addr.hpp>
 #include <cstdint>

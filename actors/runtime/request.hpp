@@ -137,7 +137,8 @@ class external_port {
   virtual void perform(const std::string& key, const std::string& request, steady_instant deadline,
                        callback done) = 0;
   /// A service that consists of entities, such as a sandbox, returns the request that `perform`
-  /// would send. The caller's partition can then decide it in the caller's log entry.
+  /// would send. The caller's partition can then decide it in the caller's log entry. It stores no
+  /// idempotency record for that, so the entity's own rules must recognise a repeated call.
   virtual std::optional<request_envelope> as_entity_request(const std::string& /*key*/,
                                                             const std::string& /*request*/) {
     return std::nullopt;

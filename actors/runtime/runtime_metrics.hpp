@@ -1,6 +1,6 @@
 #pragma once
 /// The metrics of the entity runtime and of the cluster. One struct for each node, shared by all
-/// its partitions; their actors count on CAF's threads.
+/// its partitions, which update it from several threads.
 
 #include "config/metric.hpp"
 

@@ -61,7 +61,7 @@ struct queued_call {
 };
 using queued_effect = std::variant<queued_send, queued_call>;
 /// A delivery with the key that its row has, or would have, in the outbox.
-struct keyed_delivery {
+struct outgoing_delivery {
   std::string key;
   queued_effect effect;
 };

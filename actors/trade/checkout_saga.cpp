@@ -70,7 +70,7 @@ effect make_step_effect(const state& s, const step& which) {
   const auto to_cart = [&](auto command) {
     return send_to<cart::command>(*s.purchase.cart, std::move(command), tag);
   };
-  // sandbox_payment_port::perform handles the call, because there is no real provider yet.
+  // There is no real provider yet: actors/ports/sandbox_payment.cpp decides the call.
   const auto to_provider = [&](payment::request request) {
     return call_port{.port = std::string{payment::port},
                      .key = to_text(s.id) + '/' + std::to_string(which.attempt),
@@ -213,8 +213,9 @@ void saga::on_unexpected_answer(const step& done, const receive_answer& c) {
   if (c.refused) return;
   if (done.kind == step_kind::hold) {
     const auto latest = current_.holds.find(done.number);
-    const bool is_needed = latest != current_.holds.end() && latest->second == done.attempt &&
-                           current_.held_lines.contains(done.number);
+    const bool is_needed =
+        latest != current_.holds.end() && latest->second == done.attempt &&
+        (current_.held_lines.contains(done.number) || current_.phase == phase::completed);
     if (is_needed) return;
     add_event(orphan_reservation_released{.round = done.attempt, .line = done.number});
     add_effect(send_to<listing::command>(item_of_line(current_, done.number).listing_id,
@@ -376,6 +377,7 @@ void saga::finish_releasing() {
   }
 }
 
+/// Places one order for each seller, completes the cart and converts the reservations.
 void saga::on_payment_captured(const std::optional<charge_id>& charge) {
   const auto slot = current_.purchase.buyer.slot;
   std::vector<seller_order> orders;

@@ -175,8 +175,9 @@ void controller_actor::on_controller_response(const response_envelope& answer) {
 
 // -- on the node that leads partition 0 -----------------------------------------------------------
 
-/// Runs one round of placement: placement::next_actions decides what to change, and the leaders of
-/// the partitions get commands to do it. New nodes get their first replicas in the same way.
+/// Runs after `tick` has read the controller's state: placement::next_actions decides what to
+/// change, and the leaders of the partitions get commands to do it. New nodes get their first
+/// replicas in the same way.
 void controller_actor::run_placement_round(const controller::view& record) {
   publish_roster(record);
   record_members(record);

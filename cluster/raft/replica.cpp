@@ -141,7 +141,7 @@ void replica::start_group(const stored_log& stored, const applied_position& at) 
 // -- members of this node come and go -------------------------------------------------------------
 
 /// Starts an empty replica for a member that a leader has added on this node. Its state and the
-/// list of members come with a snapshot (snapshot_sender on the leader's side,
+/// list of members come with a snapshot (started by `send` on the leader's side,
 /// `receive(snapshot_part)` here).
 void replica::create_empty_replica(member_number as) {
   member_ = as;
@@ -285,7 +285,7 @@ void replica::on_peer_disconnected(node_number peer) {
 void replica::on_applied(const applied_notice& notice) {
   if (pending_drops_ > 0 || !group_) snapshot_in_.ignore_written_chunks(notice.chunks);
   if (pending_drops_ > 0) {
-    // Until the applier confirms the deletion, its notices are about a former member's rows.
+    // While this node's previous replica is being deleted, the applier's notices describe its rows.
     if (notice.state_synced && notice.index == 0) --pending_drops_;
     return;
   }
@@ -405,8 +405,7 @@ void replica::send(raft_ready& ready) {
   }
 }
 
-/// Submits the entries to the log writer, which notifies this partition's actor when they are
-/// synced.
+/// Submits the entries to the log writer. When they are synced, `on_append_durable` is called.
 void replica::persist(raft_ready& ready) {
   if (!ready.must_persist) return;
   if (ready.hard) hard_ = *ready.hard;

@@ -275,6 +275,7 @@ task<void> http_session::respond() {
   phase_ = phase::responding;
   std::optional<http_response> response;
   try {
+    // In the product this is request_dispatcher::respond (gateway/routing/).
     response = co_await loop_->application().respond(workspace_->request);
   } catch (const std::exception&) {
     response = to_response(problem{code::internal, "The request could not be completed."},

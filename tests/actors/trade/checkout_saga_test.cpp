@@ -240,6 +240,8 @@ TEST_CASE("a captured payment creates one order per seller and closes the cart")
   g.when(self, accepted(order_from_eve))
       .then(step_finished{order_from_eve}, completed{})
       .completes_deferred(nth_request(1));
+  // A repeated answer must not release stock whose conversion is still on its way.
+  g.after(self, accepted(order_from_eve)).when(self, accepted(hold_bike)).then();
 }
 
 TEST_CASE("the cart is claimed before its checkout is paid") {
