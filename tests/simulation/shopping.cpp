@@ -54,7 +54,7 @@ shopping::item* shopping::item_of(const listing_id& id) {
 }
 
 milliseconds shopping::draw_hold_time() {
-  return milliseconds{random_.between(2'000, plan_.hold_ms_max)};
+  return milliseconds{random_.between(2'000, plan_.reservation_ms_max)};
 }
 
 // -- setup ----------------------------------------------------------------------------------------

@@ -23,7 +23,7 @@ struct shop_plan {
   /// One listing for each number, assigned to the sellers in turn.
   std::vector<std::int64_t> stocks;
   std::uint32_t lines_max = 1;  ///< listings in one purchase
-  std::int64_t hold_ms_max = 9'000;
+  std::int64_t reservation_ms_max = 9'000;
   std::int64_t pause_ms = 300;  ///< mean time before a buyer reserves or pays
   std::uint32_t cart_percent = 50;
   std::uint32_t declined_percent = 15;

@@ -61,7 +61,7 @@ machine_number shopping::any_machine() {
 
 void shopping::check() {
   if (setups_left_ > 0) return report_violation("L2", "the sellers and buyers could not be set up");
-  const auto end = stopped_at() + plan_.hold_ms_max * millisecond_ns + list_lag_ns;
+  const auto end = stopped_at() + plan_.reservation_ms_max * millisecond_ns + list_lag_ns;
   const auto left = std::max(end - cluster_.time().now(), cancel_limit_ns);
   check_eventually("L4", left, [this] { return describe_unfinished(); });
   if (cluster_.first_violation()) return;

@@ -57,6 +57,11 @@ class takeover_workload final : public client_workload {
 
   void check() override {
     if (published_ < shoppers_.size()) return report_violation("L2", "a listing is not published");
+    // A reservation that was made while a clock was far ahead would end too late.
+    if (cluster_.options().has(fault_class::clocks))
+      for (const auto& [buyer, id] : checkouts_)
+        send(command_of<checkout::command>(id, buyer, checkout::cancel{}, fresh_key()),
+             [](const client_response&) {});
     check_eventually("L4", release_limit_ns, [this] {
       for (const auto& one : shoppers_) {
         const auto response =
@@ -92,6 +97,7 @@ class takeover_workload final : public client_workload {
     const auto& buyer = shoppers_[client].buyer;
     const auto key = fresh_key();
     const checkout_id id{buyer.slot, derive_ulid("takeover checkout", key)};
+    checkouts_.emplace_back(buyer, id);
     send(command_of<checkout::command>(id, buyer, checkout::start{{}, {{quote, 1}}}, key),
          [this, client, id](const client_response& response) {
            if (can_go_on(response)) reserve(client, id);
@@ -114,10 +120,9 @@ class takeover_workload final : public client_workload {
   void pay_without_waiting(std::uint32_t client, const checkout_id& id) {
     const char* method =
         random_.chance(500'000) ? "pm_card_visa_chargeDeclined" : "pm_sandbox_timeout";
-    send(
-        command_of<checkout::command>(id, shoppers_[client].buyer,
-                                      checkout::complete{method, hold_time}, fresh_key()),
-        [](const client_response&) {}, takeover_retries);
+    send(command_of<checkout::command>(id, shoppers_[client].buyer,
+                                       checkout::complete{method, hold_time}, fresh_key()),
+         [](const client_response&) {}, {.timeout_ms = 5'000});
   }
 
   /// Returns whether the client continues. After a request without a response it stops: that
@@ -132,6 +137,7 @@ class takeover_workload final : public client_workload {
   }
 
   std::vector<shopper> shoppers_;
+  std::vector<std::pair<user_id, checkout_id>> checkouts_;
   std::size_t published_ = 0;
 };
 
