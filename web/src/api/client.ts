@@ -33,19 +33,29 @@ function randomKey(): string {
   return Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
+const keysInMemory = new Map<string, string>();
+const memoryStorage = {
+  getItem: (name: string) => keysInMemory.get(name),
+  setItem: (name: string, key: string) => keysInMemory.set(name, key),
+  removeItem: (name: string) => keysInMemory.delete(name),
+};
+
 /**
  * Sends a request with an idempotency key until there is a final response. The key stays in the session storage
  * until then, so the same request after a reload of the page continues the first one.
  */
 async function sendKeyed(request: Request): Promise<Response> {
-  const name = `key ${new URL(request.url).pathname} ${await request.clone().text()}`;
-  const key = sessionStorage.getItem(name) ?? randomKey();
-  sessionStorage.setItem(name, key);
+  const path = new URL(request.url).pathname;
+  const name = `key ${path} ${await request.clone().text()}`;
+  // The name contains the body, and browsers write the session storage to disk: credentials stay in memory.
+  const storage = path.startsWith('/v1/auth/') || name.includes('password":') ? memoryStorage : sessionStorage;
+  const key = storage.getItem(name) ?? randomKey();
+  storage.setItem(name, key);
   request.headers.set('Idempotency-Key', key);
   for (let attempt = 0; ; ++attempt) {
     const response = await fetchWithSession(request).catch(() => undefined);
     const isFinal = response && !unanswered.has(response.status) && !(await isInProgress(response));
-    if (isFinal && response.status !== 401) sessionStorage.removeItem(name);
+    if (isFinal && response.status !== 401) storage.removeItem(name);
     if (isFinal || response?.status === 429) return response;
     const wait = waitsMs[attempt];
     if (wait === undefined) {
