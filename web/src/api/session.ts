@@ -6,6 +6,9 @@
 const renewalKey = 'session.renew_at';
 const startKey = 'session.started_at';
 
+/** A 401 from these routes refuses the credentials in the body, so renewing the session does not help. */
+const signInPaths = /\/v1\/auth\/(login|signup)$/;
+
 const listeners = new Set<() => void>();
 
 function csrfToken(): string | undefined {
@@ -85,6 +88,6 @@ export async function fetchWithSession(request: Request): Promise<Response> {
   if (renewAt && Number(renewAt) < Date.now()) await renewSession(renewAt);
   const known = localStorage.getItem(renewalKey);
   const response = await sendOnce(request);
-  if (response.status !== 401 || !hasSession() || request.url.includes('/v1/auth/')) return response;
+  if (response.status !== 401 || !hasSession() || signInPaths.test(request.url)) return response;
   return (await renewSession(known)) ? sendOnce(request) : response;
 }

@@ -90,6 +90,7 @@ function Name({ name }: { name: string }) {
 
 function Password() {
   const t = useTexts();
+  const client = useQueryClient();
   return (
     <section aria-labelledby="password">
       <h2 id="password">{t.account.password}</h2>
@@ -98,6 +99,7 @@ function Password() {
         resets
         onSubmit={async ({ current_password = '', new_password = '' }) => {
           await bodyOf(api.POST('/v1/me/password', { body: { current_password, new_password } }));
+          void client.invalidateQueries({ queryKey: sessionsKey });
           notify(t.account.passwordChanged);
         }}
       >
