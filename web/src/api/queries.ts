@@ -1,5 +1,5 @@
 /** What several pages load, and how it stays current. */
-import { type InfiniteData, QueryClient, useInfiniteQuery, useQuery, useQueryClient } from '@tanstack/react-query';
+import { type InfiniteData, QueryClient, useInfiniteQuery, useQuery } from '@tanstack/react-query';
 
 import { api, bodyOf, Problem } from './client';
 import { useLive } from './live';
@@ -95,19 +95,26 @@ export function orderQuery(id: string) {
   };
 }
 
+/** After these live messages, changes may have been missed. */
+const interruptions = ['subscribed', 'gap'];
+
+/** Loads queries again. Invalidation alone would keep a running first request, which may predate the change. */
+async function reload(...queryKey: string[]) {
+  await queryClient.cancelQueries({ queryKey });
+  await queryClient.invalidateQueries({ queryKey });
+}
+
 /** Follows the listing while the page shows it. Live messages exist only for people who are signed in. */
 export function useListing(id: string) {
-  const client = useQueryClient();
   const me = useMe();
   useLive(me ? `listing:${id}` : undefined, (message) => {
-    if (['listing.updated', 'subscribed'].includes(message.type))
-      void client.invalidateQueries({ queryKey: ['listing', id] });
+    if (message.type === 'listing.updated' || interruptions.includes(message.type)) void reload('listing', id);
   });
   return useQuery({
     ...listingQuery(id),
     placeholderData: () => findInLists(id),
     staleTime: 0,
-    refetchInterval: me ? false : 20_000,
+    refetchInterval: me ? false : 5000,
   });
 }
 
@@ -128,17 +135,15 @@ export function useUnread(): number {
 
 /** Follows what happens to the signed-in person: messages, orders, and the cart in other tabs. */
 export function useLiveAccount() {
-  const client = useQueryClient();
   const me = useMe();
   useLive(me ? 'user' : undefined, (message) => {
-    if (message.type === 'subscribed')
-      for (const key of ['rooms', 'orders', 'cart']) void client.invalidateQueries({ queryKey: [key] });
+    if (interruptions.includes(message.type)) for (const key of ['rooms', 'orders', 'cart']) void reload(key);
     const key = {
       'room.updated': 'rooms',
       'unread.updated': 'rooms',
       'order.updated': 'orders',
       'cart.updated': 'cart',
     }[message.type];
-    if (key) void client.invalidateQueries({ queryKey: [key] });
+    if (key) void reload(key);
   });
 }
