@@ -12,7 +12,8 @@ import { applyScheme } from './ui/scheme';
 // The first requests are sent before the page is drawn.
 void queryClient.prefetchQuery(meQuery);
 if (location.pathname === '/') {
-  void queryClient.prefetchInfiniteQuery(listingsQuery(filtersOf(new URLSearchParams(location.search))));
+  const filters = filtersOf(new URLSearchParams(location.search));
+  if (filters) void queryClient.prefetchInfiniteQuery(listingsQuery(filters));
   void queryClient.prefetchQuery(categoriesQuery);
 }
 

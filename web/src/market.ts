@@ -1,6 +1,5 @@
-/** The currencies in which people can sell here. Prices are compared in the first one. */
+/** The currencies that sellers can choose besides the market's main one. */
 export const currencies = ['EUR', 'CHF', 'GBP', 'DKK', 'SEK', 'NOK', 'PLN', 'CZK', 'USD'];
-export const mainCurrency = 'EUR';
 
 export const conditions = ['new', 'like_new', 'good', 'fair', 'poor'] as const;
 

@@ -4,11 +4,12 @@ import { filtersOf } from '../src/api/filters';
 
 test('the address is translated into filters of the API', () => {
   const address = new URLSearchParams('category=bikes.city&from=10&to=99,50&sort=price&other=1&condition=');
-  expect(filtersOf(address)).toEqual({
+  expect(filtersOf(address, 'EUR')).toEqual({
     category: 'bikes.city',
     'price[gte]': 1000,
     'price[lte]': 9950,
     sort: 'price',
-    currency: 'EUR',
   });
+  expect(filtersOf(address, 'JPY')?.['price[gte]']).toBe(10);
+  expect(filtersOf(address)).toBeUndefined();
 });

@@ -56,9 +56,10 @@ export function showCart(cart: Cart) {
   );
 }
 
+/** The categories and the market's main currency. */
 export const categoriesQuery = {
   queryKey: ['categories'],
-  queryFn: async () => (await bodyOf(api.GET('/v1/categories'))).data,
+  queryFn: () => bodyOf(api.GET('/v1/categories')),
   staleTime: Infinity,
 };
 

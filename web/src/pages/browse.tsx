@@ -20,19 +20,24 @@ const FilterPanel = lazy(() => import('./browse_filters'));
 export default function Browse() {
   const t = useTexts();
   const [address] = useSearchParams();
-  const categories = useQuery(categoriesQuery).data ?? [];
-  const filters = filtersOf(address);
-  const listings = useInfiniteQuery({ ...listingsQuery(filters), placeholderData: keepPreviousData });
-  const found = listings.data?.pages.flatMap((page) => page.data);
+  const market = useQuery(categoriesQuery);
+  const categories = market.data?.data ?? [];
+  const filters = filtersOf(address, market.data?.currency);
+  const listings = useInfiniteQuery({
+    ...listingsQuery(filters ?? {}),
+    enabled: !!filters,
+    placeholderData: keepPreviousData,
+  });
+  const found = filters && listings.data?.pages.flatMap((page) => page.data);
 
   const all = categories.flatMap((one) => [one, ...one.children]);
-  const category = all.find((one) => one.id === filters.category);
+  const category = all.find((one) => one.id === filters?.category);
   const name = category?.names[currentLanguage()];
   return (
     <Page title={name ?? 'Resale Hub'} heading={name ?? t.browse.heading}>
       <CategoryStrip categories={categories} />
       <Toolbar />
-      <Load query={{ ...listings, data: found }} ghost={<Loading shape="card" count={12} />}>
+      <Load query={{ ...(filters ? listings : market), data: found }} ghost={<Loading shape="card" count={12} />}>
         {(data) =>
           data.length === 0 ? (
             <Message icon="filter" title={t.browse.nothing} text={t.browse.nothingText}>

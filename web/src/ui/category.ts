@@ -12,7 +12,7 @@ export function useCategoryName(id: string): string {
 /** All categories, each followed by its children. */
 export function useCategoryChoices(): Choice[] {
   const language = currentLanguage();
-  return (useQuery(categoriesQuery).data ?? []).flatMap((parent) => [
+  return (useQuery(categoriesQuery).data?.data ?? []).flatMap((parent) => [
     { id: parent.id, name: parent.names[language] ?? parent.id },
     ...parent.children.map((child) => ({ id: child.id, name: child.names[language] ?? child.id, isChild: true })),
   ]);

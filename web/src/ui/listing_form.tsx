@@ -1,16 +1,19 @@
 /** The fields of a listing, for creating and editing one. */
+import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { FieldError } from 'react-aria-components/FieldError';
 import { Label } from 'react-aria-components/Label';
 import { Radio, RadioGroup } from 'react-aria-components/RadioGroup';
 
 import { Problem } from '../api/client';
+import { categoriesQuery } from '../api/queries';
 import type { Listing, ListingDetails } from '../api/types';
-import { conditions, currencies, mainCurrency } from '../market';
+import { conditions, currencies } from '../market';
 import { moneyForField, parseMoney } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { useCategoryChoices } from './category';
 import { Field, Form } from './form';
+import { Load } from './page';
 import { Select } from './select';
 
 interface ListingFormProps {
@@ -21,11 +24,16 @@ interface ListingFormProps {
   children?: ReactNode;
 }
 
-export function ListingForm({ listing, submit, onSubmit, actions, children }: ListingFormProps) {
+export function ListingForm(props: ListingFormProps) {
+  return <Load query={useQuery(categoriesQuery)}>{({ currency }) => <Fields {...props} mainCurrency={currency} />}</Load>;
+}
+
+function Fields({ listing, submit, onSubmit, actions, children, mainCurrency }: ListingFormProps & { mainCurrency: string }) {
   const t = useTexts();
   const categories = useCategoryChoices();
+  const currency = listing?.price.currency ?? mainCurrency;
   function send(values: Record<string, string>) {
-    const price = parseMoney(values.price ?? '', values.currency || mainCurrency);
+    const price = parseMoney(values.price ?? '', values.currency || currency);
     if (!price)
       throw new Problem(422, 'validation_failed', '', [
         { pointer: '/price', code: 'price', detail: t.fieldProblems.price },
@@ -76,8 +84,8 @@ export function ListingForm({ listing, submit, onSubmit, actions, children }: Li
         <Select
           name="currency"
           label={t.sell.currency}
-          choices={currencies.map((id) => ({ id, name: id }))}
-          defaultValue={listing?.price.currency ?? mainCurrency}
+          choices={[...new Set([currency, mainCurrency, ...currencies])].map((id) => ({ id, name: id }))}
+          defaultValue={currency}
         />
         {children}
       </div>
