@@ -2,7 +2,7 @@
 import './sell_listing.css';
 
 import { useInfiniteQuery, useQueryClient } from '@tanstack/react-query';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { Link, useNavigate, useParams } from 'react-router-dom';
 
 import { api, bodyOf, keyed } from '../api/client';
@@ -22,6 +22,10 @@ import { RoomList } from '../ui/rooms';
 
 const changes = ['publish', 'pause', 'resume', 'close'] as const;
 
+/** The form is filled again only when one of its fields has changed: a restock or a pause keeps unsaved edits. */
+const formKey = ({ id, title, description, category, condition, price }: Listing) =>
+  JSON.stringify([id, title, description, category, condition, price]);
+
 export default function SellListing() {
   const t = useTexts();
   const { id = '' } = useParams();
@@ -32,7 +36,7 @@ export default function SellListing() {
         {(listing) => (
           <div className="two-columns">
             <div>
-              <Edit key={`${listing.id} ${listing.version}`} listing={listing} />
+              <Edit key={formKey(listing)} listing={listing} />
               <Questions listing={listing} isOwn />
               <Conversations listing={listing} />
             </div>
@@ -80,7 +84,7 @@ function Status({ listing }: { listing: Listing }) {
       <div className="buttons">
         {changes.filter(can).map((action) => (
           <Button
-            key={action}
+            key={action === 'close' ? action : 'toggle'} // one button pauses and resumes, so it keeps the focus
             kind={action === 'publish' || action === 'resume' ? 'primary' : 'secondary'}
             isPending={change.isPending && change.input === action}
             onPress={() => change.run(action)}
@@ -149,8 +153,12 @@ function Edit({ listing }: { listing: Listing }) {
 
 function Conversations({ listing }: { listing: Listing }) {
   const t = useTexts();
-  const query = useInfiniteQuery(roomsQuery);
-  const rooms = query.data?.pages.flatMap((page) => page.data).filter((room) => room.context.listing_id === listing.id);
+  // The API cannot filter conversations by listing, so all pages are loaded.
+  const { hasNextPage, isFetching, isError, fetchNextPage, data } = useInfiniteQuery(roomsQuery);
+  useEffect(() => {
+    if (hasNextPage && !isFetching && !isError) void fetchNextPage();
+  }, [hasNextPage, isFetching, isError, fetchNextPage, data]);
+  const rooms = data?.pages.flatMap((page) => page.data).filter((room) => room.context.listing_id === listing.id);
   if (!rooms?.length) return null;
   return (
     <section aria-labelledby="conversations">
