@@ -1,5 +1,5 @@
 /** Forms that send their fields to the API and show its refusals at the field that they concern. */
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { FieldError } from 'react-aria-components/FieldError';
 import { Form as AriaForm } from 'react-aria-components/Form';
 import { Input } from 'react-aria-components/Input';
@@ -52,6 +52,8 @@ export function Form({ submit, isSecondary, onSubmit, resets, actions, label, ch
   const [error, setError] = useState<Error | null>(null);
   const [isPending, setPending] = useState(false);
   const errors = error instanceof Problem ? error.errors : [];
+  // React Aria marks corrected fields as invalid again whenever it gets a new object.
+  const fieldProblems = useMemo(() => problemsByField(t, errors), [t, error]);
 
   useEffect(() => {
     if (error) form.current?.querySelector<HTMLElement>('[data-invalid] :is(input, textarea, button)')?.focus();
@@ -60,7 +62,8 @@ export function Form({ submit, isSecondary, onSubmit, resets, actions, label, ch
   async function send(event: React.FormEvent<HTMLFormElement>) {
     event.preventDefault();
     if (isPending) return;
-    const values = Object.fromEntries(new FormData(event.currentTarget)) as Record<string, string>;
+    const { submitter } = event.nativeEvent as SubmitEvent;
+    const values = Object.fromEntries(new FormData(event.currentTarget, submitter)) as Record<string, string>;
     setPending(true);
     setError(null);
     try {
@@ -78,7 +81,7 @@ export function Form({ submit, isSecondary, onSubmit, resets, actions, label, ch
       className="form"
       aria-label={label}
       onSubmit={send}
-      validationErrors={problemsByField(t, errors)}
+      validationErrors={fieldProblems}
     >
       {children}
       {error && errors.length === 0 && <ProblemNote error={error} />}
