@@ -106,7 +106,7 @@ function Line({ cart, line }: { cart: Cart; line: CartLine }) {
           label={t.cart.quantityOf(line.title)}
           value={change.isPending ? (change.input?.quantity ?? line.quantity) : line.quantity}
           max={999}
-          isDisabled={change.isPending}
+          isPending={change.isPending}
           onChange={(quantity) => change.run({ quantity })}
         />
         <Button

@@ -61,7 +61,7 @@ function Chat({ room }: { room: Room }) {
         {subject.listingId && <LinePicture id={subject.listingId} />}
         <div>
           <PageHeading>{partner?.display_name}</PageHeading>
-          <Link to={subject.address}>{subject.title}</Link>
+          {subject.title && <Link to={subject.address}>{subject.title}</Link>}
         </div>
       </header>
       <div className="chat-scroll" role="log" aria-label={t.messages.title} tabIndex={0}>

@@ -8,19 +8,20 @@ interface StepperProps {
   label: string;
   value: number;
   max: number;
-  isDisabled?: boolean;
+  isPending?: boolean;
   onChange: (value: number) => void;
 }
 
 /** A quantity with buttons for one less and one more. */
-export function Stepper({ label, value, max, isDisabled, onChange }: StepperProps) {
+export function Stepper({ label, value, max, isPending, onChange }: StepperProps) {
   const t = useTexts();
   return (
     <Group className="stepper" aria-label={label}>
       <Button
         kind="round"
         aria-label={t.actions.less}
-        isDisabled={isDisabled || value <= 1}
+        isPending={isPending}
+        isDisabled={value <= 1}
         onPress={() => onChange(value - 1)}
       >
         <Icon name="minus" />
@@ -29,7 +30,8 @@ export function Stepper({ label, value, max, isDisabled, onChange }: StepperProp
       <Button
         kind="round"
         aria-label={t.actions.more}
-        isDisabled={isDisabled || value >= max}
+        isPending={isPending}
+        isDisabled={value >= max}
         onPress={() => onChange(value + 1)}
       >
         <Icon name="plus" />
