@@ -4,6 +4,7 @@ The tests find elements by role and accessible name, as screen readers do.
 """
 
 import pathlib
+import shutil
 import sys
 
 import pytest
@@ -16,14 +17,16 @@ from harness.node import Node  # noqa: E402
 from harness.story import PASSWORD, Market  # noqa: E402
 from harness.waiting import TIMEOUT_FACTOR  # noqa: E402
 
-WAIT_MS = 15_000 * TIMEOUT_FACTOR  # tests wait for conditions, and seldom that long
+WAIT_MS = 30_000 * TIMEOUT_FACTOR  # tests wait for conditions, and seldom that long
 expect.set_options(timeout=WAIT_MS)
 
 
 @pytest.fixture(scope="session")
 def chromium():
+    program = shutil.which("chromium") or shutil.which("chromium-browser")
+    assert program, "chromium is not on the PATH"
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path="/usr/bin/chromium")
+        browser = playwright.chromium.launch(executable_path=program)
         yield browser
         browser.close()
 

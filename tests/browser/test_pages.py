@@ -7,6 +7,7 @@ docs/images/.
 import base64
 import os
 import statistics
+import subprocess
 import time
 
 import demo
@@ -92,16 +93,15 @@ def browsers(chromium, node, ids):
 
 def wait_until_loaded(page):
     expect(page.get_by_role("heading", level=1)).to_be_visible()
-    expect(page.get_by_role("status", name="Loading").or_(page.get_by_role("status", name="Lädt"))
-           ).to_have_count(0)
+    expect(page.locator(".loading, .spinner, .progress:not([hidden])")).to_have_count(0)
 
 
-def violations(page, **options):
+def violations(page):
     """Returns what axe-core finds, a line for each rule with the elements that break it."""
     found = page.evaluate("""async (options) => (await axe.run(document, options))
         .violations.map(({id, help, nodes}) =>
             `${id}: ${help}: ${nodes.map((node) => node.target.join(' ')).join(', ')}`)""",
-                          {"resultTypes": ["violations"]} | options)
+                          {"resultTypes": ["violations"]})
     return "\n".join(found)
 
 
@@ -133,7 +133,7 @@ def test_page_is_accessible(browsers, ids, name, language):
     page.evaluate(AXE)
     assert violations(page) == ""
     page.emulate_media(color_scheme="dark")
-    assert violations(page, runOnly=["color-contrast"]) == ""
+    assert violations(page) == ""
     page.set_viewport_size({"width": 360, "height": 740})
     assert page.evaluate("document.documentElement.scrollWidth") <= 360
     page.close()
@@ -149,13 +149,21 @@ def test_first_page_is_small_and_fast(chromium, node, ids, figure):
         page.get_by_role("link", name="Blue city bike").wait_for()
         seconds.append(time.monotonic() - began)
         page.wait_for_load_state()
+        # Five seconds after its start, the shop loads the other pages in the background.
         sizes.append(page.evaluate("""performance.getEntriesByType('resource')
             .filter(({name}) => name.endsWith('.js'))
+            .filter(({startTime}, _, [first]) => startTime < first.responseEnd + 5000)
             .reduce((sum, {encodedBodySize}) => sum + encodedBodySize, 0)"""))
         context.close()
     figure(f"the first listing is visible after {statistics.median(seconds):.2f} s in a new browser"
            f" tab; the page's JavaScript has {max(sizes) / 1000:.0f} kB")
     assert 0 < max(sizes) < JAVASCRIPT_BYTES_MAX
+
+
+def test_client_types_match_the_api(node):
+    """If this fails, run `npm run schema` in web/ with a running node."""
+    subprocess.run(["npm", "run", "schema", "--", "--check"], cwd=ROOT / "web", check=True,
+                   env=os.environ | {"RESALEHUB_URL": f"http://{node.http}"})
 
 
 @pytest.mark.skipif(not os.environ.get("RESALEHUB_RECORD"), reason="only records a picture")
@@ -166,5 +174,5 @@ def test_record_wide_picture(chromium, node, ids):
     page = context.new_page()
     page.goto("/")
     wait_until_loaded(page)
-    record(page, "shop")
+    record(page, "front")
     context.close()
