@@ -302,7 +302,7 @@ export interface paths {
         };
         /**
          * Returns the tree of categories.
-         * @description Each listing belongs to one of them. The names are by language.
+         * @description Each listing belongs to one of them. The names are by language. `currency` is the main currency of the market.
          */
         get: operations["get_v1_categories"];
         put?: never;
@@ -974,6 +974,7 @@ export interface components {
         };
         category_list: {
             data: components["schemas"]["category"][];
+            currency: string;
         };
         checkout_complete_body_request: {
             payment_method?: string | null;
@@ -1102,7 +1103,6 @@ export interface components {
         };
         page_position: {
             next_cursor: string | null;
-            prev_cursor: string | null;
             has_more: boolean;
         };
         person: {
@@ -4698,7 +4698,8 @@ export interface operations {
                      *           },
                      *           "children": []
                      *         }
-                     *       ]
+                     *       ],
+                     *       "currency": "EUR"
                      *     }
                      */
                     "application/json": components["schemas"]["category_list"];
@@ -12112,7 +12113,6 @@ export interface operations {
                      *       ],
                      *       "page": {
                      *         "next_cursor": null,
-                     *         "prev_cursor": null,
                      *         "has_more": false
                      *       },
                      *       "unread_total": 1
