@@ -76,13 +76,7 @@ export function Form({ submit, isSecondary, onSubmit, resets, actions, label, ch
     }
   }
   return (
-    <AriaForm
-      ref={form}
-      className="form"
-      aria-label={label}
-      onSubmit={send}
-      validationErrors={fieldProblems}
-    >
+    <AriaForm ref={form} className="form" aria-label={label} onSubmit={send} validationErrors={fieldProblems}>
       {children}
       {error && errors.length === 0 && <ProblemNote error={error} />}
       <div className="buttons">

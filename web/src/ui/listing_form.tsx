@@ -25,10 +25,19 @@ interface ListingFormProps {
 }
 
 export function ListingForm(props: ListingFormProps) {
-  return <Load query={useQuery(categoriesQuery)}>{({ currency }) => <Fields {...props} mainCurrency={currency} />}</Load>;
+  return (
+    <Load query={useQuery(categoriesQuery)}>{({ currency }) => <Fields {...props} mainCurrency={currency} />}</Load>
+  );
 }
 
-function Fields({ listing, submit, onSubmit, actions, children, mainCurrency }: ListingFormProps & { mainCurrency: string }) {
+function Fields({
+  listing,
+  submit,
+  onSubmit,
+  actions,
+  children,
+  mainCurrency,
+}: ListingFormProps & { mainCurrency: string }) {
   const t = useTexts();
   const categories = useCategoryChoices();
   const currency = listing?.price.currency ?? mainCurrency;

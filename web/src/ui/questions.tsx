@@ -25,7 +25,8 @@ export function Questions({ listing, isOwn }: { listing: Listing; isOwn: boolean
     initialPageParam: '',
     getNextPageParam: (last) => (last.page.has_more ? last.page.next_cursor : undefined),
     // Questions have no live messages, and the check of a new one ends after the response.
-    refetchInterval: ({ state }) => (state.data?.pages[0]?.data.some((one) => one.status === 'pending') ? 1000 : 15_000),
+    refetchInterval: ({ state }) =>
+      state.data?.pages[0]?.data.some((one) => one.status === 'pending') ? 1000 : 15_000,
   });
   const reload = () => client.invalidateQueries({ queryKey: key });
   return (
