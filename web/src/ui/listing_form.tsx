@@ -25,9 +25,8 @@ interface ListingFormProps {
 }
 
 export function ListingForm(props: ListingFormProps) {
-  return (
-    <Load query={useQuery(categoriesQuery)}>{({ currency }) => <Fields {...props} mainCurrency={currency} />}</Load>
-  );
+  const market = useQuery(categoriesQuery);
+  return <Load query={market}>{({ currency }) => <Fields {...props} mainCurrency={currency} />}</Load>;
 }
 
 function Fields({
