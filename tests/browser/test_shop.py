@@ -124,6 +124,8 @@ def test_purchase_is_made_once_although_the_node_is_killed(browse):
         buyer.route("**/complete", kill_node_before_its_response, times=1)
         with buyer.expect_event("requestfailed"):
             button(buyer, "Pay €45.00").click()
+        wait_until(lambda: sam.api.get("/v1/orders?role=seller").expect(200, 503, 504).get("data"),
+                   "the order is listed after the election", 30, pause=0.2)
         seller.goto("/orders?role=seller")
         expect(link(seller, "Blue bicycle Ada")).to_be_visible()
 
@@ -155,7 +157,7 @@ def test_last_piece_is_sold_to_one_of_two(browse, market):
     [winner] = [page for page in pages if button(page, "Pay €45.00").is_visible()]
     button(winner, "Pay €45.00").click()
     expect(heading(winner, "It is yours")).to_be_visible()
-    assert len(sam.orders("seller")) == 1
+    assert len(wait_until(lambda: sam.orders("seller"), "the order is listed", 30)) == 1
 
 
 def test_another_card_is_taken_after_a_declined_one(browse, market):
@@ -289,8 +291,8 @@ def test_account_can_be_changed(browse, market):
     expect(addresses).to_contain_text("1010 Vienna, Austria")
 
     sessions = page.get_by_role("region", name="Where you are signed in")
-    page.context.clear_cookies(name="access_token")  # the page has to renew its session
     with page.expect_response("**/auth/refresh"):
+        page.context.clear_cookies(name="access_token")  # the page has to renew its session
         button(sessions, "Sign out").click()
     expect(sessions.get_by_role("listitem")).to_have_count(1)
 

@@ -134,17 +134,28 @@ export function useUnread(): number {
   return useInfiniteQuery({ ...roomsQuery, enabled: !!me }).data?.pages[0]?.unread_total ?? 0;
 }
 
+const secondReloads = new Map<string, ReturnType<typeof setTimeout>>();
+
+/** A new room or order can reach its list up to a second after its live message, so these lists load twice. */
+function reloadAccountData(key: string) {
+  void reload(key);
+  if (key === 'cart') return;
+  clearTimeout(secondReloads.get(key));
+  const timer = setTimeout(() => void reload(key), 2000);
+  secondReloads.set(key, timer);
+}
+
 /** Follows what happens to the signed-in person: messages, orders, and the cart in other tabs. */
 export function useLiveAccount() {
   const me = useMe();
   useLive(me ? 'user' : undefined, (message) => {
-    if (interruptions.includes(message.type)) for (const key of ['rooms', 'orders', 'cart']) void reload(key);
+    if (interruptions.includes(message.type)) for (const key of ['rooms', 'orders', 'cart']) reloadAccountData(key);
     const key = {
       'room.updated': 'rooms',
       'unread.updated': 'rooms',
       'order.updated': 'orders',
       'cart.updated': 'cart',
     }[message.type];
-    if (key) void reload(key);
+    if (key) reloadAccountData(key);
   });
 }
