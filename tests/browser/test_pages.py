@@ -134,8 +134,9 @@ def test_page_is_accessible(browsers, ids, name, language):
     assert violations(page) == ""
     page.emulate_media(color_scheme="dark")
     assert violations(page) == ""
-    page.set_viewport_size({"width": 360, "height": 740})
-    assert page.evaluate("document.documentElement.scrollWidth") <= 360
+    for width in 768, 360:
+        page.set_viewport_size({"width": width, "height": 740})
+        assert page.evaluate("document.documentElement.scrollWidth") <= width
     page.close()
 
 
