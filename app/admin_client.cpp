@@ -29,7 +29,7 @@ problem problem_from_response(const client_response& response) {
   return out;
 }
 
-std::string path_of_node(const std::string& node) { return "/admin/nodes/" + node; }
+std::string admin_url_path_of_node(const std::string& node) { return "/admin/nodes/" + node; }
 
 }  // namespace
 
@@ -103,19 +103,19 @@ result<inspected> admin_client::inspect_entity_history(const std::string& id) {
 }
 
 result<parsed_json<node_summary>> admin_client::start_drain(const std::string& node) {
-  return fetch<node_summary>({"POST", path_of_node(node) + "/drain", "{}"});
+  return fetch<node_summary>({"POST", admin_url_path_of_node(node) + "/drain", "{}"});
 }
 
 result<parsed_json<node_summary>> admin_client::cancel_drain(const std::string& node) {
-  return fetch<node_summary>({"POST", path_of_node(node) + "/keep", "{}"});
+  return fetch<node_summary>({"POST", admin_url_path_of_node(node) + "/keep", "{}"});
 }
 
 result<parsed_json<node_summary>> admin_client::remove_drained_node(const std::string& node) {
-  return fetch<node_summary>({"DELETE", path_of_node(node), ""});
+  return fetch<node_summary>({"DELETE", admin_url_path_of_node(node), ""});
 }
 
 result<parsed_json<node_summary>> admin_client::remove_dead_node(const std::string& node) {
-  return fetch<node_summary>({"DELETE", path_of_node(node) + "?dead=1", ""});
+  return fetch<node_summary>({"DELETE", admin_url_path_of_node(node) + "?dead=1", ""});
 }
 
 result<parsed_json<partition_summary>> admin_client::start_leader_transfer(

@@ -33,7 +33,7 @@ void parse_endpoint(const std::string& prefix, const std::string& text, flags& i
 }
 
 /// Adds --config, the short forms --http, --admin and --data-dir, and a flag for each option of
-/// config/options.hpp. Their values are checked later, by load().
+/// config/options.hpp. Their values are checked later, by load_all_options().
 void add_node_flags(CLI::App& command, const options& defaults, flags& into) {
   command
       .add_option(
@@ -66,7 +66,8 @@ void add_node_flags(CLI::App& command, const options& defaults, flags& into) {
   }
 }
 
-void add_node_commands(CLI::App& app, const options& defaults, command_line& into) {
+void add_serve_config_and_cluster_commands(CLI::App& app, const options& defaults,
+                                           command_line& into) {
   auto* serve = app.add_subcommand("serve", "Run a node.");
   serve->callback(make_setter(into.chosen, subcommand::serve));
 
@@ -141,7 +142,7 @@ void add_cert_commands(CLI::App& app, command_line& into) {
 
 /// Checks a node name or an entity id, which becomes part of a URL. Returns an error text, or an
 /// empty text if it is valid, as CLI11 requires.
-std::string check_url_part(const std::string& text) {
+std::string check_url_path_segment(const std::string& text) {
   const bool is_valid = std::all_of(text.begin(), text.end(), [](unsigned char c) {
     return c > ' ' && c < 127 && c != '/' && c != '?' && c != '#' && c != '%';
   });
@@ -181,9 +182,13 @@ void add_ctl_actions(CLI::App& ctl, ctl_options& set) {
   top->add_option("--times", set.times, "End after so many tables. 0: run until Ctrl-C.")
       ->check(CLI::NonNegativeNumber);
   for (auto* command : {where, inspect})
-    command->add_option("ID", set.name, "The entity's id.")->required()->check(check_url_part);
+    command->add_option("ID", set.name, "The entity's id.")
+        ->required()
+        ->check(check_url_path_segment);
   for (auto* command : {drain, keep, remove, transfer})
-    command->add_option("NODE", set.name, "The node's name.")->required()->check(check_url_part);
+    command->add_option("NODE", set.name, "The node's name.")
+        ->required()
+        ->check(check_url_path_segment);
 }
 
 void add_ctl_command(CLI::App& app, const options& defaults, command_line& into) {
@@ -212,7 +217,7 @@ std::optional<int> parse_command_line(int count, const char* const* words, comma
   CLI::App app{"Resale Hub, a server for a second-hand marketplace"};
   app.require_subcommand(1);
   const options defaults;
-  add_node_commands(app, defaults, into);
+  add_serve_config_and_cluster_commands(app, defaults, into);
   add_up_command(app, into);
   add_cert_commands(app, into);
   add_ctl_command(app, defaults, into);

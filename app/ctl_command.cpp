@@ -87,7 +87,7 @@ class ctl_command {
   int transfer_leader();
   int wait_for_new_leader();
   int run_top();
-  std::vector<top_row> measure_nodes(const std::vector<node_summary>& nodes);
+  std::vector<top_row> sample_node_metrics(const std::vector<node_summary>& nodes);
 
   int print_node(const result<parsed_json<node_summary>>& node);
 
@@ -222,7 +222,7 @@ int ctl_command::run_top() {
     const auto nodes = cluster_.nodes();
     if (!nodes) print_refusal(nodes.problem().detail);
     if (!nodes && tables == 0) return exit_refused;
-    const auto rows = nodes ? measure_nodes(nodes->value) : std::vector<top_row>{};
+    const auto rows = nodes ? sample_node_metrics(nodes->value) : std::vector<top_row>{};
     if (nodes && tables > 0)
       print(clear_screen + (options_.json ? to_json(rows) : format_top(rows)));
     if (options_.times > 0 && tables == options_.times) return 0;
@@ -231,7 +231,7 @@ int ctl_command::run_top() {
 }
 
 /// Reads the metrics of every node and computes rates from the difference to its last sample.
-std::vector<top_row> ctl_command::measure_nodes(const std::vector<node_summary>& nodes) {
+std::vector<top_row> ctl_command::sample_node_metrics(const std::vector<node_summary>& nodes) {
   std::vector<top_row> rows;
   for (const auto& node : nodes) {
     if (node.state == "removed") continue;

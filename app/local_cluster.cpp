@@ -65,7 +65,7 @@ result<local_cluster> local_cluster::create(const std::string& folder, std::uint
                                   " cannot be created: " + error.message() + ".");
   // The certificate authority exists already if an earlier attempt failed after this step.
   if (!files::exists(created.certificates_folder() + "/ca.pem", error)) {
-    const validity valid{.from = now, .days = authority_days};
+    const validity_period valid{.from = now, .days = authority_days};
     auto authority = make_authority(created.certificates_folder(), valid, entropy);
     if (!authority) return std::move(authority).problem();
   }
@@ -87,7 +87,7 @@ result<local_node> local_cluster::add_node(instant now, entropy_port& entropy) {
                          .dir = folder_ + "/" + name};
   std::error_code error;
   if (!files::exists(certificates_folder() + "/" + name + ".pem", error)) {
-    const validity valid{.from = now, .days = node_days};
+    const validity_period valid{.from = now, .days = node_days};
     auto certificate = make_node_certificate(certificates_folder(), name, valid, entropy);
     if (!certificate) return std::move(certificate).problem();
   }
@@ -109,9 +109,9 @@ result<done> local_cluster::save() const {
   return done{};
 }
 
-std::vector<std::string> local_cluster::serve_command(const local_node& node,
-                                                      const std::string& program,
-                                                      const std::string& config_file) const {
+std::vector<std::string> local_cluster::serve_command_line(const local_node& node,
+                                                           const std::string& program,
+                                                           const std::string& config_file) const {
   const auto certificate = certificates_folder() + "/" + node.node;
   std::vector<std::string> words{program,  "serve",   "--data-dir", node.dir,
                                  "--http", node.http, "--admin",    node.admin};

@@ -41,8 +41,8 @@ class local_cluster {
   const std::vector<local_node>& nodes() const { return nodes_; }
   std::string log_path(const local_node& node) const { return folder_ + "/" + node.node + ".log"; }
   /// Returns the command line that starts the node. `config_file` may be empty.
-  std::vector<std::string> serve_command(const local_node& node, const std::string& program,
-                                         const std::string& config_file) const;
+  std::vector<std::string> serve_command_line(const local_node& node, const std::string& program,
+                                              const std::string& config_file) const;
 
  private:
   local_cluster(std::string folder, std::uint16_t http_base)

@@ -48,9 +48,10 @@ int run(int count, char** words) {
   }
 
   options set;
-  if (const auto error = load(set, line.node_flags, environ)) return print_error(*error);
+  if (const auto error = load_all_options(set, line.node_flags, environ))
+    return print_error(*error);
   if (line.chosen == subcommand::config_explain)
-    return print(line.explain_as_json ? explain_json(set) : explain(set));
+    return print(line.explain_as_json ? options_as_json(set) : options_as_table(set));
   if (line.chosen == subcommand::cluster_init) return init_cluster(set, entropy);
   return serve(set, signals);
 }

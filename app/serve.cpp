@@ -29,7 +29,7 @@ namespace {
 
 /// Stops the program when the node was removed from its cluster, and keeps the reason for main's
 /// thread. Other threads call `set_reason`, perhaps several times; the first reason counts.
-class removal_notice {
+class node_removal_handler {
  public:
   void set_reason(const std::string& reason) {
     if (is_set_.exchange(true)) return;
@@ -83,7 +83,7 @@ class payment_forwarder final : public external_port {
 /// fails, the destructor stops the components that are already running.
 class server {
  public:
-  server(const options& set, stop_signals& signals, removal_notice& removal)
+  server(const options& set, stop_signals& signals, node_removal_handler& removal)
       : options_(set), signals_(signals), removal_(removal) {}
   /// Stops the node first: it must not push to a gateway that has been destroyed.
   ~server() {
@@ -106,7 +106,7 @@ class server {
 
   const options& options_;
   stop_signals& signals_;
-  removal_notice& removal_;
+  node_removal_handler& removal_;
 
   // The destructor destroys these members in reverse order: each uses only members above it.
   real_clock clock_;
@@ -136,9 +136,9 @@ result<done> server::start() {
 }
 
 void server::stop() {
-  monitor_.mark_not_ready();  // makes load balancers send requests to other nodes
-  node_->hand_over();         // other nodes take over the partitions that this one leads
-  close_listeners();          // waits for running HTTP requests to finish
+  monitor_.mark_not_ready();      // makes load balancers send requests to other nodes
+  node_->hand_over_leadership();  // other nodes take over the partitions that this one leads
+  close_listeners();              // waits for running HTTP requests to finish
   pushes_.target = nullptr;
   gateway_->stop();
   node_->stop();
@@ -250,7 +250,7 @@ int serve(const options& set, stop_signals& signals) {
   if (!open_log({.min_level = *log_level_from_text(*set.log_level), .file = *set.log_file}))
     return print_error("the log file " + *set.log_file + " cannot be opened");
 
-  removal_notice removal;
+  node_removal_handler removal;
   auto running = std::make_unique<server>(set, signals, removal);
   if (const auto started = running->start(); !started)
     return signals.interrupted() ? 0 : print_error(started.problem().detail);

@@ -79,14 +79,14 @@ std::string join_words(const std::vector<std::string>& words) {
 // -- the command ----------------------------------------------------------------------------------
 
 /// One node in the output of `up --json`.
-struct started_node {
+struct node_json_row {
   std::string node;
   std::int64_t pid;
   std::string http;
   std::string admin;
   std::string dir;
 };
-BOOST_DESCRIBE_STRUCT(started_node, (), (node, pid, http, admin, dir))
+BOOST_DESCRIBE_STRUCT(node_json_row, (), (node, pid, http, admin, dir))
 
 struct node_process {
   local_node node;
@@ -168,8 +168,8 @@ result<done> up_command::read_node_options() {
   if (!options_.config_file.empty())
     config_file_ = std::filesystem::absolute(options_.config_file).string();
   options node_options;
-  if (auto wrong =
-          load(node_options, {.config_file = config_file_, .given = {}}, ports_.environment))
+  if (auto wrong = load_all_options(node_options, {.config_file = config_file_, .given = {}},
+                                    ports_.environment))
     return problem{code::internal, *std::move(wrong)};
   partitions_ = static_cast<std::uint32_t>(*node_options.cluster_partitions);
   replication_ = static_cast<std::size_t>(*node_options.cluster_replication);
@@ -212,7 +212,7 @@ result<done> up_command::init_first_node() {
 }
 
 result<done> up_command::start_node(const local_node& node) {
-  auto command = cluster_->serve_command(node, program_, config_file_);
+  auto command = cluster_->serve_command_line(node, program_, config_file_);
   const auto process = start_process(command, cluster_->log_path(node), ports_.environment);
   if (!process) return process.problem();
   processes_.push_back({.node = node, .command = std::move(command), .id = *process});
@@ -258,7 +258,7 @@ bool up_command::is_fully_replicated(const node_process& responding) const {
 }
 
 void up_command::print_nodes() const {
-  std::vector<started_node> started;
+  std::vector<node_json_row> started;
   for (const auto& [node, command, id] : processes_)
     if (id != 0)
       started.push_back(

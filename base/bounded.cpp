@@ -8,15 +8,16 @@
 namespace resalehub {
 namespace {
 
-field_problem invalid_text(std::string sentence) {
+field_problem invalid_text_problem(std::string sentence) {
   return {.pointer = {}, .code = code::validation_failed, .detail = std::move(sentence)};
 }
 
 field_problem length_problem(std::size_t min, std::size_t max) {
-  if (min == max) return invalid_text("must have " + std::to_string(max) + " characters");
-  if (min == 0) return invalid_text("must have at most " + std::to_string(max) + " characters");
-  return invalid_text("must have " + std::to_string(min) + " to " + std::to_string(max) +
-                      " characters");
+  if (min == max) return invalid_text_problem("must have " + std::to_string(max) + " characters");
+  if (min == 0)
+    return invalid_text_problem("must have at most " + std::to_string(max) + " characters");
+  return invalid_text_problem("must have " + std::to_string(min) + " to " + std::to_string(max) +
+                              " characters");
 }
 
 constexpr utf8proc_int32_t malformed = -1;
@@ -54,7 +55,7 @@ bool is_blank_letter(utf8proc_int32_t point) {
 
 /// Returns true for unassigned code points that Unicode reserves for invisible characters
 /// (Default_Ignorable_Code_Point).
-bool is_reserved_for_invisible(utf8proc_int32_t point) {
+bool is_unassigned_invisible(utf8proc_int32_t point) {
   return point == 0x2065 || (point >= 0xFFF0 && point <= 0xFFF8) ||
          (point >= 0xE0000 && point <= 0xE0FFF);
 }
@@ -62,7 +63,7 @@ bool is_reserved_for_invisible(utf8proc_int32_t point) {
 bool is_visible(utf8proc_int32_t point, utf8proc_category_t category) {
   switch (category) {
     // A code point that utf8proc does not know may be a newer character, such as an emoji.
-    case UTF8PROC_CATEGORY_CN: return !is_reserved_for_invisible(point);
+    case UTF8PROC_CATEGORY_CN: return !is_unassigned_invisible(point);
     case UTF8PROC_CATEGORY_CC:
     case UTF8PROC_CATEGORY_CF:
     case UTF8PROC_CATEGORY_CS:
@@ -107,7 +108,7 @@ void trim(std::string& text, text_form form) {
 /// Drops the marks that change the direction of text: unbalanced ones would reorder what stands
 /// beside the text. Replaces line and paragraph separators by line feeds, or by spaces in a text of
 /// one line. Expects valid UTF-8.
-void clean_prose(std::string& text, text_form form) {
+void clean_bidi_marks_and_separators(std::string& text, text_form form) {
   // In UTF-8, all direction marks and separators that are cleaned start with the byte E2.
   if (text.find('\xE2') == std::string::npos) return;
   std::string cleaned;
@@ -152,13 +153,14 @@ std::optional<field_problem> check_characters(std::string_view text, text_form f
     if (form == text_form::paragraph && (point == '\n' || point == '\t')) continue;
     if (category == UTF8PROC_CATEGORY_CC || category == UTF8PROC_CATEGORY_ZL ||
         category == UTF8PROC_CATEGORY_ZP)
-      return invalid_text("must not contain control characters");
-    if (is_bidi_control(point)) return invalid_text("must not contain bidirectional controls");
+      return invalid_text_problem("must not contain control characters");
+    if (is_bidi_control(point))
+      return invalid_text_problem("must not contain bidirectional controls");
     if ((point & 0xFFFE) == 0xFFFE || (point >= 0xFDD0 && point <= 0xFDEF))
-      return invalid_text("must not contain noncharacters");
+      return invalid_text_problem("must not contain noncharacters");
     visible = visible || is_visible(point, category);
   }
-  if (!visible) return invalid_text("must contain something visible");
+  if (!visible) return invalid_text_problem("must contain something visible");
   return std::nullopt;
 }
 
@@ -179,7 +181,7 @@ std::optional<field_problem> trim_and_check_length(std::string& text, std::size_
 std::optional<field_problem> validate_printable_ascii(std::string_view text, std::size_t min,
                                                       std::size_t max) {
   for (const char c : text)
-    if (c < 0x21 || c > 0x7E) return invalid_text("must be printable ASCII without spaces");
+    if (c < 0x21 || c > 0x7E) return invalid_text_problem("must be printable ASCII without spaces");
   if (text.size() < min || text.size() > max) return length_problem(min, max);
   return std::nullopt;
 }
@@ -192,18 +194,18 @@ std::optional<field_problem> validate_text(std::string& text, std::size_t min, s
   if (form != text_form::secret && is_printable_ascii(text))
     return trim_and_check_length(text, min, max);
   auto count = count_code_points(text);
-  if (!count) return invalid_text("must be UTF-8");
-  if (text.find('\0') != std::string::npos) return invalid_text("must not contain NUL");
+  if (!count) return invalid_text_problem("must be UTF-8");
+  if (text.find('\0') != std::string::npos) return invalid_text_problem("must not contain NUL");
   if (form != text_form::secret) {
     if (is_prose(form)) {
-      clean_prose(text, form);
+      clean_bidi_marks_and_separators(text, form);
       normalise_line_ends(text);
     }
     trim(text, form);
     // Normalisation joins at most four code points into one. Refuse a text that would still be too
     // long before this slow step.
     if (count = count_code_points(text); *count / 4 > max) return length_problem(min, max);
-    if (!normalise_to_nfc(text)) return invalid_text("cannot be normalised");
+    if (!normalise_to_nfc(text)) return invalid_text_problem("cannot be normalised");
     count = count_code_points(text);
   }
   if (!count || *count < min || *count > max) return length_problem(min, max);

@@ -139,7 +139,7 @@ constexpr std::string_view name_of(E value) {
 
 /// Returns nothing when E has no enumerator of this name.
 template <described_enum E>
-constexpr std::optional<E> enum_from(std::string_view name) {
+constexpr std::optional<E> enum_from_name(std::string_view name) {
   std::optional<E> found;
   boost::mp11::mp_for_each<boost::describe::describe_enumerators<E>>([&](auto d) {
     if (name == external_name(d.name)) found = d.value;

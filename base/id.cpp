@@ -12,13 +12,13 @@ constexpr char alphabet[] = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 constexpr std::size_t slot_digits = 3;
 constexpr std::size_t ulid_digits = 26;
 
-constexpr std::array<std::int8_t, 256> make_digit_values() {
+constexpr std::array<std::int8_t, 256> make_base32_decoding_table() {
   std::array<std::int8_t, 256> values{};
   values.fill(-1);
   for (std::int8_t i = 0; i < 32; ++i) values[static_cast<std::uint8_t>(alphabet[i])] = i;
   return values;
 }
-constexpr auto digit_values = make_digit_values();
+constexpr auto digit_values = make_base32_decoding_table();
 
 std::uint64_t read_big_endian(const std::uint8_t* from) {
   std::uint64_t value = 0;

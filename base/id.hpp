@@ -70,10 +70,10 @@ struct id {
 
   id() = default;
   id(slot_number slot_value, ulid unique_value) : slot(slot_value), unique(unique_value) {}
-  /// Converts an untyped id, which must be of this entity kind: check that with `matches` first.
+  /// Converts an untyped id, which must be of this entity kind: check `has_same_kind` first.
   explicit id(const entity_id& any) : slot(any.slot), unique(any.unique) {}
 
-  static bool matches(const entity_id& any) { return any.kind == kind; }
+  static bool has_same_kind(const entity_id& any) { return any.kind == kind; }
   bool is_none() const { return slot == 0 && unique == ulid{}; }
   operator entity_id() const {  // NOLINT: implicit, every typed id is an entity id
     return is_none() ? entity_id{} : entity_id{kind, slot, unique};
@@ -91,7 +91,7 @@ std::string to_text(const id<Prefix>& value) {
 template <class Id>
 std::optional<Id> id_from_text(std::string_view text) {
   auto any = entity_id_from_text(text);
-  if (!any || !Id::matches(*any)) return std::nullopt;
+  if (!any || !Id::has_same_kind(*any)) return std::nullopt;
   return Id{*any};
 }
 

@@ -181,8 +181,8 @@ void read_id(json_reader& from, std::uint32_t at, const path& where, T& value) {
   entity_id any;
   from.read(at, where, any);
   if (any.is_none()) return;  // json_reader::read() has already added an error
-  if (T::matches(any)) value = T{any};
-  else from.refuse(where, code::not_found, "there is nothing with this id");
+  if (T::has_same_kind(any)) value = T{any};
+  else from.add_error(where, code::not_found, "there is nothing with this id");
 }
 
 template <class T>
@@ -209,7 +209,8 @@ void read(json_reader& from, std::uint32_t at, const path& where, T& value) {
   } else if constexpr (is_map<T>) {
     read_map(from, at, where, value);
   } else if constexpr (is_partial<T>) {
-    value.present = from.read_partial(at, where, member_readers<typename T::whole>, &value.values);
+    value.present =
+        from.read_partial(at, where, member_readers<typename T::full_struct>, &value.values);
   } else if constexpr (encodable_struct<T>) {
     from.read_members(at, where, member_readers<T>, &value);
   } else {

@@ -15,7 +15,7 @@ constexpr std::size_t unknown_name_bytes_max = 128;
 
 }  // namespace
 
-void json_reader::refuse(const path& where, code which, std::string sentence) {
+void json_reader::add_error(const path& where, code which, std::string sentence) {
   if (errors_.size() < errors_max)
     errors_.push_back({.pointer = where.pointer(), .code = which, .detail = std::move(sentence)});
 }
@@ -23,7 +23,7 @@ void json_reader::refuse(const path& where, code which, std::string sentence) {
 bool json_reader::expect_kind(std::uint32_t at, const path& where, token_kind kind,
                               std::string_view what) {
   if (kind_at(at) == kind) return true;
-  refuse(where, code::validation_failed, "must be " + std::string{what});
+  add_error(where, code::validation_failed, "must be " + std::string{what});
   return false;
 }
 
@@ -35,7 +35,7 @@ void json_reader::read(std::uint32_t at, const path& where, bool& value) {
 void json_reader::read(std::uint32_t at, const path& where, std::string& value) {
   if (!expect_kind(at, where, token_kind::text, "a string")) return;
   if (text_at(at).find('\0') != std::string_view::npos)
-    return refuse(where, code::validation_failed, "must not contain NUL");
+    return add_error(where, code::validation_failed, "must not contain NUL");
   value = text_at(at);
 }
 
@@ -48,7 +48,7 @@ void json_reader::read_bounded_text(std::uint32_t at, const path& where, text_bo
   }
   std::string normalised{text_at(at)};
   auto refused = validate_text(normalised, within.min, within.max, within.form);
-  if (refused) return refuse(where, refused->code, std::move(refused->detail));
+  if (refused) return add_error(where, refused->code, std::move(refused->detail));
   value = std::move(normalised);
 }
 
@@ -57,7 +57,7 @@ void json_reader::read(std::uint32_t at, const path& where, instant& value) {
   if (!expect_kind(at, where, token_kind::text, what)) return;
   const auto found = from_rfc3339(text_at(at));
   if (found) value = *found;
-  else refuse(where, code::validation_failed, "must be " + std::string{what});
+  else add_error(where, code::validation_failed, "must be " + std::string{what});
 }
 
 void json_reader::read(std::uint32_t at, const path& where, currency& value) {
@@ -66,7 +66,7 @@ void json_reader::read(std::uint32_t at, const path& where, currency& value) {
   const auto found = source_ == text_source::this_program ? currency::from_stored_text(text_at(at))
                                                           : currency::from_text(text_at(at));
   if (found) value = *found;
-  else refuse(where, code::validation_failed, "must be " + std::string{what});
+  else add_error(where, code::validation_failed, "must be " + std::string{what});
 }
 
 void json_reader::read(std::uint32_t at, const path& where, money& value) {
@@ -104,7 +104,7 @@ void json_reader::read(std::uint32_t at, const path& where, entity_id& value) {
   if (!expect_kind(at, where, token_kind::text, "an id")) return;
   const auto found = entity_id_from_text(text_at(at));
   if (found) value = *found;
-  else refuse(where, code::not_found, "there is nothing with this id");
+  else add_error(where, code::not_found, "there is nothing with this id");
 }
 
 std::optional<std::size_t> json_reader::read_enum_name(std::uint32_t at, const path& where,
@@ -117,7 +117,7 @@ std::optional<std::size_t> json_reader::read_enum_name(std::uint32_t at, const p
   for (std::size_t i = 0; i < std::min(names.size(), listed_names_max); ++i)
     sentence.append(i == 0 ? "" : ", ").append(names[i]);
   if (names.size() > listed_names_max) sentence += ", ...";
-  refuse(where, code::validation_failed, std::move(sentence));
+  add_error(where, code::validation_failed, std::move(sentence));
   return std::nullopt;
 }
 
@@ -127,9 +127,9 @@ std::optional<std::int64_t> json_reader::read_number(std::uint32_t at, const pat
   if (kind_at(at) == token_kind::integer && number >= within.low && number <= within.high)
     return number;
   if (kind_at(at) == token_kind::integer || kind_at(at) == token_kind::oversized_number)
-    refuse(where, code::out_of_range,
-           "must be " + std::to_string(within.low) + " to " + std::to_string(within.high));
-  else refuse(where, code::validation_failed, "must be a whole number");
+    add_error(where, code::out_of_range,
+              "must be " + std::to_string(within.low) + " to " + std::to_string(within.high));
+  else add_error(where, code::validation_failed, "must be a whole number");
   return std::nullopt;
 }
 
@@ -143,8 +143,8 @@ void json_reader::for_each_known_member(std::uint32_t at, const path& where,
     if (expected >= members.size() || members[expected].name != name)
       for (expected = 0; expected < members.size() && members[expected].name != name;) ++expected;
     if (expected == members.size())
-      refuse({&where, utf8_prefix(name, unknown_name_bytes_max)}, code::unknown_field,
-             "is not a known field");
+      add_error({&where, utf8_prefix(name, unknown_name_bytes_max)}, code::unknown_field,
+                "is not a known field");
     else found(expected++, key + 1);
   }
 }
@@ -159,7 +159,7 @@ void json_reader::read_members(std::uint32_t at, const path& where, std::span<co
   });
   for (std::size_t n = 0; n < members.size(); ++n)
     if (members[n].required && (seen >> n & 1) == 0)
-      refuse({&where, members[n].name}, code::validation_failed, "is required");
+      add_error({&where, members[n].name}, code::validation_failed, "is required");
 }
 
 std::uint64_t json_reader::read_partial(std::uint32_t at, const path& where,

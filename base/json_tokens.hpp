@@ -73,7 +73,7 @@ class json_reader {
   std::uint32_t next_sibling(std::uint32_t at) const { return from_.tokens[at].next; }
   std::string_view text_at(std::uint32_t at) const { return from_.text_of(at); }
 
-  void refuse(const path& where, code which, std::string sentence);
+  void add_error(const path& where, code which, std::string sentence);
   /// Returns true if the value is of this kind. Otherwise adds the error "must be <what>".
   bool expect_kind(std::uint32_t at, const path& where, token_kind kind, std::string_view what);
 

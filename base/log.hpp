@@ -55,12 +55,12 @@ void append_line(std::string& out, std::string_view event, log_fields fields);
 inline constexpr std::size_t value_bytes_max = 1024;
 }  // namespace logging
 
-inline bool is_logged(log_level level) {
+inline bool is_log_level_enabled(log_level level) {
   return level >= logging::min_level.load(std::memory_order_relaxed);
 }
 
 inline void log_event(log_level level, std::string_view event, log_fields fields = {}) {
-  if (is_logged(level)) [[unlikely]]
+  if (is_log_level_enabled(level)) [[unlikely]]
     logging::write(level, event, fields);
 }
 

@@ -165,7 +165,7 @@ void put_value(std::string& out, const T& value) {
   } else if constexpr (is_variant<T>::value) {
     put_alternative(out, &value, alternative_codecs<T>[value.index()]);
   } else if constexpr (is_partial<T>) {
-    put_partial(out, &value.values, value.present, member_codecs<typename T::whole>);
+    put_partial(out, &value.values, value.present, member_codecs<typename T::full_struct>);
   } else if constexpr (encodable_struct<T>) {
     put_members(out, &value, member_codecs<T>);
   } else {
@@ -218,7 +218,7 @@ bool take_enum_name(message_pack_reader& in, T& value) {
   if (!in.read_text(name)) return false;
   std::optional<T> found;
   if constexpr (std::is_same_v<T, code>) found = code_from_name(name);
-  else found = enum_from<T>(name);
+  else found = enum_from_name<T>(name);
   if (found) value = *found;
   return found.has_value();
 }
@@ -259,7 +259,7 @@ bool take_value(message_pack_reader& in, T& value) {
   } else if constexpr (is_variant<T>::value) {
     return take_alternative(in, &value, alternative_codecs<T>);
   } else if constexpr (is_partial<T>) {
-    return take_partial(in, &value.values, value.present, member_codecs<typename T::whole>);
+    return take_partial(in, &value.values, value.present, member_codecs<typename T::full_struct>);
   } else if constexpr (encodable_struct<T>) {
     return take_members(in, &value, member_codecs<T>);
   } else {

@@ -13,7 +13,7 @@ namespace resalehub {
 
 template <described_struct T>
 struct partial {
-  using whole = T;
+  using full_struct = T;
 
   T values{};                 ///< a field that is not present has its default value
   std::uint64_t present = 0;  ///< bit n stands for the n-th member of T

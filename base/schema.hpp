@@ -96,8 +96,8 @@ schema_text::object_builder schema_registry::object_schema(schema_use use) {
   schema_text::object_builder schema;
   using presence = schema_text::object_builder::presence;
   if constexpr (is_partial<T>) {
-    for_each_member<typename T::whole>([&]<class Member>(Member) {
-      using type = typename Member::template type<typename T::whole>;
+    for_each_member<typename T::full_struct>([&]<class Member>(Member) {
+      using type = typename Member::template type<typename T::full_struct>;
       schema.add(Member::name, schema_text::optional_schema(of<type>(use)), presence::optional);
     });
   } else {

@@ -36,7 +36,7 @@ bool is_traceparent(std::string_view text) {
          is_hexadecimal(text.substr(flags_at, 2));
 }
 
-std::string traceparent_of(std::string_view sent, std::string_view request_id) {
+std::string make_traceparent(std::string_view sent, std::string_view request_id) {
   const bool follows = is_traceparent(sent);
   std::string out;
   out.reserve(whole_size);

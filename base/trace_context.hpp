@@ -15,7 +15,7 @@ bool is_traceparent(std::string_view text);
 /// Returns the traceparent for a request with the id `request_id` (32 hexadecimal digits): a new
 /// span in the client's trace if the client `sent` a valid traceparent, otherwise in a new trace
 /// whose id is the request id.
-std::string traceparent_of(std::string_view sent, std::string_view request_id);
+std::string make_traceparent(std::string_view sent, std::string_view request_id);
 
 /// trace_id_of() and span_id_of() return an empty text if `traceparent` is not valid.
 std::string_view trace_id_of(std::string_view traceparent);

@@ -65,7 +65,7 @@ inline constexpr bool is_bounded = is_text<T> || is_bounded_integer<T> || std::i
 /// True for a partial<T>, and for a struct that inherits from one to have a name of its own.
 template <class T>
 inline constexpr bool is_partial = requires {
-  requires std::is_base_of_v<partial<typename T::whole>, T>;
+  requires std::is_base_of_v<partial<typename T::full_struct>, T>;
 };
 
 template <class T>

@@ -11,13 +11,13 @@ namespace {
 /// into a ticket.
 bool is_secret(const any_option& one) { return one.name().ends_with(".token"); }
 
-std::string display_value(const any_option& one) {
+std::string redacted_text(const any_option& one) {
   auto text = one.text();
   if (text.empty()) return "(none)";
   return is_secret(one) ? "(set)" : text;
 }
 
-std::string display_json(const any_option& one) {
+std::string redacted_json(const any_option& one) {
   return is_secret(one) ? to_json(one.text().empty() ? std::string{} : std::string{"(set)"})
                         : one.json();
 }
@@ -37,30 +37,30 @@ BOOST_DESCRIBE_STRUCT(explained_option, (), (name, value, source, accepted, sent
 
 }  // namespace
 
-std::string explain(const options& all) {
+std::string options_as_table(const options& all) {
   std::size_t name_width = 0;
   std::size_t value_width = 0;
   std::size_t source_width = 0;
   for (const auto* one : all.all) {
     name_width = std::max(name_width, one->name().size());
-    value_width = std::max(value_width, display_value(*one).size());
+    value_width = std::max(value_width, redacted_text(*one).size());
     source_width = std::max(source_width, one->source().size());
   }
   std::string out;
   for (const auto* one : all.all) {
     append_padded(out, one->name(), name_width);
-    append_padded(out, display_value(*one), value_width);
+    append_padded(out, redacted_text(*one), value_width);
     append_padded(out, one->source(), source_width);
     out.append(one->allowed_values()).append("\n    ").append(one->help_text()).append("\n");
   }
   return out;
 }
 
-std::string explain_json(const options& all) {
+std::string options_as_json(const options& all) {
   std::vector<explained_option> rows;
   for (const auto* one : all.all)
     rows.push_back({.name = std::string{one->name()},
-                    .value = {display_json(*one)},
+                    .value = {redacted_json(*one)},
                     .source = one->source(),
                     .accepted = one->allowed_values(),
                     .sentence = std::string{one->help_text()}});

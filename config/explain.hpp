@@ -7,7 +7,7 @@
 
 namespace resalehub {
 
-std::string explain(const options& all);       ///< returns the options as a text table
-std::string explain_json(const options& all);  ///< a JSON array with one object for each option
+std::string options_as_table(const options& all);  ///< returns the options as a text table
+std::string options_as_json(const options& all);   ///< a JSON array with one object for each option
 
 }  // namespace resalehub

@@ -103,7 +103,7 @@ std::string config_file_of(const flags& from, const char* const* environment) {
 
 }  // namespace
 
-load_error load(options& all, const flags& from, const char* const* environment) {
+load_error load_all_options(options& all, const flags& from, const char* const* environment) {
   if (const auto file = config_file_of(from, environment); !file.empty())
     if (auto why = load_file(all, file)) return why;
   if (auto why = load_environment(all, environment)) return why;

@@ -20,7 +20,7 @@ struct flags {
 /// Sets the options from the configuration file, the environment ("NAME=value" strings, ending with
 /// a null pointer) and the flags. Returns a sentence for the operator if a value is not valid; it
 /// names the option and where it was set.
-[[nodiscard]] std::optional<std::string> load(options& all, const flags& from,
-                                              const char* const* environment);
+[[nodiscard]] std::optional<std::string> load_all_options(options& all, const flags& from,
+                                                          const char* const* environment);
 
 }  // namespace resalehub

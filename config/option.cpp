@@ -32,8 +32,8 @@ std::optional<std::int64_t> unit_factor(std::string_view text, std::string_view 
 
 std::string quoted(std::string_view text) { return "\"" + std::string{text} + "\""; }
 
-std::optional<std::string> read_value(std::string_view text, const any_option& which,
-                                      std::int64_t& value) {
+std::optional<std::string> parse_option_value(std::string_view text, const any_option& which,
+                                              std::int64_t& value) {
   const char* const end = text.data() + text.size();
   const auto read = std::from_chars(text.data(), end, value);
   const auto rest = std::string_view{read.ptr, static_cast<std::size_t>(end - read.ptr)};
@@ -45,29 +45,30 @@ std::optional<std::string> read_value(std::string_view text, const any_option& w
   return std::nullopt;
 }
 
-std::optional<std::string> read_value(std::string_view text, const any_option& which,
-                                      milliseconds& value) {
+std::optional<std::string> parse_option_value(std::string_view text, const any_option& which,
+                                              milliseconds& value) {
   std::int64_t count = 0;
-  auto refused = read_value(text, which, count);
+  auto refused = parse_option_value(text, which, count);
   value = milliseconds{count};
   return refused;
 }
 
-std::optional<std::string> read_value(std::string_view text, const any_option&, bool& value) {
+std::optional<std::string> parse_option_value(std::string_view text, const any_option&,
+                                              bool& value) {
   value = text == "true";
   if (value || text == "false") return std::nullopt;
   return quoted(text) + " is neither true nor false";
 }
 
-std::optional<std::string> read_value(std::string_view text, const any_option&,
-                                      std::string& value) {
+std::optional<std::string> parse_option_value(std::string_view text, const any_option&,
+                                              std::string& value) {
   value = text;
   return std::nullopt;
 }
 
 /// Parses a list of words that are separated by commas; spaces around them are ignored.
-std::optional<std::string> read_value(std::string_view text, const any_option&,
-                                      std::vector<std::string>& value) {
+std::optional<std::string> parse_option_value(std::string_view text, const any_option&,
+                                              std::vector<std::string>& value) {
   value.clear();
   while (!text.empty()) {
     const auto comma = std::min(text.find(','), text.size());
@@ -116,7 +117,7 @@ std::optional<std::string> any_option::set(std::string_view text, std::string so
 template <class T>
 std::optional<std::string> option<T>::parse_and_set(std::string_view text) {
   T value{};
-  if (auto refused = read_value(text, *this, value)) return refused;
+  if (auto refused = parse_option_value(text, *this, value)) return refused;
   if constexpr (is_number) {
     if (option_as_integer(value) < bounds_.low || option_as_integer(value) > bounds_.high)
       return std::string{text} + " is not within " + allowed_values();

@@ -20,9 +20,9 @@ using apply_work = std::variant<committed_entries, snapshot_chunk, drop_request,
 
 /// Processes the work that was queued for one round. Both appliers use it: applier_thread and
 /// manual_applier.
-class apply_round {
+class apply_work_processor {
  public:
-  apply_round(state_store& store, std::size_t sync_every_bytes, applied_callback applied)
+  apply_work_processor(state_store& store, std::size_t sync_every_bytes, applied_callback applied)
       : store_(store), sync_every_bytes_(sync_every_bytes), on_applied_(std::move(applied)) {}
 
   void run(std::vector<apply_work>& queued) {
@@ -144,7 +144,7 @@ class applier_thread final : public applier {
     round_.sync();
   }
 
-  apply_round round_;
+  apply_work_processor round_;
   work_queue<apply_work> queue_;
   std::thread thread_;  // declared last, because the thread uses the other members
 };
@@ -171,7 +171,7 @@ class manual_applier final : public inline_applier {
   }
 
  private:
-  apply_round round_;
+  apply_work_processor round_;
   std::vector<apply_work> queued_;
 };
 

@@ -28,7 +28,7 @@ void append_array(std::string& key, const Bytes& bytes) {
   key.append(reinterpret_cast<const char*>(bytes.data()), bytes.size());
 }
 
-void append_entity(std::string& key, const entity_id& entity) {
+void append_entity_id(std::string& key, const entity_id& entity) {
   append_big_endian(key, entity.slot);
   append_array(key, entity.unique);
   append_big_endian(key, entity.kind.packed);
@@ -51,19 +51,20 @@ std::string partition_prefix(partition_number partition) {
   return key;
 }
 
-std::string record_key(partition_number partition, const entity_id& entity) {
+std::string entity_record_key(partition_number partition, const entity_id& entity) {
   auto key = partition_prefix(partition);
-  append_entity(key, entity);
+  append_entity_id(key, entity);
   return key;
 }
 
 std::string event_key(partition_number partition, const entity_id& entity, std::uint64_t version) {
-  auto key = record_key(partition, entity);
+  auto key = entity_record_key(partition, entity);
   append_big_endian(key, version);
   return key;
 }
 
-std::string row_key(partition_number partition, std::string_view index, std::string_view key) {
+std::string index_row_key(partition_number partition, std::string_view index,
+                          std::string_view key) {
   check(index.find('\0') == std::string_view::npos, "an index name contains no zero byte");
   std::string whole;
   whole.reserve(partition_bytes + index.size() + 1 + key.size());
@@ -73,13 +74,14 @@ std::string row_key(partition_number partition, std::string_view index, std::str
   return whole;
 }
 
-std::string request_key(partition_number partition, std::uint32_t day, const request_id& id) {
-  auto key = request_day_prefix(partition, day);
+std::string idempotency_record_key(partition_number partition, std::uint32_t day,
+                                   const request_id& id) {
+  auto key = idempotency_day_prefix(partition, day);
   append_array(key, id.bytes);
   return key;
 }
 
-std::string request_day_prefix(partition_number partition, std::uint32_t day) {
+std::string idempotency_day_prefix(partition_number partition, std::uint32_t day) {
   auto key = partition_prefix(partition);
   append_big_endian(key, day);
   return key;
@@ -89,14 +91,14 @@ std::string timer_key(partition_number partition, instant due, const entity_id& 
                       std::string_view name) {
   auto key = timer_prefix(partition);
   append_big_endian(key, encode_due_time(due));
-  append_entity(key, entity);
+  append_entity_id(key, entity);
   key.append(name);
   return key;
 }
 
 std::string outbox_key(partition_number partition, const entity_id& entity, std::uint64_t number) {
   auto key = outbox_prefix(partition);
-  append_entity(key, entity);
+  append_entity_id(key, entity);
   append_big_endian(key, number);
   return key;
 }
@@ -127,13 +129,13 @@ std::uint64_t version_of_event(std::string_view key) {
   return big_endian_at<std::uint64_t>(key, version_at);
 }
 
-std::string_view key_in_index(std::string_view key) {
+std::string_view key_after_index_name(std::string_view key) {
   const auto end_of_name = key.find('\0', partition_bytes);
   check(end_of_name != std::string_view::npos, "a row's key contains its index name");
   return key.substr(end_of_name + 1);
 }
 
-std::uint32_t day_of_request(std::string_view key) {
+std::uint32_t day_of_idempotency_record(std::string_view key) {
   return big_endian_at<std::uint32_t>(key, partition_bytes);
 }
 

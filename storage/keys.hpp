@@ -4,7 +4,7 @@
 /// is one range of keys in each column family. The parsers fail a check() on a malformed key.
 ///
 ///   partition := u16                 entity := slot u16, ulid 16 bytes, kind u32
-///   records   := partition entity                         -> stored_record
+///   records   := partition entity                         -> stored_entity_record
 ///   events    := partition entity version u64             -> stored_commit (version after it)
 ///   rows      := partition index-name 0x00 key             -> value
 ///   requests  := partition day u32 request 16 bytes        -> idempotency_record
@@ -23,12 +23,13 @@ namespace resalehub::keys {
 using partition_number = std::uint16_t;
 
 std::string partition_prefix(partition_number partition);
-std::string record_key(partition_number partition, const entity_id& entity);
+std::string entity_record_key(partition_number partition, const entity_id& entity);
 std::string event_key(partition_number partition, const entity_id& entity, std::uint64_t version);
-std::string row_key(partition_number partition, std::string_view index, std::string_view key);
-std::string request_key(partition_number partition, std::uint32_t day, const request_id& id);
+std::string index_row_key(partition_number partition, std::string_view index, std::string_view key);
+std::string idempotency_record_key(partition_number partition, std::uint32_t day,
+                                   const request_id& id);
 /// Returns the prefix that the keys of one day's idempotency records have in common.
-std::string request_day_prefix(partition_number partition, std::uint32_t day);
+std::string idempotency_day_prefix(partition_number partition, std::uint32_t day);
 std::string timer_key(partition_number partition, instant due, const entity_id& entity,
                       std::string_view name);
 std::string outbox_key(partition_number partition, const entity_id& entity, std::uint64_t number);
@@ -45,8 +46,8 @@ std::string prefix_end_key(std::string_view prefix);
 /// Returns the version that the entity has after the events of this row.
 std::uint64_t version_of_event(std::string_view key);
 /// Returns the part of an index row's key that comes after the index name.
-std::string_view key_in_index(std::string_view key);
-std::uint32_t day_of_request(std::string_view key);
+std::string_view key_after_index_name(std::string_view key);
+std::uint32_t day_of_idempotency_record(std::string_view key);
 
 /// Returns true for the key of a timer, false for the key of an outbox row.
 bool is_timer(std::string_view queue_key);

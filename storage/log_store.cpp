@@ -18,7 +18,7 @@ namespace {
 
 constexpr std::size_t entry_head_bytes = 8 + 1;
 
-std::string log_key(group_number group, char kind) {
+std::string group_row_key(group_number group, char kind) {
   std::string key;
   append_big_endian(key, group);
   key.push_back(kind);
@@ -26,7 +26,7 @@ std::string log_key(group_number group, char kind) {
 }
 
 std::string entry_key(group_number group, std::uint64_t index) {
-  auto key = log_key(group, 'e');
+  auto key = group_row_key(group, 'e');
   append_big_endian(key, index);
   return key;
 }
@@ -68,17 +68,17 @@ class rocks_log_store final : public log_store {
   void read_entry(std::uint64_t index, std::string_view value, log_read_result& into) const;
 
   /// Adds the log reset to the batch. Returns true if `append` contains one.
-  bool add_reset(const log_append& append, log_extent& extent);
-  void add_compaction(const log_append& append, log_extent& extent);
-  void add_entries(const log_append& append, log_extent& extent);
+  bool add_reset_to_batch(const log_append& append, log_extent& extent);
+  void add_compaction_to_batch(const log_append& append, log_extent& extent);
+  void add_entries_to_batch(const log_append& append, log_extent& extent);
   /// Returns true if this write must be synced: term and vote must survive a crash; the commit
   /// index can be recomputed.
-  bool add_hard_state(const log_append& append, log_extent& extent);
+  bool add_hard_state_to_batch(const log_append& append, log_extent& extent);
   void erase_entry(std::string_view key);
   void erase_all_entries(group_number group);
   void flush_if_due();
   void write(rocksdb::WriteOptions options);
-  void put_row(group_number group, char kind, std::initializer_list<std::uint64_t> numbers);
+  void put_group_row(group_number group, char kind, std::initializer_list<std::uint64_t> numbers);
 
   std::unique_ptr<rocksdb::DB> database_;
   const std::shared_ptr<io_error_monitor> error_monitor_;
@@ -187,39 +187,39 @@ void rocks_log_store::erase_entry(std::string_view key) {
   require_ok(batch_.Delete(slice(key)), "building a batch for the log");
 }
 
-void rocks_log_store::put_row(group_number group, char kind,
-                              std::initializer_list<std::uint64_t> numbers) {
+void rocks_log_store::put_group_row(group_number group, char kind,
+                                    std::initializer_list<std::uint64_t> numbers) {
   std::string value;
   for (const auto number : numbers) append_big_endian(value, number);
-  require_ok(batch_.Put(log_key(group, kind), value), "building a batch for the log");
+  require_ok(batch_.Put(group_row_key(group, kind), value), "building a batch for the log");
 }
 
 /// Deletes all entries of a group for a log reset, even those below the compaction index, which may
 /// still be stored. The reset may lower this index, and then these entries would count as part of
 /// the new log.
 void rocks_log_store::erase_all_entries(group_number group) {
-  const auto end = log_key(group, 'e' + 1);
+  const auto end = group_row_key(group, 'e' + 1);
   const rocksdb::Slice upper = slice(end);
   auto options = reading_options();
   options.iterate_upper_bound = &upper;
   const std::unique_ptr<rocksdb::Iterator> row(database_->NewIterator(options));
-  for (row->Seek(log_key(group, 'e')); row->Valid(); row->Next())
+  for (row->Seek(group_row_key(group, 'e')); row->Valid(); row->Next())
     erase_entry(row->key().ToStringView());
   require_ok(row->status(), "reading the log");
 }
 
-bool rocks_log_store::add_reset(const log_append& append, log_extent& extent) {
+bool rocks_log_store::add_reset_to_batch(const log_append& append, log_extent& extent) {
   if (!append.reset) return false;
   const auto& reset = *append.reset;
   erase_all_entries(append.group);
-  put_row(append.group, 'm', {reset.member, reset.retired_up_to});
-  put_row(append.group, 'c', {reset.compacted_index, reset.compacted_term});
-  put_row(append.group, 'h', {reset.hard.term, reset.hard.vote, reset.hard.commit});
+  put_group_row(append.group, 'm', {reset.member, reset.retired_up_to});
+  put_group_row(append.group, 'c', {reset.compacted_index, reset.compacted_term});
+  put_group_row(append.group, 'h', {reset.hard.term, reset.hard.vote, reset.hard.commit});
   extent = {reset.compacted_index, reset.compacted_index + 1, reset.compacted_index, reset.hard};
   return true;
 }
 
-void rocks_log_store::add_compaction(const log_append& append, log_extent& extent) {
+void rocks_log_store::add_compaction_to_batch(const log_append& append, log_extent& extent) {
   if (!append.compact_until || append.compact_until->index <= extent.compacted_index) return;
   const auto& compact_until = *append.compact_until;
   // The only range tombstone in the stores. Reads ignore it (see reading_options()), and that is
@@ -227,13 +227,13 @@ void rocks_log_store::add_compaction(const log_append& append, log_extent& exten
   require_ok(batch_.DeleteRange(entry_key(append.group, extent.first),
                                 entry_key(append.group, compact_until.index + 1)),
              "building a batch for the log");
-  put_row(append.group, 'c', {compact_until.index, compact_until.term});
+  put_group_row(append.group, 'c', {compact_until.index, compact_until.term});
   extent.compacted_index = compact_until.index;
   extent.first = compact_until.index + 1;
   extent.last = std::max(extent.last, compact_until.index);
 }
 
-void rocks_log_store::add_entries(const log_append& append, log_extent& extent) {
+void rocks_log_store::add_entries_to_batch(const log_append& append, log_extent& extent) {
   if (append.entries.empty()) return;
   const auto from = append.entries.front().index;
   check(from > extent.compacted_index && from <= extent.last + 1,
@@ -261,10 +261,10 @@ void rocks_log_store::add_entries(const log_append& append, log_extent& extent) 
   extent.last = last;
 }
 
-bool rocks_log_store::add_hard_state(const log_append& append, log_extent& extent) {
+bool rocks_log_store::add_hard_state_to_batch(const log_append& append, log_extent& extent) {
   if (!append.hard) return false;
   const auto& hard = *append.hard;
-  put_row(append.group, 'h', {hard.term, hard.vote, hard.commit});
+  put_group_row(append.group, 'h', {hard.term, hard.vote, hard.commit});
   const bool must_sync = hard.term != extent.hard.term || hard.vote != extent.hard.vote;
   extent.hard = hard;
   return must_sync;
@@ -287,13 +287,13 @@ void rocks_log_store::append(std::span<const log_append> appends) {
   rocksdb::WriteOptions options;
   for (const auto& append : appends) {
     auto& extent = extents_[append.group];
-    // add_reset() deletes only entries that are stored, so first write those that the batch
+    // add_reset_to_batch() deletes only stored entries, so first write those that the batch
     // contains.
     if (append.reset) write(options);
-    if (add_reset(append, extent)) options.sync = true;
-    add_compaction(append, extent);
-    add_entries(append, extent);
-    if (add_hard_state(append, extent) || !append.entries.empty()) options.sync = true;
+    if (add_reset_to_batch(append, extent)) options.sync = true;
+    add_compaction_to_batch(append, extent);
+    add_entries_to_batch(append, extent);
+    if (add_hard_state_to_batch(append, extent) || !append.entries.empty()) options.sync = true;
   }
   write(options);
 }

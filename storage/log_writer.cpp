@@ -19,7 +19,7 @@ class log_batch_writer {
   void run(const std::vector<log_append>& taken) {
     store_.append(taken);
     update_metrics(taken);
-    std::vector<durable_append> reached;
+    std::vector<durable_append_notice> reached;
     reached.reserve(taken.size());
     for (const auto& append : taken)
       if (append.ready != 0) reached.push_back({append.group, append.ready});

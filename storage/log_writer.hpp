@@ -13,14 +13,14 @@
 
 namespace resalehub {
 
-struct durable_append {
+struct durable_append_notice {
   group_number group = 0;
   std::uint64_t ready = 0;
 };
 
 /// Receives the appends that have become durable, except those with `ready` 0. The writer's thread
 /// calls it once per batch.
-using durable_callback = std::function<void(std::vector<durable_append>)>;
+using durable_callback = std::function<void(std::vector<durable_append_notice>)>;
 
 class log_writer {
  public:

@@ -139,7 +139,7 @@ std::unique_ptr<snapshot_reader> make_snapshot_reader(
                                                    partition);
 }
 
-void add_chunk(state_batch& batch, const snapshot_chunk& chunk) {
+void add_chunk_to_batch(state_batch& batch, const snapshot_chunk& chunk) {
   const auto prefix = keys::partition_prefix(chunk.partition);
   const auto to = chunk_end_key(chunk);
   check(prefix <= chunk.from && chunk.from <= to && to <= keys::prefix_end_key(prefix),

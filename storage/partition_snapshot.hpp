@@ -23,7 +23,7 @@ std::unique_ptr<snapshot_reader> make_snapshot_reader(
 
 /// Replaces the rows in the chunk's range by the chunk's rows. Fails a check() if the range leaves
 /// the partition or a row lies outside the range.
-void add_chunk(state_batch& batch, const snapshot_chunk& chunk);
+void add_chunk_to_batch(state_batch& batch, const snapshot_chunk& chunk);
 
 /// Checks that the chunks of each incoming snapshot arrive complete and in order, so that a gap can
 /// never become the state. The progress is not stored: after a restart, snapshots start from their

@@ -211,7 +211,7 @@ void rocks_state_store::install_chunk(const snapshot_chunk& chunk) {
   check(chunk.as_of.inconsistent_until == 0, "a snapshot is consistent");
   incoming_snapshots_.check_next_chunk(chunk);
   batch_.clear();
-  add_chunk(batch_, chunk);
+  add_chunk_to_batch(batch_, chunk);
   // An interrupted snapshot may have left rows that are newer than those of this snapshot.
   position.inconsistent_until = std::max(position.inconsistent_until, chunk.as_of.index);
   if (chunk.last != 0) {

@@ -121,7 +121,7 @@ decision_result handle(const state& s, const release& c, const context& ctx) {
 }  // namespace
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  if (!user_id::matches(ctx.caller)) return entity_not_found();
+  if (!user_id::has_same_kind(ctx.caller)) return entity_not_found();
   return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
 }
 

@@ -119,7 +119,8 @@ problem session_ended_problem() {
   return {code::session_revoked, "this session has ended: sign in again"};
 }
 
-decision_result reply_with_grant(const state& s, std::vector<event> events, std::uint64_t number) {
+decision_result reply_with_session_grant(const state& s, std::vector<event> events,
+                                         std::uint64_t number) {
   auto bytes = packed(session_grant_after_events(s, events, number));
   return decision<event>{.events = std::move(events),
                          .reply = {.content = reply_bytes{std::move(bytes)}}};
@@ -128,8 +129,8 @@ decision_result reply_with_grant(const state& s, std::vector<event> events, std:
 decision_result handle(const state& s, const open_session& c, const context& ctx) {
   if (!ctx.caller.is_none()) return entity_not_found();
   const auto number = s.sessions_started + 1;
-  return reply_with_grant(s, {session_opened{.session = number, .at = ctx.now, .client = c.client}},
-                          number);
+  return reply_with_session_grant(
+      s, {session_opened{.session = number, .at = ctx.now, .client = c.client}}, number);
 }
 
 decision_result handle(const state& s, const refresh& c, const context& ctx) {
@@ -139,11 +140,11 @@ decision_result handle(const state& s, const refresh& c, const context& ctx) {
     return session_ended_problem();
   const auto& current = found->second;
   if (c.generation == current.generation)
-    return reply_with_grant(
+    return reply_with_session_grant(
         s, {session_refreshed{.session = c.session, .at = ctx.now, .device = c.device}}, c.session);
   if (c.generation + 1 == current.generation &&
       ctx.now < current.refreshed_at + refresh_repeat_time)
-    return reply_with_grant(s, {}, c.session);
+    return reply_with_session_grant(s, {}, c.session);
   // Later reuse of an old refresh token means that it was stolen, so the session is revoked.
   // Returning a problem here would not store that event. So the request is refused by a deferred
   // reply, which is stored together with the event.
@@ -228,22 +229,22 @@ decision_result handle(const state& s, const open_seller& c, const context& ctx)
 
 decision_result handle(const state& s, const open_cart&, const context& ctx) {
   if (ctx.caller != s.id) return entity_not_found();
-  const cart_pointer pointer{.cart_id = s.cart ? *s.cart : ctx.make_id<cart_id>(s.id.slot),
-                             .created = !s.cart};
+  const open_cart_response pointer{.cart_id = s.cart ? *s.cart : ctx.make_id<cart_id>(s.id.slot),
+                                   .created = !s.cart};
   decision<event> d{.reply = {.content = reply_bytes{packed(pointer)}}};
   if (pointer.created) d.events.push_back(cart_opened{pointer.cart_id});
   return d;
 }
 
 decision_result handle(const state& s, const close_cart& c, const context& ctx) {
-  if (!checkout_id::matches(ctx.caller)) return entity_not_found();
+  if (!checkout_id::has_same_kind(ctx.caller)) return entity_not_found();
   decision<event> d{.reply = empty_reply()};
   if (s.cart == c.cart_id) d.events.push_back(cart_closed{});
   return d;
 }
 
 decision_result handle(const state& s, const record_sale& c, const context& ctx) {
-  if (!order_id::matches(ctx.caller)) return entity_not_found();
+  if (!order_id::has_same_kind(ctx.caller)) return entity_not_found();
   return decision<event>{
       .events = {sale_recorded{order_id{ctx.caller}}},
       .reply = empty_reply(),
@@ -358,7 +359,7 @@ result<answer> answer_query(const state& s, const read_session& q, const context
   if (!is_self_or_gateway(s, ctx)) return entity_not_found();
   const auto found = s.sessions.find(q.session);
   const bool alive = found != s.sessions.end();
-  const session_state now{.alive = alive, .generation = alive ? found->second.generation : 0};
+  const session_validity now{.alive = alive, .generation = alive ? found->second.generation : 0};
   return answer{.bytes = packed(now), .version = s.version};
 }
 result<answer> answer_query(const state& s, const read_seller_status&, const context& ctx) {

@@ -206,7 +206,7 @@ struct remove_address {
 /// Sent by the user to become a seller. The reply is the `seller_view` as JSON.
 struct open_seller {};
 /// Sent by the user to get the id of the open cart, or of a new one. The reply is an encoded
-/// `cart_pointer`; the gateway then sends `cart::open`.
+/// `open_cart_response`; the gateway then sends `cart::open`.
 struct open_cart {};
 
 // -- commands of other entities: the reply is empty -----------------------------------------------
@@ -312,7 +312,7 @@ struct read {};  ///< Sent by the user. The reply is the `view` of the account.
 struct read_credentials {
   std::uint64_t device = 0;  ///< hash of the network address of the client that signs in
 };
-/// Sent by the gateway or the user. The reply is an encoded `session_state`.
+/// Sent by the gateway or the user. The reply is an encoded `session_validity`.
 struct read_session {
   std::uint64_t session;
 };
@@ -390,7 +390,7 @@ struct credentials {
 struct ended_sessions {
   std::vector<std::uint64_t> sessions;
 };
-struct session_state {
+struct session_validity {
   bool alive;
   std::uint64_t generation;
 };
@@ -399,7 +399,7 @@ struct seller_status {
   resalehub::user_id user_id;
   bool is_seller;
 };
-struct cart_pointer {
+struct open_cart_response {
   resalehub::cart_id cart_id;
   bool created;
 };
@@ -413,8 +413,8 @@ RESALEHUB_DESCRIBE(seller_view, status, user_id)
 RESALEHUB_DESCRIBE(ended_sessions, sessions)
 RESALEHUB_DESCRIBE(session_grant, user_json, user_id, session, generation, issued_at)
 RESALEHUB_DESCRIBE(credentials, user_id, email, password_hash, is_known_device)
-RESALEHUB_DESCRIBE(session_state, alive, generation)
+RESALEHUB_DESCRIBE(session_validity, alive, generation)
 RESALEHUB_DESCRIBE(seller_status, user_id, is_seller)
-RESALEHUB_DESCRIBE(cart_pointer, cart_id, created)
+RESALEHUB_DESCRIBE(open_cart_response, cart_id, created)
 
 }  // namespace resalehub::user

@@ -46,7 +46,7 @@ result<category_tree> category_tree::from_json_text(std::string_view json) {
   return tree;
 }
 
-std::string category_tree::json(const currency& main_currency) const {
+std::string category_tree::list_as_json(const currency& main_currency) const {
   return to_json(category_list{.data = roots_, .currency = main_currency});
 }
 

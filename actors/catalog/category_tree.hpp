@@ -44,7 +44,7 @@ class category_tree {
 
   bool contains(std::string_view id) const { return ids_.contains(id); }
   /// Returns all categories as the JSON of a `category_list`.
-  std::string json(const currency& main_currency) const;
+  std::string list_as_json(const currency& main_currency) const;
 
  private:
   result<done> add_categories(const std::vector<category>& siblings, std::string_view parent);

@@ -66,7 +66,8 @@ decision_result handle(const state& s, const create& c, const context& ctx) {
     if (s.seller == ctx.caller && s.creation_request == ctx.request) return decision<event>{};
     return problem{code::already_exists, "a listing with this id exists already"};
   }
-  if (!user_id::matches(ctx.caller) || c.seller.user_id != ctx.caller) return entity_not_found();
+  if (!user_id::has_same_kind(ctx.caller) || c.seller.user_id != ctx.caller)
+    return entity_not_found();
   if (!c.seller.is_seller)
     return problem{code::seller_not_ready, "open your seller account before you list something"};
   return decision<event>{.events = {created{.id = listing_id{ctx.self},
@@ -89,7 +90,7 @@ decision_result handle(const state& s, const edit& c, const context& ctx) {
 /// Changes the phase. Does nothing if the listing is already in the target phase. A sold_out
 /// listing counts as published, because publishing a listing without stock makes it sold_out.
 template <class Command, class Event>
-decision_result change_phase(const state& s, const Command& c, phase target, Event e) {
+decision_result decide_phase_change(const state& s, const Command& c, phase target, Event e) {
   const bool is_there =
       s.phase == target || (target == phase::published && s.phase == phase::sold_out);
   if (is_there) return decision<event>{};
@@ -100,19 +101,19 @@ decision_result change_phase(const state& s, const Command& c, phase target, Eve
 }
 
 decision_result handle(const state& s, const publish& c, const context& ctx) {
-  return change_phase(s, c, phase::published, published{ctx.now});
+  return decide_phase_change(s, c, phase::published, published{ctx.now});
 }
 decision_result handle(const state& s, const pause& c, const context& ctx) {
-  return change_phase(s, c, phase::paused, paused{ctx.now});
+  return decide_phase_change(s, c, phase::paused, paused{ctx.now});
 }
 decision_result handle(const state& s, const resume& c, const context& ctx) {
-  return change_phase(s, c, phase::published, resumed{ctx.now});
+  return decide_phase_change(s, c, phase::published, resumed{ctx.now});
 }
 decision_result handle(const state& s, const close& c, const context& ctx) {
-  return change_phase(s, c, phase::closed, closed{ctx.now});
+  return decide_phase_change(s, c, phase::closed, closed{ctx.now});
 }
 decision_result handle(const state& s, const remove& c, const context& ctx) {
-  return change_phase(s, c, phase::removed, removed{ctx.now});
+  return decide_phase_change(s, c, phase::removed, removed{ctx.now});
 }
 
 decision_result handle(const state& s, const adjust_stock& c, const context& ctx) {
@@ -150,13 +151,14 @@ auto find_reservation(const state& s, const entity_id& checkout, std::uint32_t r
 /// Returns how many items the checkouts of this buyer have reserved.
 std::int64_t quantity_reserved_by_buyer(const state& s, const entity_id& buyer) {
   const auto found = s.holds_by_buyer.find(user_id{buyer});
-  return user_id::matches(buyer) && found != s.holds_by_buyer.end() ? found->second.quantity : 0;
+  return user_id::has_same_kind(buyer) && found != s.holds_by_buyer.end() ? found->second.quantity
+                                                                          : 0;
 }
 
 /// Refuses a reservation. If the buyer has reserved the missing items in another checkout, the
 /// problem names it, so that the new checkout can take them over.
-problem refuse_hold(const state& s, const hold& c, const checkout_id& asking,
-                    std::int64_t available) {
+problem stock_shortage_problem(const state& s, const hold& c, const checkout_id& asking,
+                               std::int64_t available) {
   auto refusal = not_enough_stock(available);
   const auto own = s.holds_by_buyer.find(c.buyer);
   if (own == s.holds_by_buyer.end() || s.available() + own->second.quantity < c.quantity)
@@ -185,7 +187,7 @@ decision_result handle(const state& s, const hold& c, const context& ctx) {
   // An earlier round may still have a reservation, made by a late retry. The new reservation
   // replaces it.
   const auto available = s.available() + (replaces ? earlier->second.quantity : 0);
-  if (c.quantity > available) return refuse_hold(s, c, checkout, available);
+  if (c.quantity > available) return stock_shortage_problem(s, c, checkout, available);
   std::vector<event> events;
   if (replaces) events.push_back(reservation_released{checkout});
   events.push_back(stock_reserved{.checkout = checkout,
@@ -233,8 +235,9 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
       [&]<class Command>(const Command& one) -> decision_result {
         if constexpr (!std::is_same_v<Command, create>) {
           if (s.phase == phase::absent) return entity_not_found();
-          const bool is_allowed = is_checkout_command<Command> ? checkout_id::matches(ctx.caller)
-                                                               : ctx.caller == s.seller;
+          const bool is_allowed = is_checkout_command<Command>
+                                      ? checkout_id::has_same_kind(ctx.caller)
+                                      : ctx.caller == s.seller;
           if (!is_allowed) return entity_not_found();
         }
         return handle(s, one, ctx);
@@ -252,12 +255,13 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
 
 namespace {
 
-void add_to_buyer(state& s, const checkout_id& checkout, const stock_reservation& reservation) {
+void add_buyer_reservation(state& s, const checkout_id& checkout,
+                           const stock_reservation& reservation) {
   auto& own = s.holds_by_buyer[reservation.buyer];
   if (own.checkouts.insert(checkout).second) own.quantity += reservation.quantity;
 }
-void remove_from_buyer(state& s, const checkout_id& checkout,
-                       const stock_reservation& reservation) {
+void remove_buyer_reservation(state& s, const checkout_id& checkout,
+                              const stock_reservation& reservation) {
   auto& own = s.holds_by_buyer[reservation.buyer];
   if (own.checkouts.erase(checkout) > 0) own.quantity -= reservation.quantity;
   if (own.checkouts.empty()) s.holds_by_buyer.erase(reservation.buyer);
@@ -298,19 +302,19 @@ void apply_event(state& s, const stock_reserved& e) {
   const stock_reservation reservation{.round = e.round, .quantity = e.quantity, .buyer = e.buyer};
   if (!s.holds.emplace(e.checkout, reservation).second) return;
   s.held += e.quantity;
-  add_to_buyer(s, e.checkout, reservation);
+  add_buyer_reservation(s, e.checkout, reservation);
 }
 void apply_event(state& s, const reservation_released& e) {
   const auto found = s.holds.find(e.checkout);
   if (found == s.holds.end()) return;
-  remove_from_buyer(s, e.checkout, found->second);
+  remove_buyer_reservation(s, e.checkout, found->second);
   s.held -= found->second.quantity;
   if (!has_bug(bug::reservation_released_twice)) s.holds.erase(found);
 }
 void apply_event(state& s, const reservation_converted& e) {
   const auto found = s.holds.find(e.checkout);
   if (found == s.holds.end()) return;
-  remove_from_buyer(s, e.checkout, found->second);
+  remove_buyer_reservation(s, e.checkout, found->second);
   s.held -= found->second.quantity;
   s.sold += found->second.quantity;
   s.holds.erase(found);
@@ -328,7 +332,8 @@ void apply(state& s, const event& e) {
 }
 
 void rebuild_lookups(state& s) {
-  for (const auto& [checkout, reservation] : s.holds) add_to_buyer(s, checkout, reservation);
+  for (const auto& [checkout, reservation] : s.holds)
+    add_buyer_reservation(s, checkout, reservation);
 }
 
 // -- ask, show ------------------------------------------------------------------------------------
@@ -352,7 +357,7 @@ std::string view_json(const state& s, const entity_id& viewer) {
   });
 }
 
-std::string push_json(const state& s) {
+std::string push_body_json(const state& s) {
   return to_json(live_view{.id = s.id,
                            .price = s.details.price.value,
                            .quantity = s.quantity,
@@ -379,7 +384,7 @@ result<answer> answer_query(const state& s, const read&, const context& ctx) {
 }
 result<answer> answer_query(const state& s, const read_live_view&, const context& ctx) {
   if (!may_see(s, ctx.caller)) return entity_not_found();
-  return answer{.bytes = push_json(s), .version = s.version};
+  return answer{.bytes = push_body_json(s), .version = s.version};
 }
 result<answer> answer_query(const state& s, const read_quote&, const context& ctx) {
   if (!may_see(s, {})) return entity_not_found();
@@ -417,20 +422,20 @@ std::string price_index(std::string_view group, const currency& of) {
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
   if (s.phase == phase::absent || s.phase == phase::removed) return;
   const auto& price = s.details.price.value;
-  const auto value = packed(row{.category = s.details.category.value,
-                                .condition = s.details.condition,
-                                .seller_id = s.seller,
-                                .price = price,
-                                .status = s.phase});
+  const auto value = packed(filter_fields{.category = s.details.category.value,
+                                          .condition = s.details.condition,
+                                          .seller_id = s.seller,
+                                          .price = price,
+                                          .status = s.phase});
   const auto published = row_key::newest_first(s.published_at.value_or(s.created_at), s.id);
   const auto created = row_key::newest_first(s.created_at, s.id);
-  const auto lowest_first = row_key::lowest_first(price.amount, s.id);
+  const auto lowest_amount_first = row_key::lowest_amount_first(price.amount, s.id);
   const auto add = [&](std::string index, const std::string& key) {
     rows.push_back({.index = std::move(index), .key = key, .value = value});
   };
   const auto add_group = [&](std::string_view group) {
     add(publication_time_index(group), published);
-    add(price_index(group, price.currency), lowest_first);
+    add(price_index(group, price.currency), lowest_amount_first);
   };
   const auto own = seller_index_group(s.seller);
   add_group(own);

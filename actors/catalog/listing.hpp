@@ -303,13 +303,13 @@ std::string creation_time_index(std::string_view group);
 std::string price_index(std::string_view group, const currency& of);
 
 /// The value of each index row: the fields by which clients can filter.
-struct row {
+struct filter_fields {
   std::string category;
   listing::condition condition;
   user_id seller_id;
   money price;
   phase status;
 };
-RESALEHUB_DESCRIBE(row, category, condition, seller_id, price, status)
+RESALEHUB_DESCRIBE(filter_fields, category, condition, seller_id, price, status)
 
 }  // namespace resalehub::listing

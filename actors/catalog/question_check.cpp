@@ -48,7 +48,7 @@ bool contains_word(std::string_view text, std::string_view word) {
 }  // namespace
 
 result<decision<event>> decide(const state&, const command& c, const context& ctx) {
-  if (!question::question_id::matches(ctx.caller)) return entity_not_found();
+  if (!question::question_id::has_same_kind(ctx.caller)) return entity_not_found();
   const auto& [text, blocked_words] = std::get<check>(c);
   const bool accepted =
       std::none_of(blocked_words.begin(), blocked_words.end(),

@@ -18,7 +18,7 @@ room_id derive_id(const user_id& buyer, const entity_id& about) {
 
 std::string messages_index(const room_id& room) { return "messages/" + to_text(room); }
 
-std::string channel(const room_id& room) { return "room:" + to_text(room); }
+std::string channel_name(const room_id& room) { return "room:" + to_text(room); }
 
 std::optional<problem> check_field_combination(const open_body& body) {
   if (body.listing_id.has_value() != body.order_id.has_value()) return std::nullopt;
@@ -60,8 +60,8 @@ instant updated_at(const state& s) {
 
 std::vector<user_id> members_of(const state& s) { return {s.subject.buyer, s.subject.seller}; }
 
-void push_room_to_members(const std::vector<user_id>& members, const change_notice& notice,
-                          std::vector<effect>& effects) {
+void push_change_notice(const std::vector<user_id>& members, const change_notice& notice,
+                        std::vector<effect>& effects) {
   const auto json = to_json(notice);
   for (const auto& member : members)
     effects.push_back(push{.channel = user_channel(member), .type = "room.updated", .body = json});
@@ -93,7 +93,7 @@ decision<event> with_member_notifications(const state& s, decision<event> d,
   }
   const auto* new_message = std::get_if<posted>(&d.events.front());
   const auto last_seq = new_message ? new_message->seq : s.last_seq;
-  push_room_to_members(members, {.room_id = s.id, .last_seq = last_seq}, d.effects);
+  push_change_notice(members, {.room_id = s.id, .last_seq = last_seq}, d.effects);
   if (!reports_now) return d;
   state after = s;
   for (const auto& e : d.events) room::apply(after, e);
@@ -109,7 +109,7 @@ decision_result handle(const state& s, const open& c, const context& ctx) {
   const auto& [listing, order, buyer, seller] = c.subject;
   const bool is_buyer = ctx.caller == buyer;
   const bool may_open = is_buyer || (order && ctx.caller == seller);
-  if (!user_id::matches(ctx.caller) || !may_open) return entity_not_found();
+  if (!user_id::has_same_kind(ctx.caller) || !may_open) return entity_not_found();
   if (buyer == seller)
     return problem{code::forbidden, "a seller cannot open a room with themselves"};
   if (auto to = table.next(s.phase, c, is_buyer ? role::buyer : role::seller); !to)
@@ -121,7 +121,7 @@ decision_result handle(const state& s, const open& c, const context& ctx) {
   // message is also reported at once.
   state after = s;
   room::apply(after, d.events.front());
-  push_room_to_members(members_of(after), {.room_id = after.id, .last_seq = 0}, d.effects);
+  push_change_notice(members_of(after), {.room_id = after.id, .last_seq = 0}, d.effects);
   report_to_room_lists(members_of(after), after, d.effects);
   return d;
 }
@@ -146,7 +146,7 @@ decision_result handle(const state& s, const post& c, const context& ctx) {
                     .effects = {store_row{.index = messages_index(s.id),
                                           .key = row_key::ascending(made.seq),
                                           .value = json},
-                                push{.channel = channel(s.id),
+                                push{.channel = channel_name(s.id),
                                      .sequence = made.seq,
                                      .type = "chat.message",
                                      .body = json}}};
@@ -163,7 +163,7 @@ decision_result handle(const state& s, const mark_read& c, const context& ctx) {
   decision<event> d{
       .events = {read_marked{.member = reader, .seq = c.seq}},
       .effects = {
-          push{.channel = channel(s.id),
+          push{.channel = channel_name(s.id),
                .type = "chat.read",
                .body = to_json(read_receipt{.room_id = s.id, .reader_id = reader, .seq = c.seq})}}};
   return with_member_notifications(s, std::move(d), {reader}, ctx.now);
@@ -211,7 +211,7 @@ reading_position& reading_position_of(state& s, const user_id& member) {
   return member == s.subject.buyer ? s.buyer_position : s.seller_position;
 }
 
-void add_unread(std::vector<unread_run>& runs, std::uint64_t seq) {
+void add_unread_message(std::vector<unread_run>& runs, std::uint64_t seq) {
   if (!runs.empty() && runs.back().last + 1 == seq) {
     runs.back() = {.last = seq, .count = runs.back().count + 1};
     return;
@@ -230,7 +230,7 @@ void apply_event(state& s, const opened& e) {
 }
 void apply_event(state& s, const posted& e) {
   const auto& receiver = e.sender == s.subject.buyer ? s.subject.seller : s.subject.buyer;
-  add_unread(reading_position_of(s, receiver).unread, e.seq);
+  add_unread_message(reading_position_of(s, receiver).unread, e.seq);
   // The sender has read everything, unless there are unread messages before this one.
   if (auto& sender = reading_position_of(s, e.sender); sender.unread.empty())
     sender.read_seq = e.seq;
@@ -284,7 +284,7 @@ result<answer> answer_query(const state& s, const read&, const context& ctx) {
   return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
 }
 result<answer> answer_query(const state& s, const read_membership&, const context&) {
-  return answer{.bytes = packed(member_view{s.last_seq}), .version = s.version};
+  return answer{.bytes = packed(membership_response{s.last_seq}), .version = s.version};
 }
 
 }  // namespace

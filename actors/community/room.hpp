@@ -29,7 +29,7 @@ room_id derive_id(const user_id& buyer, const entity_id& about);
 /// `row_key::ascending(seq)`, its value the JSON of a `message`.
 std::string messages_index(const room_id& room);
 /// Returns the name of the channel to which messages and read receipts of a room are pushed.
-std::string channel(const room_id& room);
+std::string channel_name(const room_id& room);
 
 /// The listing or the order that the room is about, and its two members.
 struct subject {
@@ -169,7 +169,7 @@ RESALEHUB_DESCRIBE(report_scheduled)
 // -- queries of a member --------------------------------------------------------------------------
 
 struct read {};  ///< Sent by a member. The reply is the `view` of the room.
-/// Sent by a member. The reply is an encoded `member_view`; others get not_found.
+/// Sent by a member. The reply is an encoded `membership_response`; others get not_found.
 struct read_membership {};
 using query = std::variant<read, read_membership>;
 RESALEHUB_DESCRIBE(read)
@@ -204,7 +204,7 @@ struct change_notice {
   resalehub::room_id room_id;
   std::uint64_t last_seq;
 };
-struct member_view {
+struct membership_response {
   std::uint64_t last_seq;
 };
 RESALEHUB_DESCRIBE(context_view, listing_id, order_id)
@@ -212,6 +212,6 @@ RESALEHUB_DESCRIBE(view, id, participants, people, context, last_message, last_s
                    unread, updated_at, version)
 RESALEHUB_DESCRIBE(read_receipt, room_id, reader_id, seq)
 RESALEHUB_DESCRIBE(change_notice, room_id, last_seq)
-RESALEHUB_DESCRIBE(member_view, last_seq)
+RESALEHUB_DESCRIBE(membership_response, last_seq)
 
 }  // namespace resalehub::room

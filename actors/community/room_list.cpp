@@ -34,7 +34,7 @@ std::vector<entry>::const_iterator find_room(const state& s, const room_id& room
 }  // namespace
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  if (!room_id::matches(ctx.caller)) return entity_not_found();
+  if (!room_id::has_same_kind(ctx.caller)) return entity_not_found();
   const entry now{.room_id = room_id{ctx.caller}, .summary = std::get<update_room>(c).summary};
   const auto before = find_room(s, now.room_id);
   const bool is_known = before != s.entries.end();
@@ -44,11 +44,11 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
   const auto unread_before = is_known ? before->summary.unread : 0;
   if (now.summary.unread == unread_before) return d;
   const auto total = s.unread_total - unread_before + now.summary.unread;
-  d.effects.push_back(
-      push{.channel = user_channel(owner_of(ctx.self)),
-           .type = "unread.updated",
-           .body = to_json(
-               unread_view{.room_id = now.room_id, .unread = now.summary.unread, .total = total})});
+  d.effects.push_back(push{.channel = user_channel(owner_of(ctx.self)),
+                           .type = "unread.updated",
+                           .body = to_json(unread_counts_notice{.room_id = now.room_id,
+                                                                .unread = now.summary.unread,
+                                                                .total = total})});
   return d;
 }
 

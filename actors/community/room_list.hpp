@@ -87,12 +87,12 @@ struct page {
   std::uint64_t unread_total;  ///< number of unread messages in all rooms of the user
 };
 /// Body of the live message "unread.updated", which reports a user's new unread counts.
-struct unread_view {
+struct unread_counts_notice {
   resalehub::room_id room_id;
   std::uint64_t unread;
   std::uint64_t total;
 };
 RESALEHUB_DESCRIBE(page, entries, has_more, unread_total)
-RESALEHUB_DESCRIBE(unread_view, room_id, unread, total)
+RESALEHUB_DESCRIBE(unread_counts_notice, room_id, unread, total)
 
 }  // namespace resalehub::room_list

@@ -11,7 +11,7 @@
 ///   void apply(state&, const event&);  // must accept every event
 ///   result<answer> ask(const state&, const query&, const context&);
 ///   std::string view_json(const state&, const entity_id& viewer);  // optional: JSON for clients
-///   std::string push_json(const state&);  // optional: the body of pushes that have none
+///   std::string push_body_json(const state&);  // optional: the body of pushes that have none
 ///   void rebuild_lookups(state&);  // optional: sets the members that a snapshot leaves out
 ///   void add_index_rows(const state&, std::vector<index_row>&);    // optional: rows in indexes
 ///
@@ -121,8 +121,8 @@ struct push {
   std::string channel;         ///< name of the channel, such as "room:room_..."
   std::uint64_t sequence = 0;  ///< position in the channel; 0 for messages that are not numbered
   std::string type;            ///< type of the message, such as "chat.message"
-  /// The message as JSON. If it is empty, `push_json` of the state after the decision is pushed.
-  /// It must not contain a `person`: the gateway fills in names only in HTTP responses.
+  /// The message as JSON. If it is empty, `push_body_json` of the state after the decision is
+  /// pushed. It must not contain a `person`: the gateway fills in names only in HTTP responses.
   std::string body;
 };
 /// Stores a row that cannot be derived from the state, such as a chat message.

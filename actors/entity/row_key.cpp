@@ -35,7 +35,7 @@ std::string newest_first(instant at, const entity_id& own) {
   return key;
 }
 
-std::string lowest_first(std::int64_t amount, const entity_id& own) {
+std::string lowest_amount_first(std::int64_t amount, const entity_id& own) {
   auto key = ascending(clamp_to_unsigned(amount));
   append_id(key, own);
   return key;

@@ -20,7 +20,7 @@ std::string ascending(std::uint64_t number);  ///< returns 8 bytes that sort lik
 std::string newest_first(instant at);
 std::string newest_first(instant at, const entity_id& own);
 /// Returns a key that sorts rows by ascending amount. A negative amount counts as 0.
-std::string lowest_first(std::int64_t amount, const entity_id& own);
+std::string lowest_amount_first(std::int64_t amount, const entity_id& own);
 
 /// Returns the number in the first 8 bytes of a key, or nothing if the key is shorter.
 std::optional<std::uint64_t> leading_number(std::string_view key);

@@ -23,8 +23,8 @@ std::string as_mermaid(const transition_descriptions& transitions) {
   return out;
 }
 
-problem transition_refused(std::string_view action, std::string_view from,
-                           std::vector<std::string> allowed) {
+problem invalid_transition_problem(std::string_view action, std::string_view from,
+                                   std::vector<std::string> allowed) {
   std::string sentence{action};
   sentence += " is not possible while ";
   sentence += from;

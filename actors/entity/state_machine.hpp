@@ -51,8 +51,8 @@ std::string as_mermaid(const transition_descriptions& transitions);
 
 /// Returns the problem invalid_transition, which names the current phase and the actions that are
 /// possible in it.
-problem transition_refused(std::string_view action, std::string_view from,
-                           std::vector<std::string> allowed);
+problem invalid_transition_problem(std::string_view action, std::string_view from,
+                                   std::vector<std::string> allowed);
 
 template <class Phase, std::size_t Rows>
 struct state_machine {
@@ -93,7 +93,7 @@ struct state_machine {
       is_theirs = true;
     }
     if (!is_theirs) return problem{code::not_found, "this action is not available to you"};
-    return transition_refused(action, name_of(from), allowed_actions(from, who));
+    return invalid_transition_problem(action, name_of(from), allowed_actions(from, who));
   }
 };
 

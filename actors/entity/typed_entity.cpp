@@ -11,7 +11,7 @@ bool is_less_by_index_and_key(const index_row& a, const index_row& b) {
   return std::tie(a.index, a.key) < std::tie(b.index, b.key);
 }
 
-const store_row& only_stored_row(const std::vector<effect>& effects) {
+const store_row& single_store_row_effect(const std::vector<effect>& effects) {
   const store_row* row = nullptr;
   for (const auto& one : effects) {
     const auto* stored = std::get_if<store_row>(&one);
@@ -46,7 +46,7 @@ void render_replies(const loaded_entity& entity, const entity_id& caller, packed
   if (std::holds_alternative<reply_view>(out.reply.content)) {
     out.reply.content = reply_bytes{entity.view_json(caller)};
   } else if (std::holds_alternative<reply_stored_row>(out.reply.content)) {
-    const auto& row = only_stored_row(out.effects);
+    const auto& row = single_store_row_effect(out.effects);
     out.reply.content = reply_bytes{row.value};
     out.reply_row = row_location{row.index, row.key};
   }

@@ -38,7 +38,7 @@ std::string call_view_json(const State& state, const entity_id& viewer) {
   else return {};
 }
 template <class State>
-std::vector<index_row> call_add_index_rows(const State& state) {
+std::vector<index_row> collect_index_rows(const State& state) {
   std::vector<index_row> rows;
   if constexpr (requires { add_index_rows(state, rows); }) add_index_rows(state, rows);
   return rows;
@@ -90,10 +90,10 @@ class typed_entity final : public loaded_entity {
                         .deferred_replies = std::move(decided->deferred_replies)};
     apply_events(decided->events, out);
     typed_entity_detail::render_replies(*this, ctx.caller, out);
-    if constexpr (requires(const State& state) { push_json(state); }) {
+    if constexpr (requires(const State& state) { push_body_json(state); }) {
       for (auto& one : out.effects)
         if (auto* pushed = std::get_if<push>(&one); pushed != nullptr && pushed->body.empty())
-          pushed->body = push_json(state_);
+          pushed->body = push_body_json(state_);
     }
     return out;
   }
@@ -127,14 +127,14 @@ class typed_entity final : public loaded_entity {
   void apply_events(const std::vector<Event>& events, packed_decision& out) {
     const bool rows_may_change = std::any_of(events.begin(), events.end(), may_change_index_rows);
     std::vector<index_row> before;
-    if (rows_may_change) before = call_add_index_rows(std::as_const(state_));
+    if (rows_may_change) before = collect_index_rows(std::as_const(state_));
     for (const auto& event : events) {
       call_apply(state_, event);
       out.events.push_back(packed(event));
     }
     if (rows_may_change)
       typed_entity_detail::find_changed_rows(std::move(before),
-                                             call_add_index_rows(std::as_const(state_)), out);
+                                             collect_index_rows(std::as_const(state_)), out);
   }
 
   /// Returns true if the command was a retry of a request that is still in progress. Its If-Match

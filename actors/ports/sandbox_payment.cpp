@@ -37,30 +37,30 @@ std::optional<payment::outcome> outcome_of_method(std::string_view method, const
 
 using decision_result = result<decision<event>>;
 
-decision<event> reply_outcome(const std::optional<payment::outcome>& outcome) {
+decision<event> reply_or_defer(const std::optional<payment::outcome>& outcome) {
   if (!outcome) return {.reply = {.content = reply_deferred{}}};
   return {.reply = {.content = reply_bytes{packed(*outcome)}}};
 }
 
 decision_result handle(const state& s, const payment::charge& c, const context& ctx) {
   const charge_id id{ctx.self};
-  if (s.phase == phase::cancelled) return reply_outcome(payment::cancelled{});
-  if (s.phase != phase::absent) return reply_outcome(outcome_of_method(s.charge.method, id));
+  if (s.phase == phase::cancelled) return reply_or_defer(payment::cancelled{});
+  if (s.phase != phase::absent) return reply_or_defer(outcome_of_method(s.charge.method, id));
   const auto outcome = outcome_of_method(c.method, id);
   const auto to =
       outcome ? std::visit([&](const auto& one) { return table.next(s.phase, one, role::system); },
                            *outcome)
               : table.next(s.phase, c, role::saga);
   if (!to) return to.problem();
-  auto d = reply_outcome(outcome);
+  auto d = reply_or_defer(outcome);
   d.events = {charge_requested{.id = id, .charge = c, .request = ctx.request, .outcome = *to}};
   return d;
 }
 
 decision_result handle(const state& s, const payment::cancel& c, const context& ctx) {
   const charge_id id{ctx.self};
-  if (s.phase == phase::captured) return reply_outcome(payment::captured{id});
-  auto d = reply_outcome(payment::cancelled{});
+  if (s.phase == phase::captured) return reply_or_defer(payment::captured{id});
+  auto d = reply_or_defer(payment::cancelled{});
   // The charge has already ended without a capture.
   if (!table.next(s.phase, c, role::saga)) return d;
   d.events = {cancelled{id}};
@@ -74,7 +74,7 @@ decision_result handle(const state& s, const payment::cancel& c, const context& 
 }  // namespace
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  if (user_id::matches(ctx.caller)) return entity_not_found();
+  if (user_id::has_same_kind(ctx.caller)) return entity_not_found();
   return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
 }
 
@@ -120,7 +120,7 @@ void add_index_rows(const state& s, std::vector<index_row>& rows) {
   if (s.phase != phase::captured) return;
   const capture_row row{.amount = s.charge.amount, .checkout_id = s.charge.checkout_id};
   rows.push_back({.index = std::string{captures_index},
-                  .key = row_key::lowest_first(0, s.id),
+                  .key = row_key::lowest_amount_first(0, s.id),
                   .value = packed(row)});
 }
 

@@ -17,7 +17,7 @@ constexpr std::uint64_t no_events_bit = 1ull << 63;
 class decision_writer {
  public:
   decision_writer(keys::partition_number partition, const entity_id& entity, cached_entity& slot,
-                  write_list& rows, commit_effects& effects)
+                  write_list& rows, post_commit_effects& effects)
       : partition_(partition), entity_(entity), slot_(slot), rows_(rows), effects_(effects) {}
 
   void operator()(send& effect) {
@@ -33,7 +33,8 @@ class decision_writer {
   }
   void operator()(push& effect) { effects_.pushes.push_back(std::move(effect)); }
   void operator()(store_row& effect) {
-    rows_.put(family::rows, keys::row_key(partition_, effect.index, effect.key), effect.value);
+    rows_.put(family::rows, keys::index_row_key(partition_, effect.index, effect.key),
+              effect.value);
   }
   void operator()(set_timer& effect) {
     erase_timer(effect.timer);
@@ -72,14 +73,14 @@ class decision_writer {
   const entity_id entity_;
   cached_entity& slot_;
   write_list& rows_;
-  commit_effects& effects_;
+  post_commit_effects& effects_;
 };
 
 }  // namespace
 
 std::vector<outgoing_delivery> write_decision(const commit_context& context,
                                               entity_response& response, cached_entity& slot,
-                                              write_list& rows, commit_effects& effects) {
+                                              write_list& rows, post_commit_effects& effects) {
   const auto partition = context.partition;
   const auto& entity = response.entity;
   auto& decision = std::get<packed_decision>(response.content);
@@ -94,9 +95,9 @@ std::vector<outgoing_delivery> write_decision(const commit_context& context,
   for (auto& effect : decision.effects) std::visit(writer, effect);
   if (has_bug(bug::index_row_not_deleted)) decision.rows_erased.clear();
   for (const auto& row : decision.rows_erased)
-    rows.erase(family::rows, keys::row_key(partition, row.index, row.key));
+    rows.erase(family::rows, keys::index_row_key(partition, row.index, row.key));
   for (const auto& row : decision.rows_put)
-    rows.put(family::rows, keys::row_key(partition, row.index, row.key), row.value);
+    rows.put(family::rows, keys::index_row_key(partition, row.index, row.key), row.value);
   if (!decision.events.empty()) {
     writer.commit.at = response.at;
     writer.commit.by = context.by;
@@ -105,10 +106,10 @@ std::vector<outgoing_delivery> write_decision(const commit_context& context,
              encoded(writer.commit));
   }
   if (!response.snapshot.empty())
-    rows.put(family::records, keys::record_key(partition, entity),
-             encoded(stored_record{.version = response.version,
-                                   .state = std::move(response.snapshot),
-                                   .timers = slot.timers}));
+    rows.put(family::records, keys::entity_record_key(partition, entity),
+             encoded(stored_entity_record{.version = response.version,
+                                          .state = std::move(response.snapshot),
+                                          .timers = slot.timers}));
   return std::move(writer.deliveries);
 }
 
@@ -116,7 +117,8 @@ void write_idempotency_record(keys::partition_number partition, instant now,
                               const request_id& request, idempotency_record record,
                               write_list& rows) {
   if (record.row) record.given.bytes.clear();
-  rows.put(family::requests, keys::request_key(partition, idempotency_day_of(now), request),
+  rows.put(family::requests,
+           keys::idempotency_record_key(partition, idempotency_day_of(now), request),
            encoded(record));
 }
 
@@ -124,11 +126,13 @@ std::optional<idempotency_record> read_idempotency_record(const state_store& sto
                                                           keys::partition_number partition,
                                                           std::uint32_t day,
                                                           const request_id& request) {
-  const auto bytes = store.get(family::requests, keys::request_key(partition, day, request));
+  const auto bytes =
+      store.get(family::requests, keys::idempotency_record_key(partition, day, request));
   if (!bytes) return std::nullopt;
   auto record = decode_idempotency_record(*bytes);
   if (!record.row) return record;
-  auto row = store.get(family::rows, keys::row_key(partition, record.row->index, record.row->key));
+  auto row =
+      store.get(family::rows, keys::index_row_key(partition, record.row->index, record.row->key));
   check(row.has_value(), "the row that contains a stored response exists");
   record.given.bytes = *std::move(row);
   return record;

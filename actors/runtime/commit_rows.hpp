@@ -18,7 +18,7 @@ namespace resalehub {
 
 /// The deliveries, timers and pushes that the entity host starts when a batch of decisions is
 /// committed.
-struct commit_effects {
+struct post_commit_effects {
   std::vector<outgoing_delivery> deliveries;
   std::vector<push> pushes;
   instant earliest_timer{INT64_MAX};
@@ -37,7 +37,7 @@ struct commit_context {
 [[nodiscard]] std::vector<outgoing_delivery> write_decision(const commit_context& context,
                                                             entity_response& response,
                                                             cached_entity& slot, write_list& rows,
-                                                            commit_effects& effects);
+                                                            post_commit_effects& effects);
 
 /// Stores the response to a request, so that retries get the same response. The record is stored
 /// under the day of `now`. If the response is in a row of its own, the record only refers to that

@@ -47,20 +47,20 @@ entity_response entity_actor::process(const entity_request& request) {
   switch (request.mode) {
     case request_mode::command:
     case request_mode::keyed: decide(request, response); break;
-    case request_mode::query: read(request, response); break;
+    case request_mode::query: answer_query(request, response); break;
     case request_mode::inspect: inspect(response); break;
   }
   response.version = setup_.version;
   return response;
 }
 
-bool entity_actor::has_deferred_reply_for(const request_id& request) const {
+bool entity_actor::has_sent_deferred_reply_to(const request_id& request) const {
   return std::any_of(answered_requests_.begin(), answered_requests_.end(),
                      [&](const answered_request& one) { return one.request == request; });
 }
 
 void entity_actor::decide(const entity_request& request, entity_response& response) {
-  if (has_deferred_reply_for(request.ctx.request)) {
+  if (has_sent_deferred_reply_to(request.ctx.request)) {
     response.content = already_answered{};
     return;
   }
@@ -80,7 +80,7 @@ void entity_actor::decide(const entity_request& request, entity_response& respon
   response.content = std::move(*decision);
 }
 
-void entity_actor::read(const entity_request& request, entity_response& response) const {
+void entity_actor::answer_query(const entity_request& request, entity_response& response) const {
   auto found = setup_.entity->ask(request.body, request.ctx);
   if (!found) {
     response.content = std::move(found).problem();
@@ -97,9 +97,9 @@ void entity_actor::inspect(entity_response& response) const {
     response.content = problem{code::not_found, "there is no entity with this id"};
     return;
   }
-  const inspected_parts parts{.shown = setup_.entity->view_json({}),
-                              .state = setup_.entity->snapshot(),
-                              .timers = {}};
+  const partial_inspection parts{.shown = setup_.entity->view_json({}),
+                                 .state = setup_.entity->snapshot(),
+                                 .timers = {}};
   response.content = answer{.bytes = encoded(parts), .version = setup_.version};
 }
 

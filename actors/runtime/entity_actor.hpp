@@ -45,7 +45,7 @@ struct entity_response {
 };
 
 /// The encoded size of an entity, for the memory budget and for `snapshot_is_due`.
-struct entity_size {
+struct stored_entity_size {
   std::size_t record_bytes = 0;  ///< size of the stored snapshot
   std::size_t event_bytes = 0;   ///< size of the events after the stored snapshot
 };
@@ -55,7 +55,7 @@ struct entity_setup {
   entity_id self;
   std::shared_ptr<loaded_entity> entity;
   std::uint64_t version;
-  entity_size stored_size;
+  stored_entity_size stored_size;
 };
 
 class entity_actor : public caf::event_based_actor {
@@ -67,10 +67,10 @@ class entity_actor : public caf::event_based_actor {
  private:
   entity_response process(const entity_request& request);
   void decide(const entity_request& request, entity_response& response);
-  void read(const entity_request& request, entity_response& response) const;
+  void answer_query(const entity_request& request, entity_response& response) const;
   void inspect(entity_response& response) const;
   bool snapshot_is_due() const;
-  bool has_deferred_reply_for(const request_id& request) const;
+  bool has_sent_deferred_reply_to(const request_id& request) const;
 
   /// A request whose deferred reply has been sent to the host. `response` is the number of the
   /// `entity_response` that carried the reply.

@@ -20,7 +20,7 @@ constexpr std::size_t entity_overhead_bytes = 2048;
 /// `evict_over_budget` stops after it has met this many entities that cannot be evicted now.
 constexpr int busy_skipped_max = 64;
 
-void update_timers(std::vector<stored_timer>& timers, const stored_commit& commit) {
+void replay_timer_changes(std::vector<stored_timer>& timers, const stored_commit& commit) {
   auto erase = [&](const std::string& name) {
     std::erase_if(timers, [&](const stored_timer& timer) { return timer.name == name; });
   };
@@ -55,12 +55,12 @@ cached_entity* entity_cache::find_or_load(const entity_id& id, std::uint64_t app
 
 void entity_cache::spawn_from_store(const entity_id& id, cached_entity& slot) {
   std::shared_ptr<loaded_entity> entity = ports_.kinds(id.kind)->make_entity();
-  entity_size stored_size;
+  stored_entity_size stored_size;
   slot.version = 0;
   slot.responses_received = 0;
   slot.timers.clear();
-  if (auto bytes = ports_.store->get(family::records, keys::record_key(number_, id))) {
-    auto record = decode_record(*bytes);
+  if (auto bytes = ports_.store->get(family::records, keys::entity_record_key(number_, id))) {
+    auto record = decode_entity_record(*bytes);
     entity->restore(record.state);
     slot.version = record.version;
     slot.timers = std::move(record.timers);
@@ -76,7 +76,7 @@ void entity_cache::spawn_from_store(const entity_id& id, cached_entity& slot) {
                          stored_size.event_bytes += event.size();
                          ++slot.version;
                        }
-                       update_timers(slot.timers, commit);
+                       replay_timer_changes(slot.timers, commit);
                        return true;
                      });
   auto actor = partition_.spawn<entity_actor>(
@@ -88,7 +88,7 @@ void entity_cache::spawn_from_store(const entity_id& id, cached_entity& slot) {
   partition_.monitor(actor);
   by_address_.emplace(actor.address(), id);
   slot.actor = std::move(actor);
-  set_memory_bytes(
+  set_entity_bytes(
       slot, entity_overhead_bytes + 2 * (stored_size.record_bytes + stored_size.event_bytes));
   count(ports_.metrics, &runtime_metrics::entities_loaded);
   count(ports_.metrics, &runtime_metrics::entity_loads);
@@ -99,7 +99,7 @@ cached_entity* entity_cache::find(const entity_id& id) {
   return found == slots_.end() ? nullptr : &found->second;
 }
 
-void entity_cache::set_memory_bytes(cached_entity& slot, std::size_t bytes) {
+void entity_cache::set_entity_bytes(cached_entity& slot, std::size_t bytes) {
   // If the entity shrinks, the unsigned difference wraps around, but the total is still right.
   const auto change = bytes - slot.bytes;
   bytes_ += change;
@@ -115,7 +115,7 @@ std::optional<entity_id> entity_cache::on_actor_down(const caf::actor_addr& addr
   auto& slot = slots_.at(id);
   slot.actor = nullptr;
   slot.outstanding = 0;
-  set_memory_bytes(slot, 0);
+  set_entity_bytes(slot, 0);
   failed_.push_back(id);
   count(ports_.metrics, &runtime_metrics::entities_loaded, -1ull);
   count(ports_.metrics, &runtime_metrics::actor_failures);
@@ -165,7 +165,7 @@ void entity_cache::evict_if_never_created(const entity_id& id, std::uint64_t app
     evict(found);
 }
 
-entity_cache::slots::iterator entity_cache::evict(slots::iterator which) {
+entity_cache::entity_map::iterator entity_cache::evict(entity_map::iterator which) {
   auto& slot = which->second;
   if (slot.actor) {
     partition_.demonitor(slot.actor);
@@ -173,7 +173,7 @@ entity_cache::slots::iterator entity_cache::evict(slots::iterator which) {
     caf::anon_send_exit(slot.actor, caf::exit_reason::user_shutdown);
     count(ports_.metrics, &runtime_metrics::entities_loaded, -1ull);
   }
-  set_memory_bytes(slot, 0);
+  set_entity_bytes(slot, 0);
   recent_.erase(slot.lru_position);
   return slots_.erase(which);
 }

@@ -43,7 +43,7 @@ class entity_cache {
   /// `queued_requests` of the entry that `find` returns.
   cached_entity* find_or_load(const entity_id& id, std::uint64_t applied_batch);
   cached_entity* find(const entity_id& id);
-  void set_memory_bytes(cached_entity& slot, std::size_t bytes);
+  void set_entity_bytes(cached_entity& slot, std::size_t bytes);
 
   /// Call this when an actor has terminated. Returns its entity if the actor has failed, or nothing
   /// if it was evicted.
@@ -61,17 +61,17 @@ class entity_cache {
   void evict_all();
 
  private:
-  using slots = std::unordered_map<entity_id, cached_entity>;
+  using entity_map = std::unordered_map<entity_id, cached_entity>;
   void spawn_from_store(const entity_id& id, cached_entity& slot);
   bool can_evict(const cached_entity& slot, std::uint64_t applied_batch) const;
-  slots::iterator evict(slots::iterator which);
+  entity_map::iterator evict(entity_map::iterator which);
 
   caf::event_based_actor& partition_;
   keys::partition_number number_;
   const host_ports& ports_;
   std::size_t memory_bytes_;
   std::size_t bytes_ = 0;
-  slots slots_;
+  entity_map slots_;
   std::list<entity_id> recent_;  ///< the loaded entities, most recently used first
   std::vector<entity_id> failed_;
   std::unordered_map<caf::actor_addr, entity_id> by_address_;

@@ -31,7 +31,7 @@ bool is_command(const request_envelope& request) {
 /// Returns true for client commands that add data; they are refused when the disk is nearly full.
 /// Timers and deliveries are accepted because they complete work that has begun, and some entity
 /// kinds because their commands free space.
-bool adds_data(const request_envelope& request, const entity_kind& kind) {
+bool is_refused_on_full_disk(const request_envelope& request, const entity_kind& kind) {
   const bool completes = !request.trigger_key.empty() || request.record_refusal;
   return is_command(request) && !completes && !kind.writes_on_full_disk;
 }
@@ -89,7 +89,7 @@ entity_host::entity_host(caf::event_based_actor& partition, keys::partition_numb
       scans_(number, ports),
       outbox_(partition.address(), ports, limits,
               [this](const std::string& key, const std::string& tag, result<std::string> outcome) {
-                on_delivered(key, tag, std::move(outcome));
+                report_outcome_to_sender(key, tag, std::move(outcome));
               }),
       timers_(number, ports) {
   open_batch_.number = 1;
@@ -109,8 +109,8 @@ void entity_host::accept_request(request_envelope request) {
     return refuse({code::overloaded, "too many requests wait for this partition"});
   const auto* kind = ports_.kinds(request.to.kind);
   if (kind == nullptr) return refuse({code::not_found, "there is no entity of this kind"});
-  if (request.mode == request_mode::keyed && handle_retry(request)) return;
-  if (adds_data(request, *kind) && !has_disk_space(ports_, disk_space_level::low))
+  if (request.mode == request_mode::keyed && try_handle_as_retry(request)) return;
+  if (is_refused_on_full_disk(request, *kind) && !has_disk_space(ports_, disk_space_level::low))
     return refuse(
         {code::insufficient_storage, "the disk of this partition's leader is almost full"});
   if (request.id.is_none()) request.id = ports_.entropy->random_request_id();
@@ -136,7 +136,7 @@ bool entity_host::is_too_busy_for(const request_envelope& request) const {
 
 /// Returns true if the request is a retry. The retry gets the response to the first attempt: at
 /// once, or when the first attempt finishes.
-bool entity_host::handle_retry(const request_envelope& request) {
+bool entity_host::try_handle_as_retry(const request_envelope& request) {
   auto sender = make_waiter(request);
   auto respond = [&](result<answer> outcome) {
     if (sender.sink) requests_.respond(sender, std::move(outcome));
@@ -207,7 +207,7 @@ void entity_host::on_entity_response(entity_response response) {
   --slot.outstanding;
   ++slot.responses_received;
   entry->awaiting_entity = false;
-  if (is_logged(log_level::debug)) log_entity_response(number_, *entry, response);
+  if (is_log_level_enabled(log_level::debug)) log_entity_response(number_, *entry, response);
   if (auto outcome = take_chain_outcome(response, *entry)) {
     finish_chain_step(response, *entry, *std::move(outcome));
   } else if (std::holds_alternative<already_answered>(response.content)) {
@@ -216,7 +216,7 @@ void entity_host::on_entity_response(entity_response response) {
     on_refusal(response, *entry, *why);
   } else if (auto* found = std::get_if<answer>(&response.content)) {
     if (entry->envelope.mode == request_mode::inspect)
-      found->bytes = with_timers(found->bytes, slot.timers);
+      found->bytes = add_timers_to_inspection(found->bytes, slot.timers);
     else count(ports_.metrics, &runtime_metrics::reads);
     respond_after_leadership_proof(number, *entry, std::move(*found));
   } else {
@@ -262,7 +262,7 @@ void entity_host::add_to_batch(entity_response& response, pending_request& entry
   slot.last_batch = open_batch_.number;
   std::size_t event_bytes = 0;
   for (const auto& event : decision.events) event_bytes += event.size();
-  entities_.set_memory_bytes(slot, slot.bytes + 2 * event_bytes);
+  entities_.set_entity_bytes(slot, slot.bytes + 2 * event_bytes);
 
   erase_triggering_row(entry);
   if (reply) {
@@ -417,7 +417,7 @@ void entity_host::retry_leadership_proof(std::vector<std::uint64_t> numbers) {
 
 void entity_host::on_leadership_proved(const std::vector<std::uint64_t>& numbers) {
   for (auto number : numbers) {
-    scans_.confirm(number);
+    scans_.mark_leadership_proved(number);
     auto* entry = requests_.find(number);
     if (entry == nullptr) continue;
     entry->leadership_confirmed = true;
@@ -436,7 +436,7 @@ void entity_host::respond_if_ready(std::uint64_t number) {
     entry->outcome =
         inspect({number_, envelope.to, found.version}, found.bytes, envelope.body, ports_);
   }
-  requests_.respond_to_all(*entry, *entry->outcome);
+  requests_.respond_to_waiters(*entry, *entry->outcome);
   if (!envelope.trigger_key.empty() && !keys::is_timer(envelope.trigger_key))
     outbox_.remove(envelope.trigger_key);
   const auto entity = envelope.to;
@@ -477,7 +477,7 @@ void entity_host::on_applied(std::uint64_t index) {
 
 // -- scans ----------------------------------------------------------------------------------------
 
-void entity_host::list(scan request) {
+void entity_host::accept_scan(scan request) {
   if (leading_) {
     unconfirmed_.push_back(scans_.add(std::move(request), committed_index_));
   } else {
@@ -505,7 +505,7 @@ void entity_host::start_delivery(outgoing_delivery delivery) {
 /// Returns the request for a delivery if its receiver can decide it in the open batch.
 std::optional<request_envelope> entity_host::make_chain_request(const outgoing_delivery& delivery) {
   // A batch without rows is never proposed, so the sender would wait for its commit in vain.
-  if (open_batch_.chain_steps_started >= limits_.chain_steps_max || !has_batch())
+  if (open_batch_.chain_steps_started >= limits_.chain_steps_max || !has_rows_to_propose())
     return std::nullopt;
   std::optional<request_envelope> request;
   if (const auto* call = std::get_if<queued_call>(&delivery.effect)) {
@@ -582,7 +582,7 @@ void entity_host::on_delivery_results(std::vector<response_envelope> responses) 
   if (!draining_) outbox_.start_deliveries(now);
 }
 
-void entity_host::on_delivery_results(external_response response) {
+void entity_host::on_delivery_results(external_call_result response) {
   const auto now = ports_.clock->steady_now();
   outbox_.on_delivery_result(response.ticket, std::move(response.outcome), now);
   if (!draining_) outbox_.start_deliveries(now);
@@ -591,8 +591,8 @@ void entity_host::on_delivery_results(external_response response) {
 /// Sends the outcome of a delivery to the entity that started it, as a command. The decision on
 /// that command erases the row of the delivery. A delivery without a tag has no such command, so
 /// the next batch erases its row.
-void entity_host::on_delivered(const std::string& key, const std::string& tag,
-                               result<std::string> outcome) {
+void entity_host::report_outcome_to_sender(const std::string& key, const std::string& tag,
+                                           result<std::string> outcome) {
   if (tag.empty()) {
     finished_deliveries_.push_back(key);
     outbox_.remove(key);
@@ -649,8 +649,8 @@ void entity_host::erase_old_idempotency_records(instant now) {
   const auto today = idempotency_day_of(now);
   if (today == cleaned_day_ || cleanup_batch_ > applied_batch_) return;
   idempotency_days_.drop_before(today - 1);
-  const auto from = keys::request_day_prefix(number_, 0);
-  const auto end = keys::request_day_prefix(number_, today - 1);
+  const auto from = keys::idempotency_day_prefix(number_, 0);
+  const auto end = keys::idempotency_day_prefix(number_, today - 1);
   auto until = end;
   std::size_t rows = 0;
   ports_.store->scan({family::requests, from, end}, [&](std::string_view key, std::string_view) {
@@ -683,8 +683,8 @@ void entity_host::on_actor_down(const caf::actor_addr& actor) {
       continue;
     }
     const auto trigger = entry->envelope.trigger_key;
-    requests_.respond_to_all(*entry,
-                             problem{code::internal, "the entity failed; nothing was changed"});
+    requests_.respond_to_waiters(*entry,
+                                 problem{code::internal, "the entity failed; nothing was changed"});
     requests_.erase(number);
     if (trigger.empty()) continue;
     if (keys::is_timer(trigger)) timers_.retry_later(trigger);

@@ -5,7 +5,7 @@
 ///
 /// How a request becomes a decision, a log entry and a response:
 ///   1. `accept_request` checks the request. A retry is answered from memory or from the stored
-///      response, or joins the first attempt (`handle_retry`).
+///      response, or joins the first attempt (`try_handle_as_retry`).
 ///   2. `send_to_entity` loads the entity if necessary and sends the request to its actor. There
 ///      the entity decides (entity_actor.hpp).
 ///   3. `on_entity_response` receives the decision, and `add_to_batch` writes its events, rows,
@@ -32,8 +32,9 @@
 ///
 /// Nothing here waits for other actors or for writes. But some functions read the state store, and
 /// a read that misses RocksDB's cache blocks the partition's actor until the disk responds: loading
-/// an entity (`send_to_entity`), looking up a stored response (`handle_retry`), due timers and
-/// expired idempotency records (`tick`), scans (`scan_queue`), inspections, and `start_leading`.
+/// an entity (`send_to_entity`), looking up a stored response (`try_handle_as_retry`), due timers
+/// and expired idempotency records (`tick`), scans (`scan_queue`), inspections, and
+/// `start_leading`.
 
 #include <caf/actor_addr.hpp>
 #include <caf/fwd.hpp>
@@ -63,7 +64,7 @@ class entity_host {
   void accept_request(request_envelope request);
   void on_entity_response(entity_response response);
 
-  bool has_batch() const { return !open_batch_.rows.empty(); }
+  bool has_rows_to_propose() const { return !open_batch_.rows.empty(); }
   /// Returns true if a chain is still adding decisions to the open batch. Closing the batch now is
   /// safe, but the rest of the chain then needs further log entries.
   bool has_running_chain() const { return !running_chain_steps_.empty(); }
@@ -85,9 +86,9 @@ class entity_host {
   void on_applied(std::uint64_t index);
 
   // -- scans, deliveries, timers and failures -----------------------------------------------------
-  void list(scan request);
+  void accept_scan(scan request);
   void on_delivery_results(std::vector<response_envelope> responses);
-  void on_delivery_results(external_response response);
+  void on_delivery_results(external_call_result response);
   /// Expires requests, fires timers, retries deliveries and erases old idempotency records.
   void tick();
   void on_actor_down(const caf::actor_addr& actor);
@@ -111,15 +112,15 @@ class entity_host {
     std::uint64_t number = 0;  ///< batches are counted from 1, in their order in the log
     std::uint64_t index = 0;   ///< index of the log entry
     write_list rows;
-    commit_effects effects;
-    std::size_t chain_steps_started = 0;  ///< how many steps of chains were started for this batch
+    post_commit_effects effects;
+    std::size_t chain_steps_started = 0;
     std::vector<std::string> fired_timers;  ///< keys of the timer rows that this batch erases
     /// Numbers of the requests whose responses wait for this batch.
     std::vector<std::uint64_t> requests;
   };
 
   bool is_too_busy_for(const request_envelope& request) const;
-  bool handle_retry(const request_envelope& request);
+  bool try_handle_as_retry(const request_envelope& request);
   void send_to_entity(std::uint64_t number);
 
   void on_refusal(const entity_response& response, pending_request& entry, const problem& why);
@@ -150,7 +151,8 @@ class entity_host {
   void move_chains_to_outbox();
   void store_in_outbox(outgoing_delivery delivery);
   void erase_finished_deliveries();
-  void on_delivered(const std::string& key, const std::string& tag, result<std::string> outcome);
+  void report_outcome_to_sender(const std::string& key, const std::string& tag,
+                                result<std::string> outcome);
   void fire_timer(std::string key, std::string command);
   void erase_old_idempotency_records(instant now);
 

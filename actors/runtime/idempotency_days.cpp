@@ -14,10 +14,10 @@ void idempotency_days::load(const state_store& store, keys::partition_number par
   const auto end = keys::prefix_end_key(keys::partition_prefix(partition));
   std::optional<std::uint32_t> day;
   do {
-    const auto from = keys::request_day_prefix(partition, day ? *day + 1 : 0);
+    const auto from = keys::idempotency_day_prefix(partition, day ? *day + 1 : 0);
     day.reset();
     store.scan({family::requests, from, end}, [&](std::string_view key, std::string_view) {
-      day = keys::day_of_request(key);
+      day = keys::day_of_idempotency_record(key);
       return false;
     });
     if (day) add_day(*day);

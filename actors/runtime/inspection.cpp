@@ -7,12 +7,12 @@
 
 namespace resalehub {
 
-BOOST_DESCRIBE_STRUCT(inspected_parts, (), (shown, state, timers))
+BOOST_DESCRIBE_STRUCT(partial_inspection, (), (shown, state, timers))
 
 namespace {
 
-inspected_parts decode_inspected_parts(std::string_view bytes) {
-  inspected_parts parts;
+partial_inspection decode_partial_inspection(std::string_view bytes) {
+  partial_inspection parts;
   check(unpack(bytes, parts), "the entity's part of an inspection can be decoded");
   return parts;
 }
@@ -24,8 +24,8 @@ raw_json to_readable_json(std::string_view bytes, const entity_kind& kind) {
 
 /// Adds the events after the version `wanted.after`, up to the version of `target` and the limits
 /// on number and size.
-void add_events(const inspection_target& target, const inspection& wanted, const host_ports& ports,
-                inspected& out) {
+void add_events(const inspection_target& target, const inspection_request& wanted,
+                const host_ports& ports, inspected& out) {
   const auto& kind = *ports.kinds(target.entity.kind);
   const auto limit = std::min(wanted.events_max, inspected_events_max);
   std::size_t bytes = 0;
@@ -57,21 +57,22 @@ void add_events(const inspection_target& target, const inspection& wanted, const
 
 }  // namespace
 
-std::string encoded(const inspected_parts& parts) { return packed(parts); }
+std::string encoded(const partial_inspection& parts) { return packed(parts); }
 
-std::string with_timers(std::string_view bytes, const std::vector<stored_timer>& timers) {
-  auto parts = decode_inspected_parts(bytes);
+std::string add_timers_to_inspection(std::string_view bytes,
+                                     const std::vector<stored_timer>& timers) {
+  auto parts = decode_partial_inspection(bytes);
   parts.timers = timers;
   return encoded(parts);
 }
 
 result<answer> inspect(const inspection_target& target, std::string_view bytes,
                        std::string_view body, const host_ports& ports) {
-  inspection wanted;
+  inspection_request wanted;
   if (!unpack(body, wanted))
     return problem{code::malformed_request, "the inspection request cannot be decoded"};
   const auto& kind = *ports.kinds(target.entity.kind);
-  auto parts = decode_inspected_parts(bytes);
+  auto parts = decode_partial_inspection(bytes);
   inspected out{.id = target.entity,
                 .kind = std::string{kind.name},
                 .version = target.version,

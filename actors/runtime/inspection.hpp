@@ -17,11 +17,11 @@
 namespace resalehub {
 
 /// The body of an inspection request, encoded with `packed`.
-struct inspection {
+struct inspection_request {
   std::uint64_t after = 0;       ///< return the events after this version
   std::uint32_t events_max = 0;  ///< limit on the events to return; 0 returns none
 };
-BOOST_DESCRIBE_STRUCT(inspection, (), (after, events_max))
+BOOST_DESCRIBE_STRUCT(inspection_request, (), (after, events_max))
 
 inline constexpr std::uint32_t inspected_events_max = 1000;
 /// Limit on the total size of the events in one inspection response.
@@ -54,21 +54,22 @@ BOOST_DESCRIBE_STRUCT(inspected, (),
 // -- steps of an inspection -----------------------------------------------------------------------
 
 /// The part of the response that the entity actor returns. The entity host adds the timers with
-/// `with_timers`.
-struct inspected_parts {
+/// `add_timers_to_inspection`.
+struct partial_inspection {
   std::string shown;
   std::string state;
   std::vector<stored_timer> timers;
 };
-std::string encoded(const inspected_parts& parts);
-std::string with_timers(std::string_view parts, const std::vector<stored_timer>& timers);
+std::string encoded(const partial_inspection& parts);
+std::string add_timers_to_inspection(std::string_view parts,
+                                     const std::vector<stored_timer>& timers);
 
 struct inspection_target {
   keys::partition_number partition = 0;
   entity_id entity;
   std::uint64_t version = 0;
 };
-/// Builds the response from the encoded `inspected_parts`. Reads from the state store the events
+/// Builds the response from the encoded `partial_inspection`. Reads from the state store the events
 /// that the request asks for in its `body`.
 result<answer> inspect(const inspection_target& target, std::string_view parts,
                        std::string_view body, const host_ports& ports);

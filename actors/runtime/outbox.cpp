@@ -94,13 +94,13 @@ void outbox::start_ready_deliveries(delivery_queue& queue, steady_instant now) {
   }
 }
 
-/// Starts one attempt of a delivery. If it has a tag, entity_host::on_delivered passes the answer
-/// to the sender as its command `receive_answer`.
+/// Starts one attempt of a delivery. If it has a tag, entity_host::report_outcome_to_sender passes
+/// the answer to the sender as its command `receive_answer`.
 void outbox::start_attempt(const std::string& key, pending_delivery& entry, steady_instant now) {
   const auto ticket = next_ticket_++;
   auto& queue = queue_for(entry.effect);
   ++queue.in_flight;
-  in_flight_.emplace(ticket, delivery{key, &queue});
+  in_flight_.emplace(ticket, in_flight_delivery{key, &queue});
   const auto deadline = now + limits_.delivery_deadline;
   if (const auto* command = std::get_if<queued_send>(&entry.effect)) {
     auto request = make_delivery_request(key, *command);
@@ -118,7 +118,7 @@ void outbox::start_attempt(const std::string& key, pending_delivery& entry, stea
       call.key, call.request, deadline,
       [address = partition_, ticket](result<std::string> outcome) {
         if (auto partition = caf::actor_cast<caf::actor>(address))
-          caf::anon_send(partition, external_response{ticket, std::move(outcome)});
+          caf::anon_send(partition, external_call_result{ticket, std::move(outcome)});
       });
 }
 

@@ -22,7 +22,7 @@
 namespace resalehub {
 
 /// The result of a call to an external service, sent to the partition's actor.
-struct external_response {
+struct external_call_result {
   std::uint64_t ticket = 0;
   result<std::string> outcome;
 };
@@ -67,7 +67,7 @@ class outbox {
     std::deque<std::string> ready;  ///< keys of the deliveries that can start now
     std::size_t in_flight = 0;
   };
-  struct delivery {
+  struct in_flight_delivery {
     std::string key;
     delivery_queue* queue;
   };
@@ -88,11 +88,11 @@ class outbox {
   delivery_queue calls_;
   std::multimap<steady_instant, std::string> retries_;
   /// The deliveries that wait for a response, by the ticket of their request or call.
-  std::unordered_map<std::uint64_t, delivery> in_flight_;
+  std::unordered_map<std::uint64_t, in_flight_delivery> in_flight_;
   std::uint64_t next_ticket_ = 1;
 };
 
 }  // namespace resalehub
 
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::external_response)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::external_call_result)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(std::vector<resalehub::response_envelope>)

@@ -54,7 +54,7 @@ void request_table::respond(const waiter& to, result<answer> outcome) {
   responses_.add(to.sink, to.ticket, std::move(outcome));
 }
 
-void request_table::respond_to_all(pending_request& request, const result<answer>& outcome) {
+void request_table::respond_to_waiters(pending_request& request, const result<answer>& outcome) {
   for (const auto& one : request.waiters)
     respond(one, one.is_retry ? mark_as_replay(outcome) : outcome);
   request.waiters.clear();

@@ -70,7 +70,7 @@ class request_table {
   /// Responds to one waiting sender. The next call of `deliver_responses` sends the response.
   void respond(const waiter& to, result<answer> outcome);
   /// Responds to all waiters of a request, which stays in the table until `erase`.
-  void respond_to_all(pending_request& request, const result<answer>& outcome);
+  void respond_to_waiters(pending_request& request, const result<answer>& outcome);
   void erase(std::uint64_t number);
   /// Responds to all waiters and empties the table.
   void refuse_all(const problem& why);

@@ -13,7 +13,7 @@ std::uint64_t scan_queue::add(scan request, std::uint64_t committed_index) {
   return number;
 }
 
-void scan_queue::confirm(std::uint64_t number) {
+void scan_queue::mark_leadership_proved(std::uint64_t number) {
   if (auto found = scans_.find(number); found != scans_.end())
     found->second.leadership_confirmed = true;
 }
@@ -38,18 +38,18 @@ void scan_queue::read_rows_and_respond(const scan& request) const {
   if (request.deadline <= ports_.clock->steady_now())
     return request.sink->deliver_scan(
         {request.ticket, problem{code::deadline_exceeded, "the scan was not served in time"}});
-  const auto from = keys::row_key(partition_, request.index, request.from);
+  const auto from = keys::index_row_key(partition_, request.index, request.from);
   const auto to = request.to.empty()
-                      ? keys::prefix_end_key(keys::row_key(partition_, request.index, ""))
-                      : keys::row_key(partition_, request.index, request.to);
+                      ? keys::prefix_end_key(keys::index_row_key(partition_, request.index, ""))
+                      : keys::index_row_key(partition_, request.index, request.to);
   const auto direction =
       request.descending ? state_store::scan_order::descending : state_store::scan_order::ascending;
   std::vector<listed_row> rows;
-  ports_.store->scan(
-      {family::rows, from, to, direction}, [&](std::string_view key, std::string_view value) {
-        rows.push_back({partition_, std::string(keys::key_in_index(key)), std::string(value)});
-        return rows.size() < request.limit;
-      });
+  ports_.store->scan({family::rows, from, to, direction}, [&](std::string_view key,
+                                                              std::string_view value) {
+    rows.push_back({partition_, std::string(keys::key_after_index_name(key)), std::string(value)});
+    return rows.size() < request.limit;
+  });
   request.sink->deliver_scan({request.ticket, std::move(rows)});
 }
 

@@ -16,11 +16,11 @@ class scan_queue {
       : partition_(partition), ports_(ports) {}
 
   /// Adds a scan that waits until the log is applied up to `committed_index`. Returns the number to
-  /// pass to `confirm`.
+  /// pass to `mark_leadership_proved`.
   std::uint64_t add(scan request, std::uint64_t committed_index);
   /// Records that Raft has confirmed this node's leadership for the scan with this number. Ignores
   /// numbers that belong to no scan.
-  void confirm(std::uint64_t number);
+  void mark_leadership_proved(std::uint64_t number);
   /// Reads the rows of all scans that need not wait any longer, and responds to them.
   void serve_ready_scans(std::uint64_t applied_index);
   void refuse_all(const problem& why);

@@ -15,7 +15,7 @@ T decode_stored_row(std::string_view bytes) {
 
 }  // namespace
 
-std::string encoded(const stored_record& value) { return packed(value); }
+std::string encoded(const stored_entity_record& value) { return packed(value); }
 std::string encoded(const stored_commit& value) { return packed(value); }
 std::string encoded(const idempotency_record& value) { return packed(value); }
 std::string encoded(const queued_effect& value) { return packed(value); }
@@ -23,8 +23,8 @@ std::string encoded(const receive_answer& value) {
   return packed(std::variant<receive_answer>{value});
 }
 
-stored_record decode_record(std::string_view bytes) {
-  return decode_stored_row<stored_record>(bytes);
+stored_entity_record decode_entity_record(std::string_view bytes) {
+  return decode_stored_row<stored_entity_record>(bytes);
 }
 stored_commit decode_commit(std::string_view bytes) {
   return decode_stored_row<stored_commit>(bytes);

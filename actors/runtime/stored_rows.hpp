@@ -21,7 +21,7 @@ struct stored_timer {
 
 /// family::records: a snapshot of an entity after event `version`. Loading an entity applies the
 /// later events to it.
-struct stored_record {
+struct stored_entity_record {
   std::uint64_t version = 0;
   std::string state;
   std::vector<stored_timer> timers;
@@ -67,20 +67,20 @@ struct outgoing_delivery {
 };
 
 BOOST_DESCRIBE_STRUCT(stored_timer, (), (name, due))
-BOOST_DESCRIBE_STRUCT(stored_record, (), (version, state, timers))
+BOOST_DESCRIBE_STRUCT(stored_entity_record, (), (version, state, timers))
 BOOST_DESCRIBE_STRUCT(stored_commit, (), (at, by, events, armed, disarmed))
 BOOST_DESCRIBE_STRUCT(idempotency_record, (), (to, fingerprint, given, refused, row))
 BOOST_DESCRIBE_STRUCT(queued_send, (), (to, command, tag))
 BOOST_DESCRIBE_STRUCT(queued_call, (), (port, key, request, tag))
 
-std::string encoded(const stored_record& value);
+std::string encoded(const stored_entity_record& value);
 std::string encoded(const stored_commit& value);
 std::string encoded(const idempotency_record& value);
 std::string encoded(const queued_effect& value);
 /// Encodes the command in the form that the `command` variant of every entity can decode.
 std::string encoded(const receive_answer& value);
 
-stored_record decode_record(std::string_view bytes);
+stored_entity_record decode_entity_record(std::string_view bytes);
 stored_commit decode_commit(std::string_view bytes);
 idempotency_record decode_idempotency_record(std::string_view bytes);
 queued_effect decode_queued_effect(std::string_view bytes);

@@ -67,7 +67,7 @@ bool is_valid_quantity(std::int64_t quantity) {
   return quantity >= 1 && quantity <= line_quantity_max;
 }
 
-problem line_quantity_exceeded() {
+problem line_quantity_limit_problem() {
   return problem{code::limit_exceeded, "the quantity of a line is limited"}.with("max",
                                                                                  line_quantity_max);
 }
@@ -85,7 +85,7 @@ std::string to_view_json(const contents& cart, std::vector<line_problem> problem
 
 /// Returns the decision for `add_item`: the event, and as reply the cart at the prices quoted in
 /// the command. A line that was added since the gateway read the quotes is shown as it is.
-decision_result add_line(const state& s, const add_item& c, event added) {
+decision_result make_add_item_decision(const state& s, const add_item& c, event added) {
   state after = s;
   cart::apply(after, added);
   std::vector<line_problem> problems;
@@ -104,7 +104,7 @@ decision_result add_line(const state& s, const add_item& c, event added) {
 
 decision_result handle(const state& s, const open& c, const context& ctx) {
   if (s.phase != phase::absent) return decision<event>{};
-  if (!user_id::matches(ctx.caller)) return entity_not_found();
+  if (!user_id::has_same_kind(ctx.caller)) return entity_not_found();
   if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
   return decision<event>{.events = {opened{.id = cart_id{ctx.self}, .owner = user_id{ctx.caller}}},
                          .reply = {.created = true}};
@@ -117,7 +117,7 @@ decision_result handle(const state& s, const add_item& c, const context&) {
     return problem{code::forbidden, "sellers cannot buy their own listings"};
   if (quote.sale_status == listing::sale_status::off_sale) return entity_not_found();
   if (quote.sale_status == listing::sale_status::sold_out) return not_enough_stock(0);
-  if (!is_valid_quantity(c.quantity)) return line_quantity_exceeded();
+  if (!is_valid_quantity(c.quantity)) return line_quantity_limit_problem();
   const auto* present = find_line_of_listing(s, quote.listing_id);
   const auto currency = currency_of_other_lines(s, present);
   if (currency && *currency != quote.unit_price.currency)
@@ -128,19 +128,19 @@ decision_result handle(const state& s, const add_item& c, const context&) {
                                 .title = quote.title,
                                 .quantity = c.quantity + (present ? present->item.quantity : 0),
                                 .unit_price = quote.unit_price}};
-  if (!is_valid_quantity(line.item.quantity)) return line_quantity_exceeded();
-  if (present) return add_line(s, c, item_repriced{line});
+  if (!is_valid_quantity(line.item.quantity)) return line_quantity_limit_problem();
+  if (present) return make_add_item_decision(s, c, item_repriced{line});
   if (s.lines.size() >= sale_lines_max)
     return problem{code::limit_exceeded, "the cart has the maximum number of lines"}.with(
         "max", std::int64_t{sale_lines_max});
-  return add_line(s, c, item_added{line});
+  return make_add_item_decision(s, c, item_added{line});
 }
 
 decision_result handle(const state& s, const set_quantity& c, const context&) {
   if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
   const auto* line = find_line(s, c.line);
   if (!line) return entity_not_found();
-  if (!is_valid_quantity(c.quantity)) return line_quantity_exceeded();
+  if (!is_valid_quantity(c.quantity)) return line_quantity_limit_problem();
   if (line->item.quantity == c.quantity) return decision<event>{};
   return decision<event>{.events = {quantity_set{.line = c.line, .quantity = c.quantity}}};
 }
@@ -217,7 +217,7 @@ inline constexpr bool is_checkout_command =
 template <class Command>
 bool may_send_cart_command(const state& s, const entity_id& caller) {
   if (s.phase == phase::absent) return std::is_same_v<Command, open>;
-  return is_checkout_command<Command> ? checkout_id::matches(caller) : caller == s.owner;
+  return is_checkout_command<Command> ? checkout_id::has_same_kind(caller) : caller == s.owner;
 }
 
 /// Returns whether the owner sees this event in the cart.
@@ -349,8 +349,8 @@ std::string to_view_json(const contents& cart, std::vector<line_problem> problem
 
 std::string view_json(const state& s, const entity_id&) { return to_view_json(contents_of(s), {}); }
 
-std::string show_at_current_prices(contents cart,
-                                   const std::vector<std::optional<listing::quote>>& quotes) {
+std::string view_json_at_current_prices(contents cart,
+                                        const std::vector<std::optional<listing::quote>>& quotes) {
   check(quotes.size() == cart.lines.size(), "every line has a quote");
   std::vector<line_problem> problems;
   for (std::size_t i = 0; i < quotes.size() && cart.phase == phase::open; ++i)

@@ -2,7 +2,8 @@
 /// A cart contains what a buyer intends to buy. A line keeps the price and title of the listing
 /// when it was added; a cart reserves no stock. The owner changes the lines; a checkout claims the
 /// cart while it is being paid and removes what was bought. The gateway shows a cart at current
-/// prices: it reads the contents and a quote of each listing, and calls `show_at_current_prices`.
+/// prices: it reads the contents and a quote of each listing, and calls
+/// `view_json_at_current_prices`.
 
 #include <optional>
 #include <string>
@@ -232,7 +233,7 @@ RESALEHUB_DESCRIBE(view, id, status, lines, problems, totals, version, allowed_a
 /// purchase: price_changed (meta: old, new), currency_mismatch, insufficient_stock (meta:
 /// available), gone, or invalid_transition if the listing is not on sale. A line with another
 /// problem than price_changed does not count in the totals.
-std::string show_at_current_prices(contents cart,
-                                   const std::vector<std::optional<listing::quote>>& quotes);
+std::string view_json_at_current_prices(contents cart,
+                                        const std::vector<std::optional<listing::quote>>& quotes);
 
 }  // namespace resalehub::cart

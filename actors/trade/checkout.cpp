@@ -28,7 +28,7 @@ namespace {
 
 using decision_result = result<decision<event>>;
 
-std::optional<problem> refusal_of_line(const wanted_line& line, const user_id& buyer) {
+std::optional<problem> check_wanted_line(const wanted_line& line, const user_id& buyer) {
   const auto& quote = line.listing;
   if (quote.seller_id == buyer)
     return problem{code::forbidden, "sellers cannot buy their own listings"};
@@ -40,15 +40,15 @@ std::optional<problem> refusal_of_line(const wanted_line& line, const user_id& b
   return std::nullopt;
 }
 
-std::optional<problem> refusal_of_lines(const std::vector<wanted_line>& lines,
-                                        const user_id& buyer) {
+std::optional<problem> check_wanted_lines(const std::vector<wanted_line>& lines,
+                                          const user_id& buyer) {
   if (lines.empty()) return invalid_field("/cart_id", code::validation_failed, "the cart is empty");
   if (lines.size() > sale_lines_max)
     return problem{code::limit_exceeded, "a checkout cannot have this many lines"};
   std::set<listing_id> seen;
   for (const auto& line : lines) {
     const auto& id = line.listing.listing_id;
-    if (auto refused = refusal_of_line(line, buyer))
+    if (auto refused = check_wanted_line(line, buyer))
       return std::move(*refused).with("listing_id", to_text(id));
     if (!seen.insert(id).second)
       return problem{code::validation_failed, "two lines have the same listing"};
@@ -77,9 +77,9 @@ decision_result handle(const state& s, const start& c, const context& ctx) {
       return decision<event>{};
     return problem{code::already_exists, "a checkout with this id exists already"};
   }
-  if (!user_id::matches(ctx.caller)) return entity_not_found();
+  if (!user_id::has_same_kind(ctx.caller)) return entity_not_found();
   const user_id buyer{ctx.caller};
-  if (auto refused = refusal_of_lines(c.lines, buyer)) return *refused;
+  if (auto refused = check_wanted_lines(c.lines, buyer)) return *refused;
   auto lines = sale_lines_of(c.lines);
   const auto total = sum_line_totals(lines);
   if (!total) return problem{code::out_of_range, "the total is out of range"};
@@ -115,7 +115,7 @@ bool is_request_in_progress(const state& s, const request_id& request) {
 
 /// Returns a problem if the checkout is completed or expired, so that the buyer cannot change it. A
 /// reservation has expired even if its timer is late.
-std::optional<problem> refusal_if_ended(const state& s, const context& ctx) {
+std::optional<problem> check_not_ended(const state& s, const context& ctx) {
   if (s.phase == phase::completed) return checkout_completed_problem();
   const bool is_due = s.phase == phase::reserved && ctx.now >= *s.expires_at;
   const bool is_expiring = (s.phase == phase::voiding || s.phase == phase::releasing) &&
@@ -126,18 +126,18 @@ std::optional<problem> refusal_if_ended(const state& s, const context& ctx) {
 
 decision_result handle(const state& s, const reserve& c, const context& ctx) {
   if (is_request_in_progress(s, ctx.request)) return decision<event>{.reply = reply_later};
-  if (auto refused = refusal_if_ended(s, ctx)) return *refused;
+  if (auto refused = check_not_ended(s, ctx)) return *refused;
   if (s.phase == phase::reserved) return decision<event>{};
   if (auto to = table.next(s.phase, c, role::buyer); !to) return to.problem();
   saga d{s, ctx};
   d.reserve({.request = ctx.request, .by = ctx.caller}, c.reservation_ms, {});
-  d.reply(reply_later);
+  d.set_reply(reply_later);
   return std::move(d).take_decision();
 }
 
 decision_result handle(const state& s, const complete& c, const context& ctx) {
   if (is_request_in_progress(s, ctx.request)) return decision<event>{.reply = reply_later};
-  if (auto refused = refusal_if_ended(s, ctx)) return *refused;
+  if (auto refused = check_not_ended(s, ctx)) return *refused;
   if (!c.payment_method && s.purchase.total.amount > 0)
     return invalid_field("/payment_method", code::validation_failed, "is required");
   const auto method = c.payment_method.value_or("");
@@ -148,7 +148,7 @@ decision_result handle(const state& s, const complete& c, const context& ctx) {
   const deferred_request asked{.request = ctx.request, .by = ctx.caller};
   if (s.phase == phase::reserved) d.pay(asked, method);
   else d.reserve(asked, c.reservation_ms, method);
-  d.reply(reply_later);
+  d.set_reply(reply_later);
   return std::move(d).take_decision();
 }
 
@@ -164,7 +164,7 @@ decision_result handle(const state& s, const cancel& c, const context& ctx) {
     return problem{code::idempotency_in_progress, "this checkout is being cancelled"};
   saga d{s, ctx};
   d.cancel({.request = ctx.request, .by = ctx.caller});
-  d.reply(reply_later);
+  d.set_reply(reply_later);
   return std::move(d).take_decision();
 }
 
@@ -186,7 +186,7 @@ template <class Command>
 requires requires(saga d, const Command& c) { d.handle(c); }
 decision_result handle(const state& s, const Command& c, const context& ctx) {
   saga d{s, ctx};
-  d.reply(empty_reply());
+  d.set_reply(empty_reply());
   d.handle(c);
   return std::move(d).take_decision();
 }
@@ -199,11 +199,11 @@ inline constexpr bool is_buyer_command =
 template <class Command>
 bool may_send_checkout_command(const state& s, const Command& c, const entity_id& caller) {
   if constexpr (std::is_same_v<Command, give_way>)
-    return checkout_id::matches(caller) && c.buyer == s.purchase.buyer;
+    return checkout_id::has_same_kind(caller) && c.buyer == s.purchase.buyer;
   else if constexpr (is_buyer_command<Command>) return caller == s.purchase.buyer;
   // Answers and timer commands come from entities and the runtime, so refuse them if a user sends
   // them.
-  else return !user_id::matches(caller);
+  else return !user_id::has_same_kind(caller);
 }
 
 }  // namespace
@@ -252,26 +252,26 @@ void apply_event(state& s, const reserving_started& e) {
   ++s.last_hold;
   for (const auto& line : s.purchase.lines) {
     s.holds[line.number] = s.last_hold;
-    s.pending_steps.insert(s.step_of_line(step_kind::hold, line.number));
+    s.pending_steps.insert(s.make_step_for_line(step_kind::hold, line.number));
   }
 }
 void apply_event(state& s, const line_held& e) {
   s.held_lines.insert(e.line);
-  s.pending_steps.erase(s.step_of_line(step_kind::hold, e.line));
+  s.pending_steps.erase(s.make_step_for_line(step_kind::hold, e.line));
 }
 void apply_event(state& s, const line_refused& e) {
   if (!s.refusal) s.refusal = e.why;
-  s.pending_steps.erase(s.step_of_line(step_kind::hold, e.line));
+  s.pending_steps.erase(s.make_step_for_line(step_kind::hold, e.line));
 }
 void apply_event(state& s, const take_over_started& e) {
   s.taken_over[e.line] = e.other;
-  s.pending_steps.erase(s.step_of_line(step_kind::hold, e.line));
-  s.pending_steps.insert(s.step_of_line(step_kind::take_over, e.line));
+  s.pending_steps.erase(s.make_step_for_line(step_kind::hold, e.line));
+  s.pending_steps.insert(s.make_step_for_line(step_kind::take_over, e.line));
 }
 void apply_event(state& s, const take_over_finished& e) {
-  s.pending_steps.erase(s.step_of_line(step_kind::take_over, e.line));
+  s.pending_steps.erase(s.make_step_for_line(step_kind::take_over, e.line));
   s.holds[e.line] = ++s.last_hold;
-  s.pending_steps.insert(s.step_of_line(step_kind::hold, e.line));
+  s.pending_steps.insert(s.make_step_for_line(step_kind::hold, e.line));
 }
 void apply_event(state& s, const reserved&) {
   s.phase = phase::reserved;
@@ -316,11 +316,11 @@ void apply_event(state& s, const releasing_started& e) {
   s.release_target = e.release_target;
   s.pending_steps.clear();
   for (const auto line : s.held_lines)
-    s.pending_steps.insert(s.step_of_line(step_kind::release, line));
+    s.pending_steps.insert(s.make_step_for_line(step_kind::release, line));
 }
 void apply_event(state& s, const line_released& e) {
   s.held_lines.erase(e.line);
-  s.pending_steps.erase(s.step_of_line(step_kind::release, e.line));
+  s.pending_steps.erase(s.make_step_for_line(step_kind::release, e.line));
 }
 void apply_event(state& s, const reopened&) {
   enter_idle_phase(s, phase::open);

@@ -146,7 +146,7 @@ struct state {
   std::uint64_t version = 0;
 
   /// Returns the step that concerns the latest `hold` of this line.
-  step step_of_line(step_kind kind, std::uint32_t line) const {
+  step make_step_for_line(step_kind kind, std::uint32_t line) const {
     return {.kind = kind, .attempt = holds.at(line), .number = line};
   }
 };

@@ -262,8 +262,8 @@ bool saga::take_over_buyers_other_reservation(const step& refused, const problem
   const auto asked = current_.taken_over.find(refused.number);
   if (!other || (asked != current_.taken_over.end() && asked->second == *other)) return false;
   add_event(take_over_started{.line = refused.number, .other = *other});
-  add_effect(
-      make_step_effect(current_, current_.step_of_line(step_kind::take_over, refused.number)));
+  add_effect(make_step_effect(current_,
+                              current_.make_step_for_line(step_kind::take_over, refused.number)));
   return true;
 }
 
@@ -271,7 +271,7 @@ bool saga::take_over_buyers_other_reservation(const step& refused, const problem
 /// refuses again.
 void saga::on_take_over_answer(const step& done) {
   add_event(take_over_finished{done.number});
-  add_effect(make_step_effect(current_, current_.step_of_line(step_kind::hold, done.number)));
+  add_effect(make_step_effect(current_, current_.make_step_for_line(step_kind::hold, done.number)));
 }
 
 void saga::on_claim_cart_answer(const receive_answer& c) {

@@ -71,7 +71,7 @@ class saga {
 
   // -- for the buyer's commands ---
   void add_event(event e);
-  void reply(resalehub::reply what) { decision_.reply = std::move(what); }
+  void set_reply(resalehub::reply what) { decision_.reply = std::move(what); }
 
   /// Reserves the stock of all lines. If there is a `payment_method`, the payment follows.
   void reserve(const deferred_request& asked, milliseconds reservation_ms,

@@ -22,7 +22,7 @@ constexpr auto table = make_state_machine<phase>({
 }  // namespace
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  if (!checkout_id::matches(ctx.caller)) return entity_not_found();
+  if (!checkout_id::has_same_kind(ctx.caller)) return entity_not_found();
   const auto& wanted = std::get<place>(c);
   const checkout_id checkout{ctx.caller};
   if (s.phase != phase::absent) {
@@ -71,7 +71,7 @@ std::string view_json(const state& s, const entity_id& viewer) {
                       .allowed_actions = table.allowed_actions(s.phase, viewer_role)});
 }
 
-std::string push_json(const state& s) {
+std::string push_body_json(const state& s) {
   return to_json(order_updated{.order_id = s.id, .status = s.phase});
 }
 

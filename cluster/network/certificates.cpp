@@ -97,7 +97,7 @@ void add_common_name(X509_NAME* name, const std::string& text) {
 }
 
 /// Makes a certificate without extensions and signature.
-certificate_pointer make_unsigned_certificate(EVP_PKEY* key, const validity& valid,
+certificate_pointer make_unsigned_certificate(EVP_PKEY* key, const validity_period& valid,
                                               entropy_port& entropy) {
   certificate_pointer out(X509_new());
   check(out != nullptr && X509_set_version(out.get(), X509_VERSION_3) == 1,
@@ -158,7 +158,7 @@ bool is_node_name(std::string_view name) {
   });
 }
 
-result<certificate_files> make_authority(const std::string& directory, const validity& valid,
+result<certificate_files> make_authority(const std::string& directory, const validity_period& valid,
                                          entropy_port& entropy) {
   std::error_code error;
   if (std::filesystem::create_directories(directory, error); error)
@@ -182,7 +182,8 @@ result<certificate_files> make_authority(const std::string& directory, const val
 }
 
 result<certificate_files> make_node_certificate(const std::string& directory,
-                                                const std::string& name, const validity& valid,
+                                                const std::string& name,
+                                                const validity_period& valid,
                                                 entropy_port& entropy) {
   if (!is_node_name(name))
     return problem_for_operator(

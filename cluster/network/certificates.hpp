@@ -15,7 +15,7 @@ struct x509_st;
 
 namespace resalehub {
 
-struct validity {
+struct validity_period {
   instant from;
   std::int64_t days;
 };
@@ -34,13 +34,14 @@ bool is_node_name(std::string_view name);
 
 /// Writes DIRECTORY/ca.pem and DIRECTORY/ca.key. Fails, with a sentence for the operator, if one of
 /// them exists already.
-result<certificate_files> make_authority(const std::string& directory, const validity& valid,
+result<certificate_files> make_authority(const std::string& directory, const validity_period& valid,
                                          entropy_port& entropy);
 
 /// Writes DIRECTORY/NAME.pem and DIRECTORY/NAME.key, signed by the authority in that directory.
 /// Fails like `make_authority`, and if there is no authority.
 result<certificate_files> make_node_certificate(const std::string& directory,
-                                                const std::string& name, const validity& valid,
+                                                const std::string& name,
+                                                const validity_period& valid,
                                                 entropy_port& entropy);
 
 /// Returns the node name in a certificate; empty if it contains none or several.

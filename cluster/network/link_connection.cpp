@@ -117,7 +117,7 @@ link_task<link_fault> link_connection::connect(std::string address) {
   co_return fault;
 }
 
-link_task<link_fault> link_connection::accept() {
+link_task<link_fault> link_connection::start_tls_as_server() {
   return start_tls(asio::ssl::stream_base::server);
 }
 
@@ -144,7 +144,7 @@ link_fault link_connection::configure_socket() {
   return tls_ || is_loopback ? link_fault::none : link_fault::not_loopback;
 }
 
-std::optional<std::string> link_connection::certificate_name() const {
+std::optional<std::string> link_connection::peer_certificate_name() const {
   if (!tls_) return std::nullopt;
   auto* session = const_cast<link_connection*>(this)->tls_->native_handle();
   const auto* certificate = SSL_get0_peer_certificate(session);

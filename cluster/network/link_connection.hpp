@@ -38,9 +38,9 @@ class link_connection : public std::enable_shared_from_this<link_connection> {
   /// Connects to host:port and makes the TLS handshake as the client.
   link_task<link_fault> connect(std::string address);
   /// Makes the TLS handshake as the server.
-  link_task<link_fault> accept();
+  link_task<link_fault> start_tls_as_server();
   /// Returns the node name in the peer's certificate, after the TLS handshake; nothing without TLS.
-  std::optional<std::string> certificate_name() const;
+  std::optional<std::string> peer_certificate_name() const;
 
   // -- receiving ---
   void set_frame_bytes_max(std::size_t bytes_max) { incoming_.set_payload_bytes_max(bytes_max); }
@@ -76,7 +76,7 @@ class link_connection : public std::enable_shared_from_this<link_connection> {
     return close_reason_ == link_fault::none ? found : close_reason_;
   }
 
-  const std::string& address() const { return address_; }
+  const std::string& remote_address() const { return address_; }
   bool is_incoming() const { return is_incoming_; }
 
   link_hello hello;  ///< the peer's hello message, once received

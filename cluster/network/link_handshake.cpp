@@ -9,7 +9,7 @@
 namespace resalehub {
 namespace {
 
-problem link_file_problem(const std::string& path, const std::string& reason) {
+problem unusable_tls_file_problem(const std::string& path, const std::string& reason) {
   return {code::internal, "The file " + path + " cannot be used: " + reason + "."};
 }
 
@@ -54,11 +54,12 @@ link_fault check_peer_against_roster(const link_hello& hello, const hello_expect
 reloadable_tls_context make_link_tls_context(tls_files files, const std::string& name) {
   auto configure = [files, name](SSL_CTX* context) -> result<done> {
     if (files.authority.empty())
-      return link_file_problem("links.authority", "no path is configured");
+      return unusable_tls_file_problem("links.authority", "no path is configured");
     const auto certified = node_name_in_certificate(SSL_CTX_get0_certificate(context));
     if (certified != name)
-      return link_file_problem(files.certificate, "it is for the node '" + certified +
-                                                      "', but this node's name is '" + name + "'");
+      return unusable_tls_file_problem(
+          files.certificate,
+          "it is for the node '" + certified + "', but this node's name is '" + name + "'");
     SSL_CTX_set_min_proto_version(context, TLS1_3_VERSION);
     SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_OFF);
     SSL_CTX_set_num_tickets(context, 0);
@@ -78,7 +79,7 @@ link_hello make_hello(const link_identity& ours, link_fault refusal) {
           .refused = refusal == link_fault::none ? std::string{} : refusal_text_for(refusal)};
 }
 
-link_fault check_dialer_hello(const link_hello& hello, const hello_expectation& expected) {
+link_fault check_client_hello(const link_hello& hello, const hello_expectation& expected) {
   if (const auto fault = check_version_and_name(hello, expected); fault != link_fault::none)
     return fault;
   if (is_other_cluster(hello, expected.ours)) return link_fault::other_cluster;
@@ -88,7 +89,7 @@ link_fault check_dialer_hello(const link_hello& hello, const hello_expectation& 
   return hello.node > expected.ours.node ? link_fault::none : link_fault::wrong_direction;
 }
 
-link_fault check_dialed_hello(const link_hello& hello, const hello_expectation& expected) {
+link_fault check_server_hello(const link_hello& hello, const hello_expectation& expected) {
   if (is_other_cluster(hello, expected.ours)) return link_fault::other_cluster;
   if (!hello.refused.empty()) return link_fault::refused_by_peer;
   if (const auto fault = check_version_and_name(hello, expected); fault != link_fault::none)

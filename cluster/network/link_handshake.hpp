@@ -58,9 +58,9 @@ struct hello_expectation {
 };
 /// Checks the hello of a node that dialed this one. A dialer with node number 0 may only send a
 /// join request.
-link_fault check_dialer_hello(const link_hello& hello, const hello_expectation& expected);
+link_fault check_client_hello(const link_hello& hello, const hello_expectation& expected);
 /// Checks the hello of a node that this one dialed. `known` is null if this node dialed to join the
 /// other node's cluster.
-link_fault check_dialed_hello(const link_hello& hello, const hello_expectation& expected);
+link_fault check_server_hello(const link_hello& hello, const hello_expectation& expected);
 
 }  // namespace resalehub

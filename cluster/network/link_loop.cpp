@@ -59,7 +59,7 @@ void link_loop::start(link_listener& listener) {
   listener_ = &listener;
   post([this] {
     timeouts_checked_us_ = now_us();
-    start_timer();
+    schedule_timeout_check();
   });
   thread_ = std::thread([this] {
     name_thread("links");
@@ -97,7 +97,7 @@ link_queue& link_loop::send_queue_of(node_number node) {
   const std::unique_lock lock(queues_mutex_);
   auto wake = [this, node] {
     post([this, node] {
-      if (auto* to = find(node); to != nullptr && to->established)
+      if (auto* to = find_peer_link(node); to != nullptr && to->established)
         to->established->send_queued_messages();
     });
   };
@@ -105,7 +105,7 @@ link_queue& link_loop::send_queue_of(node_number node) {
   return queues_.try_emplace(node, limits, std::move(wake)).first->second;
 }
 
-link_loop::peer_link* link_loop::find(node_number node) {
+link_loop::peer_link* link_loop::find_peer_link(node_number node) {
   const auto found = peers_.find(node);
   return found == peers_.end() ? nullptr : &found->second;
 }
@@ -153,7 +153,7 @@ hello_expectation link_loop::hello_expectation_for(const link_connection& from) 
   const auto found = peers_.find(from.hello.node);
   const bool is_known = found != peers_.end();
   return {.ours = identity_,
-          .certificate_name = from.certificate_name(),
+          .certificate_name = from.peer_certificate_name(),
           .known = is_known ? &found->second.who : nullptr,
           .last_incarnation = is_known ? found->second.last_incarnation : 0};
 }
@@ -168,16 +168,17 @@ void link_loop::close_pending_connection(const connection& pending, link_fault r
   if (reason == link_fault::none) return;
   metrics_.count_fault(reason);
   const bool is_usual = reason == link_fault::unreachable || reason == link_fault::connection_lost;
-  log_event(
-      is_usual ? log_level::debug : log_level::warning, "link_refused",
-      {{"why", name_of(reason)}, {"address", pending->address()}, {"name", pending->hello.name}});
+  log_event(is_usual ? log_level::debug : log_level::warning, "link_refused",
+            {{"why", name_of(reason)},
+             {"address", pending->remote_address()},
+             {"name", pending->hello.name}});
 }
 
 /// Makes `pending` the connection to its peer. Returns false if the peer was removed or has
 /// connected from a later process during the handshake.
 bool link_loop::establish_connection(const connection& pending) {
   const auto& hello = pending->hello;
-  auto* to = find(hello.node);
+  auto* to = find_peer_link(hello.node);
   if (to == nullptr || to->who.name != hello.name || hello.incarnation < to->last_incarnation ||
       pending->is_closed())
     return false;
@@ -221,7 +222,7 @@ link_task<void> link_loop::receive_messages(connection from) {
     }
     fault = co_await from->receive();
   }
-  auto* to = find(node);
+  auto* to = find_peer_link(node);
   if (to != nullptr && to->established == from) disconnect(*to, fault);
 }
 
@@ -261,10 +262,10 @@ link_task<void> link_loop::serve_incoming(connection from) {
 
 /// Makes the TLS handshake, checks the dialer's hello, and answers with this node's hello.
 link_task<link_fault> link_loop::handshake_as_server(connection from) {
-  auto fault = co_await from->accept();
+  auto fault = co_await from->start_tls_as_server();
   if (fault == link_fault::none) fault = co_await read_hello(from);
   if (fault != link_fault::none) co_return fault;
-  fault = check_dialer_hello(from->hello, hello_expectation_for(*from));
+  fault = check_client_hello(from->hello, hello_expectation_for(*from));
   const auto reply = frame_of(packed(make_hello(identity_, fault)));
   auto written = co_await from->write(reply);
   co_return fault == link_fault::none ? written : fault;
@@ -319,7 +320,7 @@ link_task<void> link_loop::dial(peer who) {
   auto fault = co_await made->connect(who.address);
   if (fault == link_fault::none) fault = co_await exchange_hellos_as_client(made, &who);
   // Look the peer up again: the list of peers may have changed while this coroutine connected.
-  auto* to = find(who.node);
+  auto* to = find_peer_link(who.node);
   if (to != nullptr) to->is_dialing = false;
   if (fault == link_fault::none && establish_connection(made)) {
     co_await receive_messages(made);
@@ -347,10 +348,10 @@ link_task<link_fault> link_loop::exchange_hellos_as_client(connection to, const 
   if (fault != link_fault::none) co_return fault;
   if (!to->hello.refused.empty())
     log_event(log_level::warning, "link_refused_by_peer",
-              {{"address", to->address()}, {"detail", to->hello.refused}});
+              {{"address", to->remote_address()}, {"detail", to->hello.refused}});
   auto expectation = hello_expectation_for(*to);
   expectation.known = expected;
-  co_return check_dialed_hello(to->hello, expectation);
+  co_return check_server_hello(to->hello, expectation);
 }
 
 link_task<void> link_loop::request_join(std::vector<std::string> addresses, std::string request,
@@ -400,13 +401,13 @@ link_task<result<std::string>> link_loop::request_join_from(std::string address,
 
 // -- timers ---------------------------------------------------------------------------------------
 
-void link_loop::start_timer() {
+void link_loop::schedule_timeout_check() {
   const auto interval_ms = std::clamp<std::int64_t>(options_.heartbeat_ms / 4, 5, 50);
   timer_.expires_after(std::chrono::milliseconds{interval_ms});
   timer_.async_wait([this](error_code error) {
     if (error) return;
     check_timeouts();
-    start_timer();
+    schedule_timeout_check();
   });
 }
 
@@ -419,7 +420,7 @@ void link_loop::check_timeouts() {
     if (now >= one->deadline_us) one->close(link_fault::handshake_timeout);
   for (auto& [node, one] : peers_) {
     if (one.established && pause_us > 0) one.established->discount_process_suspension(pause_us);
-    keep_connected(one, now);
+    maintain_peer_link(one, now);
   }
   if (now < files_check_at_us_) return;
   files_check_at_us_ = now + options_.files_check_ms * 1000;
@@ -428,7 +429,7 @@ void link_loop::check_timeouts() {
   outcomes.fetch_add(1, std::memory_order_relaxed);
 }
 
-void link_loop::keep_connected(peer_link& one, std::int64_t now) {
+void link_loop::maintain_peer_link(peer_link& one, std::int64_t now) {
   if (!one.established) {
     if (identity_.node < one.who.node || one.is_dialing || now < one.dial_at_us) return;
     one.is_dialing = true;

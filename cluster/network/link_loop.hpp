@@ -82,13 +82,13 @@ class link_loop : public std::enable_shared_from_this<link_loop> {
   bool establish_connection(const connection& pending);
   void disconnect(peer_link& from, link_fault reason);
   link_task<void> receive_messages(connection from);
-  peer_link* find(node_number node);
+  peer_link* find_peer_link(node_number node);
   link_queue& send_queue_of(node_number node);
 
   // -- timers ---
-  void start_timer();
+  void schedule_timeout_check();
   void check_timeouts();
-  void keep_connected(peer_link& one, std::int64_t now);
+  void maintain_peer_link(peer_link& one, std::int64_t now);
   std::int64_t now_us() const { return ports_.clock.monotonic_us(); }
 
   /// The I/O context is declared first, so that it and its coroutines are destroyed last.

@@ -26,7 +26,7 @@ problem tls_file_problem(const std::string& path) {
 /// terminal.
 int refuse_password_prompt(char*, int, int, void*) { return 0; }
 
-void log_expiry(const std::string& path, const X509* certificate) {
+void log_days_until_expiry(const std::string& path, const X509* certificate) {
   int days = 0, seconds = 0;
   if (ASN1_TIME_diff(&days, &seconds, nullptr, X509_get0_notAfter(certificate)) != 1) return;
   const auto level = days < days_left_min ? log_level::warning : log_level::info;
@@ -41,7 +41,7 @@ void reloadable_tls_context::deleter::operator()(ssl_ctx_st* context) const {
 
 result<done> reloadable_tls_context::load() {
   if (files_.empty()) return done{};
-  loaded_times_ = modification_times();
+  loaded_times_ = file_times_and_sizes();
   ERR_clear_error();
   std::unique_ptr<ssl_ctx_st, deleter> fresh(SSL_CTX_new(TLS_method()));
   check(fresh != nullptr, "OpenSSL creates a context");
@@ -58,7 +58,7 @@ result<done> reloadable_tls_context::load() {
     SSL_CTX_set_verify(raw, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, nullptr);
   }
   if (auto configured = configure_(raw); !configured) return configured;
-  log_expiry(files_.certificate, SSL_CTX_get0_certificate(raw));
+  log_days_until_expiry(files_.certificate, SSL_CTX_get0_certificate(raw));
   context_ = std::move(fresh);
   return done{};
 }
@@ -71,12 +71,12 @@ bool reloadable_tls_context::reload() {
 }
 
 bool reloadable_tls_context::files_changed() const {
-  return !files_.empty() && modification_times() != loaded_times_;
+  return !files_.empty() && file_times_and_sizes() != loaded_times_;
 }
 
 /// Returns the modification times and sizes of all files as one text. The sizes are included
 /// because two changes may have the same time.
-std::string reloadable_tls_context::modification_times() const {
+std::string reloadable_tls_context::file_times_and_sizes() const {
   std::string out;
   for (const auto& path : {files_.certificate, files_.key, files_.authority}) {
     std::error_code error;  // errors are ignored: a missing file has a fixed time and size

@@ -48,12 +48,12 @@ class reloadable_tls_context {
     void operator()(ssl_ctx_st* context) const;
   };
 
-  std::string modification_times() const;
+  std::string file_times_and_sizes() const;
 
   tls_files files_;
   configure_callback configure_;
   std::unique_ptr<ssl_ctx_st, deleter> context_;
-  std::string loaded_times_;  ///< `modification_times` when the files were last read
+  std::string loaded_times_;  ///< `file_times_and_sizes` when the files were last read
 };
 
 }  // namespace resalehub

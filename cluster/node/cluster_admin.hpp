@@ -25,7 +25,7 @@ class cluster_admin {
   virtual void request_cluster_status(cluster_status_callback callback) = 0;
   /// Sends a command to the node that leads the command's partition. It may be ignored, see
   /// replica_command.
-  virtual void send_command(node_number leader, replica_command command) = 0;
+  virtual void send_replica_command(node_number leader, replica_command command) = 0;
 };
 
 }  // namespace resalehub

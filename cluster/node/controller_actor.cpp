@@ -18,7 +18,11 @@ constexpr milliseconds request_deadline{5000};
 
 /// The tickets of requests to the controller entity. Each kind of request has one, because only one
 /// request of each kind may be pending.
-enum ticket : std::uint64_t { registering = 1, reading_record, recording_members };
+enum controller_request_ticket : std::uint64_t {
+  registering = 1,
+  reading_record,
+  recording_members
+};
 
 /// Sends responses of the controller entity to this actor.
 class controller_response_sink final : public response_sink {
@@ -93,7 +97,7 @@ caf::behavior controller_actor::make_behavior() {
 void controller_actor::tick() {
   if (++ticks_ % report_ticks != 0) return;
   send_node_report();
-  if (!node_.registered.load(std::memory_order_relaxed)) register_node();
+  if (!node_.registered.load(std::memory_order_relaxed)) announce_this_node();
   if (is_active_controller())  // the controller's response starts a round of placement
     send_to_controller_entity(reading_record, request_mode::query,
                               packed(controller::query{controller::read{}}));
@@ -109,7 +113,7 @@ void controller_actor::send_node_report() {
                                                       .message = std::move(own_report_)});
   own_report_ = {};
   for (const auto& partition : node_.partitions)
-    caf::anon_send(partition, report_request{caf::actor_cast<caf::actor>(this)});
+    caf::anon_send(partition, partition_report_request{caf::actor_cast<caf::actor>(this)});
 }
 
 void controller_actor::update_metrics() const {
@@ -130,7 +134,7 @@ void controller_actor::update_metrics() const {
 
 /// Sends the controller entity the addresses that this process uses. The node that created the
 /// cluster joins it in this way; every other node has joined before it started (`join_cluster`).
-void controller_actor::register_node() {
+void controller_actor::announce_this_node() {
   const auto& join = node_.options.join_request;
   if (node_.options.founder)
     return send_to_controller_entity(registering, request_mode::command,
@@ -184,7 +188,7 @@ void controller_actor::run_placement_round(const controller::view& record) {
   const auto reports = newest_report_by_partition();
   for (const auto& action : placement::next_actions(cluster_view_of(record)))
     if (const auto found = reports.find(action.partition); found != reports.end())
-      send_command(action, *found->second);
+      send_replica_command(action, *found->second);
 }
 
 /// Sends a changed list of nodes to all nodes, which then accept connections of new nodes.
@@ -263,8 +267,10 @@ placement::cluster_view controller_actor::cluster_view_of(const controller::view
   return view;
 }
 
-/// Sends an action to the partition's leader, where partition_actor::execute carries it out.
-void controller_actor::send_command(const placement::action& action, const group_report& group) {
+/// Sends an action to the partition's leader, where partition_actor::execute_replica_command
+/// carries it out.
+void controller_actor::send_replica_command(const placement::action& action,
+                                            const group_report& group) {
   replica_command command{.partition = action.partition,
                           .index = action.index,
                           .kind = replica_command_kind::change,

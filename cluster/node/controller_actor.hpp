@@ -42,7 +42,7 @@ class controller_actor : public caf::event_based_actor {
   void tick();
   void send_node_report();
   void update_metrics() const;
-  void register_node();
+  void announce_this_node();
   void send_to_controller_entity(std::uint64_t ticket, request_mode mode, std::string body);
   void on_controller_response(const response_envelope& answer);
 
@@ -53,7 +53,7 @@ class controller_actor : public caf::event_based_actor {
   void record_members(const controller::view& record);
   placement::cluster_view cluster_view_of(const controller::view& record) const;
   std::map<keys::partition_number, const group_report*> newest_report_by_partition() const;
-  void send_command(const placement::action& action, const group_report& group);
+  void send_replica_command(const placement::action& action, const group_report& group);
 
   std::int64_t now_us() const { return node_.ports.clock->monotonic_us(); }
 

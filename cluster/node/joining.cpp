@@ -31,7 +31,7 @@ std::optional<T> unpack_as(std::string_view bytes) {
 
 /// Returns the node's response, or why the request was refused. A response that only asks to repeat
 /// the request with `replaces` is not a refusal.
-result<join_response> parse_response(result<std::string> reply) {
+result<join_response> join_response_or_refusal(result<std::string> reply) {
   if (!reply) return std::move(reply).problem();
   auto response = decode_join_response(*reply);
   if (!response) return problem{code::internal, "The cluster's response could not be read."};
@@ -58,7 +58,7 @@ result<join_response> request_join(tls_links& links, const std::vector<std::stri
   });
   while (reply.wait_for(std::chrono::seconds{0}) != std::future_status::ready)
     if (!pause(reply_poll_interval)) return stopped_before_joining_problem();
-  return parse_response(reply.get());
+  return join_response_or_refusal(reply.get());
 }
 
 }  // namespace
@@ -107,7 +107,7 @@ void membership_checker::check(std::vector<std::string> addresses) {
   state_->pending = true;
   links_.request_join(std::move(addresses), request_,
                       [state = state_, on_removed = on_removed_](result<std::string> reply) {
-                        const auto response = parse_response(std::move(reply));
+                        const auto response = join_response_or_refusal(std::move(reply));
                         if (response) state->confirmed = response->replaces == 0;
                         else if (is_permanent_refusal(response.problem()))
                           on_removed(response.problem().detail);

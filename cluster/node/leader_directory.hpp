@@ -24,7 +24,7 @@ class leader_directory {
  public:
   explicit leader_directory(std::uint32_t partitions) : known_(partitions) {}
 
-  std::uint32_t partitions() const { return static_cast<std::uint32_t>(known_.size()); }
+  std::uint32_t partition_count() const { return static_cast<std::uint32_t>(known_.size()); }
   /// Returns the node that leads the partition, or 0 if that is unknown.
   node_number leader(keys::partition_number partition) const { return known_[partition].node; }
   const leader_hint& hint(keys::partition_number partition) const { return known_[partition]; }

@@ -33,14 +33,14 @@ result<std::vector<listed_row>> list_actor::merge_partition_rows(const remote_sc
     if (number >= readable.size() || !readable[number].load(std::memory_order_relaxed))
       return problem{code::shard_unavailable,
                      "this node does not lead a partition of the list any more"};
-    const auto from = keys::row_key(number, request.index, request.from);
+    const auto from = keys::index_row_key(number, request.index, request.from);
     const auto to = request.to.empty()
-                        ? keys::prefix_end_key(keys::row_key(number, request.index, ""))
-                        : keys::row_key(number, request.index, request.to);
+                        ? keys::prefix_end_key(keys::index_row_key(number, request.index, ""))
+                        : keys::index_row_key(number, request.index, request.to);
     std::uint32_t taken = 0;
     node_.ports.state->scan(
         {family::rows, from, to, direction}, [&](std::string_view key, std::string_view value) {
-          listed_row row{number, std::string(keys::key_in_index(key)), std::string(value)};
+          listed_row row{number, std::string(keys::key_after_index_name(key)), std::string(value)};
           if (page.size() == request.limit && !before(row, page.front())) return false;
           page.push_back(std::move(row));
           std::push_heap(page.begin(), page.end(), before);

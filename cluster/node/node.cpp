@@ -111,15 +111,15 @@ class real_node final : public node {
   entity_router& entities() override { return *actors_; }
   cluster_admin& admin() override { return *actors_; }
   bool ready() const override { return actors_->ready(); }
-  void hand_over() override;
+  void hand_over_leadership() override;
   void stop() override;
   data_directory& directory() override { return *directory_; }
   metric_list metrics() const override;
-  disk_state disk() const override { return {disk_level_.load(), free_bytes_.load()}; }
+  disk_state disk_space() const override { return {disk_level_.load(), free_bytes_.load()}; }
 
  private:
   result<done> join();
-  result<done> open_directory(const directory_identity& fresh);
+  result<done> open_data_directory(const directory_identity& fresh);
   result<done> load_identity();
   result<std::unique_ptr<tls_links>> open_links(link_identity identity);
   result<done> open_stores();
@@ -164,9 +164,9 @@ result<done> real_node::open() {
   const auto is_initialised = data_directory::is_initialised(options_.directory);
   if (!is_initialised) return is_initialised.problem();
   const bool joins = !*is_initialised && !options_.join.empty();
-  auto opened =
-      joins ? join()
-            : open_directory(make_first_node_identity(options_.actors.partitions, *ports_.entropy));
+  auto opened = joins ? join()
+                      : open_data_directory(
+                            make_first_node_identity(options_.actors.partitions, *ports_.entropy));
   if (!opened) return opened;
   auto start_count = directory_->increment_start_count();
   if (!start_count) return std::move(start_count).problem();
@@ -212,11 +212,11 @@ result<done> real_node::join() {
   identity.node = response->node;
   identity.partitions = response->partitions;
   identity.secrets = {{"node", key}, {"cluster", response->secret}};
-  if (auto opened = open_directory(identity); !opened) return opened;
+  if (auto opened = open_data_directory(identity); !opened) return opened;
   return directory_->save_peers(encoded(node_message{std::move(response->known)}));
 }
 
-result<done> real_node::open_directory(const directory_identity& fresh) {
+result<done> real_node::open_data_directory(const directory_identity& fresh) {
   auto directory = data_directory::open(options_.directory, fresh);
   if (!directory) return std::move(directory).problem();
   directory_ = std::move(*directory);
@@ -339,7 +339,7 @@ void real_node::update_disk_space_level() {
   const auto now = next_disk_space_level(free, options_.free_bytes_min, before);
   if (now == before) return;
   disk_level_ = now;
-  actors_->set_disk_space(now);
+  actors_->set_disk_space_level(now);
   const bool enough = now == disk_space_level::enough;
   log_event(enough ? log_level::info : log_level::error,
             enough ? "disk_space_recovered" : "disk_full",
@@ -359,12 +359,12 @@ metric_list real_node::metrics() const {
 
 // -- stop -----------------------------------------------------------------------------------------
 
-void real_node::hand_over() {
+void real_node::hand_over_leadership() {
   auto left = options_.handover;
   bool leads = true;
   while (leads && left.count() > 0) {
     const auto progress = std::make_shared<handover_progress>();
-    actors_->hand_over(progress);
+    actors_->hand_over_leadership(progress);
     while (progress->answered < options_.actors.partitions && left.count() > 0) {
       left = ports_.pause(handover_poll_interval) ? left - handover_poll_interval : milliseconds{0};
     }

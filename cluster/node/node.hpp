@@ -59,14 +59,14 @@ class node {
   virtual bool ready() const = 0;  ///< returns true if this node should get client requests
   /// Transfers this node's leaderships to other nodes, as far as possible within
   /// `options.handover`. To be called before `stop`, so that clients do not notice it.
-  virtual void hand_over() = 0;
+  virtual void hand_over_leadership() = 0;
   /// Ends the actors, then syncs and closes the stores. `entities` and `admin` must not be used any
   /// more.
   virtual void stop() = 0;
 
   virtual data_directory& directory() = 0;
   virtual metric_list metrics() const = 0;  ///< the metrics of all components; valid until `stop`
-  virtual disk_state disk() const = 0;
+  virtual disk_state disk_space() const = 0;
 };
 
 }  // namespace resalehub

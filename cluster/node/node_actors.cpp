@@ -91,7 +91,7 @@ node_actors::~node_actors() = default;
 /// With `lazy_init`, an actor runs only when it gets its first message. By then `context_` contains
 /// the handles of all actors.
 void node_actors::start() {
-  context_.start_storage();
+  context_.start_log_writer_and_applier();
   auto& system = *context_.ports.system;
   for (std::uint32_t p = 0; p < context_.options.partitions; ++p)
     context_.partitions.push_back(system.spawn<partition_actor, caf::lazy_init>(
@@ -113,7 +113,7 @@ void node_actors::tick() {
   caf::anon_send(context_.controller, controller_tick{});
 }
 
-void node_actors::hand_over(std::shared_ptr<handover_progress> progress) {
+void node_actors::hand_over_leadership(std::shared_ptr<handover_progress> progress) {
   caf::anon_send(context_.controller, node_stopping{});
   for (const auto& partition : context_.partitions)
     caf::anon_send(partition, handover_request{progress});
@@ -179,7 +179,7 @@ void node_actors::request_cluster_status(cluster_status_callback callback) {
   caf::anon_send(context_.peer_router, cluster_status_request{std::move(callback)});
 }
 
-void node_actors::send_command(node_number leader, replica_command command) {
+void node_actors::send_replica_command(node_number leader, replica_command command) {
   caf::anon_send(context_.peer_router,
                  message_to_node{.to = leader, .message = std::move(command)});
 }

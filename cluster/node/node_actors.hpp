@@ -30,7 +30,7 @@ class node_actors : public entity_router, public cluster_admin, public link_list
   /// Call before `stop`. Asks every partition that this node leads to transfer its leadership, and
   /// the cluster not to give this node new ones. Repeat it until `progress` shows that no
   /// leadership is left.
-  void hand_over(std::shared_ptr<handover_progress> progress);
+  void hand_over_leadership(std::shared_ptr<handover_progress> progress);
   /// Ends all actors and waits for them, then for the log writer and the applier.
   void stop();
   enum class stop_mode { graceful, immediate };
@@ -44,7 +44,7 @@ class node_actors : public entity_router, public cluster_admin, public link_list
 
   // -- cluster_admin ------------------------------------------------------------------------------
   void request_cluster_status(cluster_status_callback callback) override;
-  void send_command(node_number leader, replica_command command) override;
+  void send_replica_command(node_number leader, replica_command command) override;
 
   // -- link_listener ------------------------------------------------------------------------------
   void on_connected(node_number from, std::uint64_t incarnation) override;
@@ -57,11 +57,11 @@ class node_actors : public entity_router, public cluster_admin, public link_list
   /// reached from here, no operator wants the node to leave, and its disk has space. A node that is
   /// short of space stays ready while it still leads partitions.
   bool ready() const;
-  void set_disk_space(disk_space_level now) {
+  void set_disk_space_level(disk_space_level now) {
     context_.disk_space.store(now, std::memory_order_relaxed);
   }
   const runtime_metrics& metrics() const { return context_.counters; }
-  const std::vector<caf::actor>& partitions() const { return context_.partitions; }
+  const std::vector<caf::actor>& partition_actors() const { return context_.partitions; }
 
  private:
   class cluster_push_sink;

@@ -56,8 +56,8 @@ node_context::node_context(const node_actors_options& given_options,
   limits.memory_bytes = options.entities_memory_bytes / options.partitions;
 }
 
-void node_context::start_storage() {
-  writer = ports.make_writer(*ports.log, [this](std::vector<durable_append> appends) {
+void node_context::start_log_writer_and_applier() {
+  writer = ports.make_writer(*ports.log, [this](std::vector<durable_append_notice> appends) {
     for (const auto& append : appends)
       if (append.ready != 0) caf::anon_send(partitions[append.group], append);
   });

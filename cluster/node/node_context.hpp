@@ -52,7 +52,7 @@ struct node_context {
                entity_router& entities);
 
   /// Creates the log writer and the applier. They report to the partition actors.
-  void start_storage();
+  void start_log_writer_and_applier();
 
   // -- sending requests to actors of this node ----------------------------------------------------
   // CAF's mailboxes have no limit. So requests are counted when they are sent, and refused with

@@ -77,7 +77,7 @@ caf::behavior partition_actor::make_behavior() {
         flush_requested_ = false;
         flush();
       },
-      [this](const durable_append& append) {
+      [this](const durable_append_notice& append) {
         replica_.on_append_durable(append.ready);
         flush();
       },
@@ -90,7 +90,7 @@ caf::behavior partition_actor::make_behavior() {
         host_.on_delivery_results(std::move(answers));
         request_flush();
       },
-      [this](external_response& answer) {
+      [this](external_call_result& answer) {
         host_.on_delivery_results(std::move(answer));
         request_flush();
       }};
@@ -123,12 +123,12 @@ caf::message_handler partition_actor::raft_behavior() {
             request_flush();
           },
           [this](peer_lost lost) { replica_.on_peer_disconnected(lost.node); },
-          [this](replica_command& command) { execute(command); },
+          [this](replica_command& command) { execute_replica_command(command); },
           [this](handover_request& wanted) {
-            begin_handover(*wanted.progress);
+            begin_shutdown_handover(*wanted.progress);
             wanted.progress->answered.fetch_add(1);
           },
-          [this](report_request& wanted) { send_partition_report(wanted.by); }};
+          [this](partition_report_request& wanted) { send_partition_report(wanted.by); }};
 }
 
 void partition_actor::on_exit() {
@@ -157,7 +157,7 @@ void partition_actor::accept(request_envelope request) {
 
 void partition_actor::accept(scan request) {
   if (accepts_requests()) {
-    host_.list(std::move(request));
+    host_.accept_scan(std::move(request));
   } else if (!replica_.is_leader()) {
     ++node_.peer_router_queue;
     caf::anon_send(node_.peer_router, std::move(request));
@@ -193,7 +193,7 @@ void partition_actor::request_flush() {
 }
 
 void partition_actor::flush() {
-  if (replica_.exists()) {
+  if (replica_.has_raft_group()) {
     propose();
     confirm_leadership();
     transfer_leadership_if_drained();
@@ -215,7 +215,7 @@ void partition_actor::propose() {
   const bool must_wait = (replica_.has_pending_appends() || host_.has_running_chain()) &&
                          host_.batch_bytes() < node_.limits.batch_bytes_max;
   if (unproposed_.empty()) {
-    if (!host_.has_batch() || must_wait) return;
+    if (!host_.has_rows_to_propose() || must_wait) return;
     unproposed_ = host_.take_batch();
   }
   if (const auto index = replica_.propose(unproposed_)) {
@@ -267,8 +267,8 @@ void partition_actor::on_leader_changed(const leader_hint& now) {
 
 // -- leadership transfers and other commands ------------------------------------------------------
 
-/// Carries out a command of the controller (controller_actor::send_command).
-void partition_actor::execute(const replica_command& command) {
+/// Carries out a command of the controller (controller_actor::send_replica_command).
+void partition_actor::execute_replica_command(const replica_command& command) {
   switch (command.kind) {
     case replica_command_kind::change: replica_.change_members(command); break;
     case replica_command_kind::lead:
@@ -282,8 +282,8 @@ void partition_actor::execute(const replica_command& command) {
 
 /// Called when this node is stopping. Transfers the leadership to a voter that has caught up.
 /// Different partitions choose different voters, so that not all leaderships go to the same node.
-void partition_actor::begin_handover(handover_progress& progress) {
-  const auto known = replica_.report();
+void partition_actor::begin_shutdown_handover(handover_progress& progress) {
+  const auto known = replica_.make_group_report();
   if (!known || known->members.voters.size() < 2) return;
   progress.leading.fetch_add(1);
   if (!host_.is_leading() || handover_) return;
@@ -318,8 +318,8 @@ void partition_actor::cancel_handover() {
 
 void partition_actor::send_partition_report(const caf::actor& by) {
   partition_report report{.partition = number_,
-                          .has_replica = replica_.exists(),
-                          .leads = replica_.report()};
+                          .has_replica = replica_.has_raft_group(),
+                          .leads = replica_.make_group_report()};
   if (report.leads) report.leads->load = requests_since_report_;
   requests_since_report_ = 0;
   caf::anon_send(by, std::move(report));

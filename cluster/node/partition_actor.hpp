@@ -35,7 +35,7 @@ struct peer_lost {
   node_number node;
 };
 /// Asks the partition to send a `partition_report` to the actor `by`.
-struct report_request {
+struct partition_report_request {
   caf::actor by;
 };
 struct partition_report {
@@ -88,8 +88,8 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   void propose_batch_if_full();
   void confirm_leadership();
 
-  void execute(const replica_command& command);
-  void begin_handover(handover_progress& progress);
+  void execute_replica_command(const replica_command& command);
+  void begin_shutdown_handover(handover_progress& progress);
   void begin_leadership_transfer(member_number to);
   void transfer_leadership_if_drained();
   void cancel_handover();
@@ -140,10 +140,10 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::request_envelope)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::scan)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::partition_tick)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::partition_flush)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::durable_append)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::durable_append_notice)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::applied_notice)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::peer_lost)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::report_request)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::partition_report_request)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::partition_report)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::peer_membership_query)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::handover_request)

@@ -53,9 +53,9 @@ class peer_response_sink final : public response_sink, public scan_sink {
 
 /// Sends rows of this node's replicas to the peer router, which treats them like the rows of
 /// another node.
-class own_rows_sink final : public scan_sink {
+class local_scan_sink final : public scan_sink {
  public:
-  explicit own_rows_sink(caf::actor_addr peer_router) : peer_router_(std::move(peer_router)) {}
+  explicit local_scan_sink(caf::actor_addr peer_router) : peer_router_(std::move(peer_router)) {}
   void deliver_scan(scan_response scan) override {
     if (auto router = caf::actor_cast<caf::actor>(peer_router_))
       caf::anon_send(router, to_remote_rows(std::move(scan)));
@@ -72,18 +72,18 @@ peer_router_actor::peer_router_actor(caf::actor_config& config, node_context& no
       node_(node),
       leaders_(node.options.partitions),
       forwarder_(node.options.self, leaders_, *this, node.host, node.options.leader_wait),
-      own_rows_(std::make_shared<own_rows_sink>(address())) {}
+      own_rows_(std::make_shared<local_scan_sink>(address())) {}
 
 caf::behavior peer_router_actor::make_behavior() {
   exit_node_on_exception(*this, node_.ports.on_fatal_error);
   update_roster(node_.ports.known);
   return {[this](request_envelope& request) {
             node_.peer_router_queue.fetch_sub(1, std::memory_order_relaxed);
-            route(std::move(request));
+            forward_or_redirect(std::move(request));
           },
           [this](scan& request) {
             node_.peer_router_queue.fetch_sub(1, std::memory_order_relaxed);
-            route(std::move(request));
+            forward_or_redirect(std::move(request));
           },
           [this](remote_rows& rows) { forwarder_.receive(std::move(rows)); },
           [this](const leader_hint& hint) {
@@ -119,7 +119,7 @@ caf::behavior peer_router_actor::make_behavior() {
             forwarder_.deliver_responses();
           },
           [this](const peer_message& from_peer) {
-            receive(from_peer);
+            decode_and_dispatch(from_peer);
             forwarder_.deliver_responses();
           },
           [this](remote_pushes& pushes) { send_to_all(pushes); },
@@ -154,7 +154,7 @@ void peer_router_actor::notify_of_missed_pushes() {
 
 void peer_router_actor::count_partitions_with_leader() {
   std::uint32_t count = 0;
-  for (keys::partition_number p = 0; p < leaders_.partitions(); ++p)
+  for (keys::partition_number p = 0; p < leaders_.partition_count(); ++p)
     count += leaders_.leader(p) != 0;
   node_.partitions_with_leader.store(count, std::memory_order_relaxed);
 }
@@ -163,7 +163,7 @@ cluster_status peer_router_actor::current_cluster_status() const {
   cluster_status status{.self = node_.options.self,
                         .leaders = {},
                         .connected = {connected_.begin(), connected_.end()}};
-  for (keys::partition_number p = 0; p < leaders_.partitions(); ++p)
+  for (keys::partition_number p = 0; p < leaders_.partition_count(); ++p)
     status.leaders.push_back(leaders_.leader(p));
   return status;
 }
@@ -174,12 +174,12 @@ bool peer_router_actor::send(node_number to, const node_message& message) {
 
 /// Handles a request for a partition that this node does not lead. The forwarder takes over a
 /// request of this node; a request of another node is answered with a redirect to the leader.
-void peer_router_actor::route(request_envelope request) {
+void peer_router_actor::forward_or_redirect(request_envelope request) {
   if (request.from_node == 0) {
     forwarder_.send(std::move(request));
     return forwarder_.deliver_responses();
   }
-  const auto partition = partition_of(request.to.slot, leaders_.partitions());
+  const auto partition = partition_of(request.to.slot, leaders_.partition_count());
   const remote_response redirect{.ticket = request.ticket,
                                  .success = {},
                                  .refused = {},
@@ -188,9 +188,9 @@ void peer_router_actor::route(request_envelope request) {
   (void)send(request.from_node, remote_responses{{redirect}});
 }
 
-void peer_router_actor::route(scan request) {
-  if (request.from_node == 0) return forwarder_.list(std::move(request));
-  const auto partition = partition_of(*request.slot, leaders_.partitions());
+void peer_router_actor::forward_or_redirect(scan request) {
+  if (request.from_node == 0) return forwarder_.route_scan(std::move(request));
+  const auto partition = partition_of(*request.slot, leaders_.partition_count());
   (void)send(request.from_node, remote_rows{.ticket = request.ticket,
                                             .rows = {},
                                             .refused = {},
@@ -214,7 +214,7 @@ void peer_router_actor::send_to_all(const node_message& message) {
 
 void peer_router_actor::announce_leaderships(node_number to) {
   leadership_announcement announcement;
-  for (keys::partition_number p = 0; p < leaders_.partitions(); ++p)
+  for (keys::partition_number p = 0; p < leaders_.partition_count(); ++p)
     if (leaders_.leader(p) == node_.options.self)
       announcement.partitions.push_back(leaders_.hint(p));
   if (!announcement.partitions.empty()) (void)send(to, announcement);
@@ -232,7 +232,7 @@ void peer_router_actor::update_roster(roster newer) {
 
 // -- messages of other nodes ----------------------------------------------------------------------
 
-void peer_router_actor::receive(const peer_message& from_peer) {
+void peer_router_actor::decode_and_dispatch(const peer_message& from_peer) {
   auto message = decode_node_message(from_peer.bytes);
   if (!message) return count(&node_.counters, &runtime_metrics::messages_undecodable);
   std::visit([&](auto& one) { handle_message(from_peer.node, one); }, *message);
@@ -295,14 +295,15 @@ void peer_router_actor::handle_message(node_number from, remote_responses& respo
 void peer_router_actor::handle_message(node_number from, remote_scan& remote) {
   auto sink = std::make_shared<peer_response_sink>(node_.sender, from);
   if (!remote.linearizable) return node_.send_to_list_actor(std::move(remote), std::move(sink));
-  if (remote.partitions.size() != 1 || remote.partitions.front() >= leaders_.partitions()) return;
+  if (remote.partitions.size() != 1 || remote.partitions.front() >= leaders_.partition_count())
+    return;
   scan request;
   request.index = std::move(remote.index);
   request.from = std::move(remote.from);
   request.to = std::move(remote.to);
   request.descending = remote.descending;
   request.limit = remote.limit;
-  request.slot = first_slot_of(remote.partitions.front(), leaders_.partitions());
+  request.slot = first_slot_of(remote.partitions.front(), leaders_.partition_count());
   request.deadline = node_.ports.clock->steady_now() + milliseconds{remote.remaining_ms};
   request.ticket = remote.ticket;
   request.sink = std::move(sink);

@@ -64,16 +64,16 @@ class peer_router_actor : public caf::event_based_actor, private request_forward
     node_.send_to_partition(std::move(request));
   }
   void send_to_partition(scan request) override { node_.send_to_partition(std::move(request)); }
-  void list_own_rows(const remote_scan& request) override {
+  void scan_local_replicas(const remote_scan& request) override {
     node_.send_to_list_actor(request, own_rows_);
   }
-  bool is_readable_here(keys::partition_number partition) const override {
+  bool can_scan_locally(keys::partition_number partition) const override {
     return node_.readable[partition].load(std::memory_order_relaxed);
   }
   bool send(node_number to, const node_message& message) override;
 
-  void route(request_envelope request);
-  void route(scan request);
+  void forward_or_redirect(request_envelope request);
+  void forward_or_redirect(scan request);
   void learn_leader(const leader_hint& hint);
   void update_roster(roster newer);
   void send_to_all(const node_message& message);
@@ -84,7 +84,7 @@ class peer_router_actor : public caf::event_based_actor, private request_forward
   cluster_status current_cluster_status() const;
 
   // -- messages of other nodes: one function for each alternative of node_message -----------------
-  void receive(const peer_message& from_peer);
+  void decode_and_dispatch(const peer_message& from_peer);
   void handle_message(node_number from, raft_message_batch& batch);
   void handle_message(node_number from, membership_query& query);
   void handle_message(node_number from, membership_ended& ended);

@@ -51,7 +51,7 @@ request_forwarder::request_forwarder(node_number self, leader_directory& leaders
       next_ticket_(has_bug(bug::tickets_reused) ? 0 : ports.entropy->next() >> 1) {}
 
 keys::partition_number request_forwarder::partition_for(const request_envelope& request) const {
-  return partition_of(request.to.slot, leaders_.partitions());
+  return partition_of(request.to.slot, leaders_.partition_count());
 }
 
 // -- requests -------------------------------------------------------------------------------------
@@ -149,7 +149,8 @@ void request_forwarder::on_node_lost(node_number peer) {
   }
   for (const auto ticket : perhaps_executed)
     finish_request(ticket, problem{code::shard_unavailable, "the node that was asked was lost"});
-  for (keys::partition_number p = 0; p < leaders_.partitions(); ++p) leaders_.clear_leader(p, peer);
+  for (keys::partition_number p = 0; p < leaders_.partition_count(); ++p)
+    leaders_.clear_leader(p, peer);
   for (const auto& [number, list] : lists_)
     for (const auto& [ticket, part] : list.parts)
       if (part.node == peer) parts.push_back(ticket);
@@ -158,8 +159,9 @@ void request_forwarder::on_node_lost(node_number peer) {
 
 // -- lists ----------------------------------------------------------------------------------------
 
-void request_forwarder::list(scan request) {
-  if (request.slot && leaders_.leader(partition_of(*request.slot, leaders_.partitions())) == self_)
+void request_forwarder::route_scan(scan request) {
+  if (request.slot &&
+      leaders_.leader(partition_of(*request.slot, leaders_.partition_count())) == self_)
     return owner_.send_to_partition(std::move(request));
   if (pending_count() >= requests_max_)
     return request.sink->deliver_scan({request.ticket, too_many_forwarded_problem()});
@@ -167,9 +169,10 @@ void request_forwarder::list(scan request) {
   auto& list = lists_[number];
   list.leader_deadline = ports_.clock->steady_now() + leader_wait_;
   if (request.slot) {
-    list.waiting.push_back(partition_of(*request.slot, leaders_.partitions()));
+    list.waiting.push_back(partition_of(*request.slot, leaders_.partition_count()));
   } else {
-    for (keys::partition_number p = 0; p < leaders_.partitions(); ++p) list.waiting.push_back(p);
+    for (keys::partition_number p = 0; p < leaders_.partition_count(); ++p)
+      list.waiting.push_back(p);
   }
   list.request = std::move(request);
   send_scan_parts(number);
@@ -182,7 +185,7 @@ void request_forwarder::send_scan_parts(std::uint64_t number) {
   std::map<node_number, std::vector<keys::partition_number>> by_node;
   for (const auto partition : std::exchange(list.waiting, {})) {
     const auto leader = leaders_.leader(partition);
-    const bool here = !list.request.slot && owner_.is_readable_here(partition);
+    const bool here = !list.request.slot && owner_.can_scan_locally(partition);
     if (here) by_node[self_].push_back(partition);
     else if (leader == 0 || (leader == self_ && !list.request.slot))
       list.waiting.push_back(partition);
@@ -219,7 +222,7 @@ void request_forwarder::send_scan_part(std::uint64_t number, node_number node,
   list.parts.emplace(part.ticket,
                      scan_part{.node = node, .partitions = part.partitions, .sent_at = now});
   list_of_part_.emplace(part.ticket, number);
-  if (node == self_) owner_.list_own_rows(part);
+  if (node == self_) owner_.scan_local_replicas(part);
 }
 
 /// Marks the partitions of a failed part of a scan as waiting; `tick` requests their rows again.

@@ -29,8 +29,8 @@ class request_forwarder_owner {
   virtual void send_to_partition(request_envelope request) = 0;
   virtual void send_to_partition(scan request) = 0;
   /// Lists rows of replicas on this node. The response is passed to `receive(remote_rows)`.
-  virtual void list_own_rows(const remote_scan& request) = 0;
-  virtual bool is_readable_here(keys::partition_number partition) const = 0;
+  virtual void scan_local_replicas(const remote_scan& request) = 0;
+  virtual bool can_scan_locally(keys::partition_number partition) const = 0;
   virtual bool send(node_number to, const node_message& message) = 0;
 };
 
@@ -45,7 +45,7 @@ class request_forwarder {
                     std::size_t requests_max = default_requests_max);
 
   void send(request_envelope request);
-  void list(scan request);
+  void route_scan(scan request);
   void receive(node_number from, remote_responses responses);
   void receive(remote_rows rows);
   /// Call when `leaders` has a new leader for this partition. Sends it the requests that wait for a

@@ -72,7 +72,7 @@ class placement_planner {
         ++node_usage_of(member).replicas;
       node_usage_of(group.leader);
       for (const auto learner : group.members.learners)
-        if (group.leader != 0 && usable(learner) && !group.has_caught_up(learner))
+        if (group.leader != 0 && is_on_usable_node(learner) && !group.has_caught_up(learner))
           ++learners_catching_up_;
     }
   }
@@ -108,7 +108,7 @@ class placement_planner {
   const node_view& node_hosting(member_number member) const {
     return usage_by_node_.at(node_of(member)).node;
   }
-  bool usable(member_number member) const { return node_hosting(member).usable(); }
+  bool is_on_usable_node(member_number member) const { return node_hosting(member).usable(); }
 
   /// Returns true if a majority of `voters` is alive, so that they can commit a change.
   static bool has_active_majority(const group_view& group, const members& voters) {
@@ -146,7 +146,7 @@ class placement_planner {
     for (const auto learner : group.members.learners) {
       const bool only_one_there =
           !has_member_on_node(concatenate(s.keep, s.useful), node_of(learner));
-      if (usable(learner) && only_one_there) {
+      if (is_on_usable_node(learner) && only_one_there) {
         s.useful.push_back(learner);
       } else {
         s.useless_learners = true;
@@ -270,9 +270,10 @@ class placement_planner {
 
   bool may_move_replica(const group_view& group) const {
     return !moved_.contains(group.partition) && learners_catching_up_ < options_.learners_max &&
-           std::all_of(
-               group.members.voters.begin(), group.members.voters.end(),
-               [&](member_number voter) { return usable(voter) && group.is_active(voter); });
+           std::all_of(group.members.voters.begin(), group.members.voters.end(),
+                       [&](member_number voter) {
+                         return is_on_usable_node(voter) && group.is_active(voter);
+                       });
   }
 
   void start_replica_move(const group_view& group, member_number from, node_number to,
@@ -369,7 +370,7 @@ class placement_planner {
 
   member_number choose_next_leader(const group_view& group, const members& voters) const {
     for (const auto voter : voters)
-      if (group.members.is_voter(voter) && usable(voter) && group.has_caught_up(voter))
+      if (group.members.is_voter(voter) && is_on_usable_node(voter) && group.has_caught_up(voter))
         return voter;
     return 0;
   }

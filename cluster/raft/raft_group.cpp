@@ -75,14 +75,14 @@ const std::uint8_t* as_bytes(std::string_view text) {
   return reinterpret_cast<const std::uint8_t*>(text.data());
 }
 
-void put_members(raft_ffi_writer& into, const membership& members) {
+void encode_ffi_membership(raft_ffi_writer& into, const membership& members) {
   for (const auto* list : {&members.voters, &members.learners, &members.outgoing}) {
     into.put_count(list->size());
     for (const auto member : *list) into.put(member);
   }
 }
 
-membership take_members(raft_ffi_reader& from) {
+membership decode_ffi_membership(raft_ffi_reader& from) {
   membership members;
   for (auto* list : {&members.voters, &members.learners, &members.outgoing}) {
     list->resize(from.take<std::uint32_t>());
@@ -105,7 +105,7 @@ std::string encode_start_arguments(const raft_group_options& options, const stor
       .put(stored.hard.commit)
       .put(stored.compacted_index)
       .put(stored.compacted_term);
-  put_members(into, options.members);
+  encode_ffi_membership(into, options.members);
   into.put_count(stored.entries.size());
   for (const auto& entry : stored.entries)
     into.put(entry.term)
@@ -167,7 +167,7 @@ class raft_rs_group final : public raft_group {
 
   bool change_members(const membership& wanted) override {
     raft_ffi_writer into;
-    put_members(into, wanted);
+    encode_ffi_membership(into, wanted);
     const auto& bytes = into.bytes();
     return resalehub_raft_change_members(core_.get(), as_bytes(bytes), bytes.size()) != 0;
   }
@@ -198,24 +198,24 @@ class raft_rs_group final : public raft_group {
     if (size == 0) return ready;
     proposed_bytes_ = 0;
     raft_ffi_reader from(bytes, size);
-    read_state(from, ready);
+    decode_ready_state(from, ready);
     const auto committed_first = from.take<std::uint64_t>();
     const auto committed_count = from.take<std::uint64_t>();
-    read_entries(from, ready);
+    decode_ready_entries(from, ready);
     take_committed(committed_first, committed_count, ready.committed);
-    read_messages(from, ready);
+    decode_ready_messages(from, ready);
     decode_read_confirmations(from, ready);
-    if (from.take<std::uint8_t>() != 0) ready.members = take_members(from);
+    if (from.take<std::uint8_t>() != 0) ready.members = decode_ffi_membership(from);
     ready.need_snapshot.resize(from.take<std::uint32_t>());
     for (auto& member : ready.need_snapshot) member = from.take<member_number>();
     return ready;
   }
 
-  raft_ready persisted(std::uint64_t number) override {
+  raft_ready confirm_persisted(std::uint64_t number) override {
     resalehub_raft_persisted(core_.get(), number);
     return take_ready();
   }
-  void applied(std::uint64_t index) override { resalehub_raft_applied(core_.get(), index); }
+  void confirm_applied(std::uint64_t index) override { resalehub_raft_applied(core_.get(), index); }
   bool compact(std::uint64_t index) override {
     return resalehub_raft_compact(core_.get(), index) != 0;
   }
@@ -234,7 +234,7 @@ class raft_rs_group final : public raft_group {
     const auto* bytes = resalehub_raft_members(core_.get(), &size);
     if (size == 0) return {};
     raft_ffi_reader from(bytes, size);
-    return take_members(from);
+    return decode_ffi_membership(from);
   }
   std::vector<member_progress> progress() const override {
     std::size_t size = 0;
@@ -258,7 +258,7 @@ class raft_rs_group final : public raft_group {
   }
 
  private:
-  static void read_state(raft_ffi_reader& from, raft_ready& ready) {
+  static void decode_ready_state(raft_ffi_reader& from, raft_ready& ready) {
     ready.number = from.take<std::uint64_t>();
     ready.must_persist = ready.number != 0;
     ready.term = from.take<std::uint64_t>();
@@ -272,7 +272,7 @@ class raft_rs_group final : public raft_group {
     hard.commit = from.take<std::uint64_t>();
   }
 
-  void read_entries(raft_ffi_reader& from, raft_ready& ready) {
+  void decode_ready_entries(raft_ffi_reader& from, raft_ready& ready) {
     const auto count = from.take<std::uint32_t>();
     ready.entries.reserve(count);
     for (std::uint32_t i = 0; i < count; ++i) {
@@ -286,7 +286,7 @@ class raft_rs_group final : public raft_group {
     }
   }
 
-  static void read_messages(raft_ffi_reader& from, raft_ready& ready) {
+  static void decode_ready_messages(raft_ffi_reader& from, raft_ready& ready) {
     const auto count = from.take<std::uint32_t>();
     ready.messages.reserve(count);
     for (std::uint32_t i = 0; i < count; ++i) {

@@ -4,9 +4,10 @@
 /// numbers or disk of its own, so the same calls always give the same results.
 ///
 /// One round: call inputs (`tick`, `step`, `propose`, `read_index`), then `take_ready` once; store,
-/// send and apply what it returns; report back with `persisted` and `applied`. Messages that
-/// promise something to be durable are returned only after `persisted` has confirmed it. If the
-/// library finds a broken invariant, only this group stops, and `failure` tells why.
+/// send and apply what it returns; report back with `confirm_persisted` and `confirm_applied`.
+/// Messages that promise something to be durable are returned only after `confirm_persisted` has
+/// confirmed it. If the library finds a broken invariant, only this group stops, and `failure`
+/// tells why.
 
 #include <cstdint>
 #include <memory>
@@ -67,8 +68,8 @@ struct member_progress {
 };
 
 struct raft_ready {
-  /// Pass this number to `persisted` when the entries and the hard state are stored; 0 if there is
-  /// nothing to store.
+  /// Pass this number to `confirm_persisted` when the entries and the hard state are stored; 0 if
+  /// there is nothing to store.
   std::uint64_t number = 0;
   bool must_persist = false;  ///< there are `entries` or a `hard` state to store
   std::vector<log_entry> entries;
@@ -158,8 +159,8 @@ class raft_group {
   /// Reports that everything is durable that was returned by `take_ready` up to this
   /// `raft_ready::number`. Returns the next `raft_ready`, with the messages that had to wait for
   /// that.
-  virtual raft_ready persisted(std::uint64_t number) = 0;
-  virtual void applied(std::uint64_t index) = 0;
+  virtual raft_ready confirm_persisted(std::uint64_t number) = 0;
+  virtual void confirm_applied(std::uint64_t index) = 0;
   /// Drops the entries up to `index` from memory. Returns false if they are not applied yet.
   virtual bool compact(std::uint64_t index) = 0;
 

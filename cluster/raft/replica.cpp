@@ -58,7 +58,7 @@ void replica::open(stored_log stored) {
   }
   if (member_ == 0) {
     // The node ended after a member was retired and before its rows were deleted.
-    if (at.index > 0 || at.inconsistent_until > 0) drop_rows();
+    if (at.index > 0 || at.inconsistent_until > 0) drop_partition_rows();
     return;
   }
   if (log_needs_reset(group_options(at), stored, at.index)) restart_log_after(at, stored);
@@ -179,7 +179,7 @@ void replica::retire() {
                                      .hard = {}});
 }
 
-void replica::drop_rows() {
+void replica::drop_partition_rows() {
   retiring_ = false;
   members_ = {};
   if (has_bug(bug::retired_keeps_rows)) return;
@@ -217,10 +217,10 @@ void replica::on_append_durable(std::uint64_t ready) {
     --stale_appends_;
     return;
   }
-  if (retiring_) return drop_rows();
+  if (retiring_) return drop_partition_rows();
   check(pending_appends_ > 0, "an append becomes durable once");
   --pending_appends_;
-  if (group_ && !snapshot_in_.is_complete()) process(group_->persisted(ready));
+  if (group_ && !snapshot_in_.is_complete()) process_one_ready(group_->confirm_persisted(ready));
 }
 
 void replica::receive(const raft_message_batch& batch) {
@@ -295,7 +295,7 @@ void replica::on_applied(const applied_notice& notice) {
     return install_snapshot(snapshot_in_.newest_chunk());
   if (notice.index > applied_) {
     applied_ = notice.index;
-    group_->applied(applied_);
+    group_->confirm_applied(applied_);
     owner_.on_applied(applied_);
     start_leading_if_caught_up();
   }
@@ -368,22 +368,22 @@ void replica::change_members(const replica_command& command) {
 // -- what the group has made ready ----------------------------------------------------------------
 
 void replica::process_ready() {
-  while (group_ && group_->has_ready()) process(group_->take_ready());
+  while (group_ && group_->has_ready()) process_one_ready(group_->take_ready());
   if (group_ && !group_->failure().empty()) close_failed_group();  // the loop skips a failed group
 }
 
-void replica::process(raft_ready ready) {
+void replica::process_one_ready(raft_ready ready) {
   if (!group_->failure().empty()) return close_failed_group();
-  send(ready);
-  persist(ready);
-  change_role(ready);
-  apply(ready);
+  send_raft_messages(ready);
+  persist_log_changes(ready);
+  update_role_and_leader(ready);
+  apply_committed(ready);
   for (const auto& read : ready.reads) owner_.on_read_confirmed(read.context);
   if (has_bug(bug::acknowledged_unsynced) && ready.must_persist && group_)
-    process(group_->persisted(ready.number));
+    process_one_ready(group_->confirm_persisted(ready.number));
 }
 
-void replica::send(raft_ready& ready) {
+void replica::send_raft_messages(raft_ready& ready) {
   std::size_t first = 0;
   while (first < ready.messages.size()) {
     raft_message_batch batch{.partition = options_.partition,
@@ -406,7 +406,7 @@ void replica::send(raft_ready& ready) {
 }
 
 /// Submits the entries to the log writer. When they are synced, `on_append_durable` is called.
-void replica::persist(raft_ready& ready) {
+void replica::persist_log_changes(raft_ready& ready) {
   if (!ready.must_persist) return;
   if (ready.hard) hard_ = *ready.hard;
   ++pending_appends_;
@@ -420,7 +420,7 @@ void replica::persist(raft_ready& ready) {
 
 /// Submits committed entries to the applier; `on_applied` is called when they are written. Notifies
 /// the owner at once, because requests can be answered before their entries are applied.
-void replica::apply(raft_ready& ready) {
+void replica::apply_committed(raft_ready& ready) {
   if (ready.committed.empty()) return;
   snapshot_in_.abort();
   committed_entries entries{.partition = options_.partition,
@@ -442,7 +442,7 @@ void replica::apply(raft_ready& ready) {
 
 // -- leadership -----------------------------------------------------------------------------------
 
-void replica::change_role(const raft_ready& ready) {
+void replica::update_role_and_leader(const raft_ready& ready) {
   const bool led = is_leader();
   const leader_hint now{.partition = options_.partition,
                         .node = node_of(ready.leader),
@@ -469,7 +469,7 @@ void replica::start_leading_if_caught_up() {
 }
 
 void replica::stop_leading() {
-  snapshots_out_.stop();
+  snapshots_out_.abort_all();
   if (!std::exchange(leading_, false)) return;
   owner_.on_stopped_leading({code::shard_unavailable, "the leadership of this partition moved"});
 }
@@ -483,7 +483,7 @@ void replica::choose_election_timeout(member_number leader) {
   group_->set_election_ticks(ticks);
 }
 
-std::optional<group_report> replica::report() const {
+std::optional<group_report> replica::make_group_report() const {
   if (!group_ || !is_leader()) return std::nullopt;
   group_report report{.partition = options_.partition,
                       .members = members_.members,

@@ -1,8 +1,8 @@
 #pragma once
 /// This node's replica of one partition: its member of the Raft group, and everything that the
 /// member stores, applies and sends. Every partition actor owns one, also for a partition that this
-/// node does not hold; then `exists()` is false. All calls come from that actor, and none of them
-/// waits for a disk or the network.
+/// node does not hold; then `has_raft_group()` is false. All calls come from that actor, and none
+/// of them waits for a disk or the network.
 ///
 /// A replica is created when a Raft message arrives for a member id that is newer than all earlier
 /// ones of this node (`receive(raft_message_batch)`). The leader then sends it the state in a
@@ -90,7 +90,7 @@ class replica {
   void process_ready();
 
   // -- questions ----------------------------------------------------------------------------------
-  bool exists() const { return group_ != nullptr; }
+  bool has_raft_group() const { return group_ != nullptr; }
   bool is_leader() const { return role_ == raft_role::leader; }
   /// Returns true while an append is not synced. `propose` then only adds to the queue.
   bool has_pending_appends() const { return pending_appends_ > 0; }
@@ -100,15 +100,15 @@ class replica {
   member_number member() const { return member_; }
   /// Returns true if this member has received nothing from a leader for long. It may have been
   /// removed without noticing, so its owner asks other nodes with a `membership_query`.
-  bool has_lost_leader() const { return exists() && silent_ticks_ >= leader_lost_ticks; }
+  bool has_lost_leader() const { return has_raft_group() && silent_ticks_ >= leader_lost_ticks; }
   /// Returns `membership_ended` if the member that another node asks about was removed. Returns
   /// nothing if the member still belongs to the group or this replica cannot tell.
   std::optional<membership_ended> answer_membership_query(const membership_query& query) const;
   /// Returns the group's members and their progress, for the controller; nothing if this replica
   /// does not lead.
-  std::optional<group_report> report() const;
+  std::optional<group_report> make_group_report() const;
   const membership& members() const { return members_.members; }
-  std::uint64_t members_index() const { return members_.index; }
+  std::uint64_t membership_log_index() const { return members_.index; }
 
  private:
   static constexpr int leader_lost_ticks = 100;
@@ -120,14 +120,14 @@ class replica {
   void start_group(const stored_log& stored, const applied_position& at);
   void create_empty_replica(member_number as);
   void retire();
-  void drop_rows();
+  void drop_partition_rows();
   void install_snapshot(const snapshot_chunk& last);
   void compact_log(std::uint64_t state_synced);
-  void process(raft_ready ready);
-  void send(raft_ready& ready);
-  void persist(raft_ready& ready);
-  void apply(raft_ready& ready);
-  void change_role(const raft_ready& ready);
+  void process_one_ready(raft_ready ready);
+  void send_raft_messages(raft_ready& ready);
+  void persist_log_changes(raft_ready& ready);
+  void apply_committed(raft_ready& ready);
+  void update_role_and_leader(const raft_ready& ready);
   void start_leading_if_caught_up();
   void stop_leading();
   void choose_election_timeout(member_number leader);

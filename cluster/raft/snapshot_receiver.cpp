@@ -52,14 +52,14 @@ void snapshot_receiver::receive(snapshot_part part, std::uint64_t reached) {
 
 /// Returns how many of the chunks that were just written belong to aborted snapshots. The applier
 /// writes those first, because they were submitted first.
-std::uint32_t snapshot_receiver::consume_aborted_chunks(std::uint32_t chunks) {
+std::uint32_t snapshot_receiver::deduct_aborted_chunks(std::uint32_t chunks) {
   const auto aborted = std::min<std::uint64_t>(chunks, aborted_chunks_);
   aborted_chunks_ -= aborted;
   return static_cast<std::uint32_t>(aborted);
 }
 
 bool snapshot_receiver::on_chunks_written(std::uint32_t chunks) {
-  const auto aborted = consume_aborted_chunks(chunks);
+  const auto aborted = deduct_aborted_chunks(chunks);
   if (!current_ || aborted == chunks) return false;
   auto& one = *current_;
   one.written += chunks - aborted;

@@ -29,7 +29,7 @@ class snapshot_receiver {
   bool on_chunks_written(std::uint32_t chunks);
   /// Call this instead of `on_chunks_written` while this node has no Raft group that could use the
   /// written chunks.
-  void ignore_written_chunks(std::uint32_t chunks) { (void)consume_aborted_chunks(chunks); }
+  void ignore_written_chunks(std::uint32_t chunks) { (void)deduct_aborted_chunks(chunks); }
   /// Completes the snapshot and notifies the sender, which continues with log entries.
   void finish();
   /// Aborts the snapshot and notifies the sender, which has to start again.
@@ -51,7 +51,7 @@ class snapshot_receiver {
     snapshot_part newest;
     std::uint64_t written = 0;  ///< number of chunks that the applier has written
   };
-  std::uint32_t consume_aborted_chunks(std::uint32_t chunks);
+  std::uint32_t deduct_aborted_chunks(std::uint32_t chunks);
   void acknowledge(std::optional<snapshot_outcome> end) const;
 
   const message_sender& sender_;

@@ -27,11 +27,11 @@ void snapshot_sender::send_next_chunk(session& one) {
   one.part.chunk = one.reader->next(chunk_bytes);
   ++one.part.number;
   one.silent_ticks = 0;
-  send(one);
+  send_current_chunk(one);
 }
 
 /// Sends the current chunk. If the link's queue is full, `tick` tries again.
-void snapshot_sender::send(const session& one) const {
+void snapshot_sender::send_current_chunk(const session& one) const {
   (void)sender_.send(node_of(one.part.to), lane::bulk, one.part);
 }
 
@@ -55,7 +55,7 @@ void snapshot_sender::tick() {
   for (auto& [to, one] : sessions_) {
     ++one.silent_ticks;
     if (one.silent_ticks >= silent_ticks_max) lost.push_back(to);
-    else if (one.silent_ticks % repeat_ticks == 0) send(one);
+    else if (one.silent_ticks % repeat_ticks == 0) send_current_chunk(one);
   }
   for (const auto to : lost) {
     sessions_.erase(to);

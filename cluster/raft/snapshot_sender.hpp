@@ -34,7 +34,7 @@ class snapshot_sender {
   void begin(member_number from, member_number to);
   void receive(const snapshot_acknowledgement& acknowledgement);
   void tick();
-  void stop() { sessions_.clear(); }  ///< ends all snapshots without calling back
+  void abort_all() { sessions_.clear(); }  ///< ends all snapshots without calling back
   bool is_sending_to(member_number member) const { return sessions_.contains(member); }
 
  private:
@@ -44,7 +44,7 @@ class snapshot_sender {
     int silent_ticks = 0;
   };
   void send_next_chunk(session& one);
-  void send(const session& one) const;
+  void send_current_chunk(const session& one) const;
 
   keys::partition_number partition_;
   const state_store& store_;

@@ -12,14 +12,14 @@ problem unknown_line_problem() { return {code::not_found, "This cart has no such
 
 /// Returns the cart with the current prices and problems of its listings.
 task<result<answer>> read_priced_cart(request_context& context, cart_id id) {
-  auto contents = unpacked<cart::contents>(
+  auto contents = unpack_answer<cart::contents>(
       co_await context.send(context.query<cart::query>(id, cart::read_contents{})));
   if (!contents) co_return std::move(contents).problem();
   auto quotes = co_await fetch_quotes(context, contents->lines);
   if (!quotes) co_return std::move(quotes).problem();
   answer out;
   out.version = contents->version;
-  out.bytes = cart::show_at_current_prices(std::move(*contents), *quotes);
+  out.bytes = cart::view_json_at_current_prices(std::move(*contents), *quotes);
   co_return out;
 }
 
@@ -32,7 +32,7 @@ handler_result respond_with_cart(request_context& context, cart_id id, result<an
 }
 
 handler_result open_cart(request_context& context) {
-  auto pointer = unpacked<user::cart_pointer>(
+  auto pointer = unpack_answer<user::open_cart_response>(
       co_await context.send(context.command<user::command>(context.user(), user::open_cart{})));
   if (!pointer) co_return std::move(pointer).problem();
   const auto id = pointer->cart_id;
@@ -56,9 +56,9 @@ handler_result add_item(request_context& context) {
   queries.push_back(context.query<cart::query>(*id, cart::read_contents{}));
   queries.push_back(context.query<listing::query>(*listing, listing::read_quote{}));
   auto responses = co_await context.loop.entities->send_all(std::move(queries));
-  auto contents = unpacked<cart::contents>(std::move(responses[0]));
+  auto contents = unpack_answer<cart::contents>(std::move(responses[0]));
   if (!contents) co_return std::move(contents).problem();
-  const auto quote = unpacked<listing::quote>(std::move(responses[1]));
+  const auto quote = unpack_answer<listing::quote>(std::move(responses[1]));
   std::erase_if(contents->lines,
                 [&](const sale_line& line) { return line.item.listing_id == *listing; });
   auto others = co_await fetch_quotes(context, contents->lines);
@@ -75,7 +75,7 @@ handler_result add_item(request_context& context) {
 
 handler_result accept_price(request_context& context, cart_id id, std::uint32_t line,
                             money unit_price) {
-  auto contents = unpacked<cart::contents>(
+  auto contents = unpack_answer<cart::contents>(
       co_await context.send(context.query<cart::query>(id, cart::read_contents{})));
   if (!contents) co_return std::move(contents).problem();
   const auto found = std::find_if(contents->lines.begin(), contents->lines.end(),
@@ -139,24 +139,24 @@ resource cart_routes() {
            .summary = "Returns your open cart, or opens one.",
            .body = &json_body<empty_body>,
            .handler = open_cart,
-           .responses = {json_response_of<cart::view>(200, "The cart that was open already."),
-                         json_response_of<cart::view>(201, "A new cart.")}},
+           .responses = {json_response_spec<cart::view>(200, "The cart that was open already."),
+                         json_response_spec<cart::view>(201, "A new cart.")}},
           {.method = get,
            .pattern = "/v1/carts/{id}",
            .summary = "Returns a cart with the present prices.",
            .description = "Only the owner of a cart can see it.",
            .handler = read_cart,
-           .responses = {json_response_of<cart::view>()}},
+           .responses = {json_response_spec<cart::view>()}},
           {.method = post,
            .pattern = "/v1/carts/{id}/items",
            .summary = "Adds an item to a cart.",
            .description =
                "If the cart has the listing already, the quantities are added. All items "
                "of a cart have the same currency.",
-           .key = idempotency_key::required,
+           .key = idempotency_key_rule::required,
            .body = &json_body<cart::add_item_body>,
            .handler = add_item,
-           .responses = {json_response_of<cart::view>()},
+           .responses = {json_response_spec<cart::view>()},
            .problems = {code::forbidden, code::currency_mismatch, code::limit_exceeded,
                         code::insufficient_stock, code::invalid_transition}},
           {.method = patch,
@@ -167,14 +167,14 @@ resource cart_routes() {
                "the listing has yet another price, the response is 409 `price_changed`.",
            .body = &json_body<cart::item_body>,
            .handler = change_item,
-           .responses = {json_response_of<cart::view>()},
+           .responses = {json_response_spec<cart::view>()},
            .problems = {code::invalid_transition, code::price_changed, code::currency_mismatch},
            .example_values = R"({"unit_price": null})"},
           {.method = del,
            .pattern = "/v1/carts/{id}/items/{line_id}",
            .summary = "Removes an item from a cart.",
            .handler = remove_item,
-           .responses = {json_response_of<cart::view>()},
+           .responses = {json_response_spec<cart::view>()},
            .problems = {code::invalid_transition}},
       }};
 }

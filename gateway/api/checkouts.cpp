@@ -9,8 +9,8 @@ namespace {
 
 /// Returns the checkout's line for a listing. If the listing's price could not be read, the line is
 /// marked as off sale, so that the checkout refuses it.
-checkout::wanted_line wanted_line(listing_id id, const std::optional<listing::quote>& quote,
-                                  std::int64_t quantity) {
+checkout::wanted_line make_wanted_line(listing_id id, const std::optional<listing::quote>& quote,
+                                       std::int64_t quantity) {
   checkout::wanted_line out{.listing = {}, .quantity = quantity};
   if (quote) out.listing = *quote;
   out.listing.listing_id = id;
@@ -18,7 +18,7 @@ checkout::wanted_line wanted_line(listing_id id, const std::optional<listing::qu
 }
 
 task<result<checkout::start>> make_command_from_cart(const request_context& context, cart_id id) {
-  auto contents = unpacked<cart::contents>(
+  auto contents = unpack_answer<cart::contents>(
       co_await context.send(context.query<cart::query>(id, cart::read_contents{})));
   if (!contents) co_return std::move(contents).problem();
   if (contents->phase != cart::phase::open)
@@ -28,7 +28,7 @@ task<result<checkout::start>> make_command_from_cart(const request_context& cont
   checkout::start out{.cart = id};
   for (std::size_t i = 0; i < contents->lines.size(); ++i) {
     const auto& item = contents->lines[i].item;
-    out.lines.push_back(wanted_line(item.listing_id, (*quotes)[i], item.quantity));
+    out.lines.push_back(make_wanted_line(item.listing_id, (*quotes)[i], item.quantity));
   }
   co_return out;
 }
@@ -38,11 +38,11 @@ task<result<checkout::start>> make_command_from_listing(const request_context& c
   auto quote = co_await fetch_quote(context, id);
   if (!quote && quote.problem().code != code::not_found) co_return std::move(quote).problem();
   checkout::start out;
-  out.lines.push_back(wanted_line(id, quote ? std::optional{*quote} : std::nullopt, quantity));
+  out.lines.push_back(make_wanted_line(id, quote ? std::optional{*quote} : std::nullopt, quantity));
   co_return out;
 }
 
-task<result<checkout::start>> read_start_command(const request_context& context) {
+task<result<checkout::start>> make_start_command(const request_context& context) {
   const auto& body = context.body<checkout::start_body>();
   if (body.cart_id) {
     const auto id = parse_id<cart_id>(*body.cart_id);
@@ -57,7 +57,7 @@ task<result<checkout::start>> read_start_command(const request_context& context)
 handler_result start_checkout(request_context& context) {
   if (auto refusal = checkout::check_field_combination(context.body<checkout::start_body>()))
     co_return *std::move(refusal);
-  const auto start = co_await read_start_command(context);
+  const auto start = co_await make_start_command(context);
   const checkout_id id{context.user().slot, context.ulid_from_idempotency_key("checkout")};
   // Send the command even if the cart or listing could not be read: a retry still gets its first
   // response, and a first attempt without lines changes nothing.
@@ -67,7 +67,7 @@ handler_result start_checkout(request_context& context) {
 }
 
 milliseconds reservation_duration(const request_context& context) {
-  return milliseconds{context.shared().options.reservation_ms};
+  return milliseconds{context.services().options.reservation_ms};
 }
 
 handler_result reserve_checkout(request_context& context) {
@@ -121,10 +121,10 @@ resource checkout_routes() {
            .description =
                "Send either `cart_id`, or `listing_id` and `quantity`. Nothing is reserved "
                "yet.",
-           .key = idempotency_key::required,
+           .key = idempotency_key_rule::required,
            .body = &json_body<checkout::start_body>,
            .handler = start_checkout,
-           .responses = {json_response_of<checkout::view>(201)},
+           .responses = {json_response_spec<checkout::view>(201)},
            .problems = {code::not_found, code::forbidden, code::insufficient_stock,
                         code::currency_mismatch, code::invalid_transition, code::already_exists}},
           {.method = get,
@@ -132,7 +132,7 @@ resource checkout_routes() {
            .summary = "Lists your checkouts, newest first.",
            .parameters = {limit_parameter, cursor_parameter},
            .handler = list_checkouts,
-           .responses = {page_response_of<checkout::view>()}},
+           .responses = {page_response_spec<checkout::view>()}},
           api::query<checkout::read>({.method = get,
                                       .pattern = "/v1/checkouts/{id}",
                                       .summary = "Returns a checkout.",
@@ -145,10 +145,10 @@ resource checkout_routes() {
                "of them is not available, nothing is reserved, and `meta` in the response "
                "says which. If you have reserved it in another checkout, that one is cancelled and "
                "its reservation taken over.",
-           .key = idempotency_key::required,
+           .key = idempotency_key_rule::required,
            .body = &json_body<empty_body>,
            .handler = reserve_checkout,
-           .responses = {json_response_of<checkout::view>()},
+           .responses = {json_response_spec<checkout::view>()},
            .problems = {code::insufficient_stock, code::price_changed, code::reservation_expired,
                         code::checkout_completed, code::invalid_transition, code::forbidden},
            .example_values = R"({
@@ -164,10 +164,10 @@ resource checkout_routes() {
                "each seller. If the payment is declined, the reservation stays until it "
                "expires, so you can send another payment method with a new key. A checkout with "
                "a total of 0 needs no `payment_method`.",
-           .key = idempotency_key::required,
+           .key = idempotency_key_rule::required,
            .body = &json_body<checkout::complete_body>,
            .handler = complete_checkout,
-           .responses = {json_response_of<checkout::view>()},
+           .responses = {json_response_spec<checkout::view>()},
            .problems = {code::payment_declined, code::payment_action_required, code::provider_error,
                         code::insufficient_stock, code::price_changed, code::reservation_expired,
                         code::checkout_completed, code::invalid_transition, code::forbidden},

@@ -24,18 +24,18 @@ struct cluster_state {
 };
 
 using awaitable_token = boost::asio::use_awaitable_t<loop_executor>;
-using completion = boost::asio::async_result<awaitable_token, void()>::handler_type;
+using resume_handler = boost::asio::async_result<awaitable_token, void()>::handler_type;
 
 /// Returns the leaders and connections that this node knows. The node answers on another thread;
 /// the coroutine continues on the request's event loop.
 task<cluster_status> read_cluster_status(request_context& context) {
   cluster_status status;
-  auto* cluster = context.shared().ports.cluster;
+  auto* cluster = context.services().ports.cluster;
   check(cluster != nullptr, "a gateway with an admin listener has access to the cluster");
   awaitable_token token;
   co_await boost::asio::async_initiate<awaitable_token, void()>(
-      [&](completion next) {
-        auto resume = std::make_shared<completion>(std::move(next));
+      [&](resume_handler next) {
+        auto resume = std::make_shared<resume_handler>(std::move(next));
         cluster->request_cluster_status(
             [&status, resume, loop = context.loop.executor](cluster_status received) {
               boost::asio::post(loop, [&status, resume, received = std::move(received)]() mutable {
@@ -50,7 +50,7 @@ task<cluster_status> read_cluster_status(request_context& context) {
 
 task<result<cluster_state>> read_cluster(request_context& context) {
   auto request = context.internal_query<controller::query>(controller_id(), controller::read{});
-  auto record = unpacked<controller::view>(co_await context.send(std::move(request)));
+  auto record = unpack_answer<controller::view>(co_await context.send(std::move(request)));
   if (!record) co_return std::move(record).problem();
   cluster_state out;
   out.record = *std::move(record);
@@ -106,7 +106,7 @@ bool has_replica(const membership& members, node_number number) {
   return is_in(members.voters) || is_in(members.learners) || is_in(members.outgoing);
 }
 
-node_summary make_summary(const cluster_state& cluster, const controller::node_summary& node) {
+node_summary summarize_node(const cluster_state& cluster, const controller::node_summary& node) {
   const auto& leaders = cluster.status.leaders;
   const auto& connected = cluster.status.connected;
   std::uint64_t replicas = 0;
@@ -125,7 +125,7 @@ node_summary make_summary(const cluster_state& cluster, const controller::node_s
       .replicas = replicas};
 }
 
-partition_summary make_summary(const cluster_state& cluster, std::uint32_t partition) {
+partition_summary summarize_partition(const cluster_state& cluster, std::uint32_t partition) {
   const auto& members = find_partition_members(cluster, partition);
   return {.partition = partition,
           .leader = leader_name(cluster, partition),
@@ -144,7 +144,7 @@ handler_result list_nodes(request_context& context) {
   if (!cluster) co_return std::move(cluster).problem();
   std::vector<node_summary> nodes;
   for (const auto& node : cluster->record.nodes)
-    if (node.standing != node_standing::removed) nodes.push_back(make_summary(*cluster, node));
+    if (node.standing != node_standing::removed) nodes.push_back(summarize_node(*cluster, node));
   co_return json_response(200, to_json(nodes));
 }
 
@@ -165,7 +165,7 @@ handler_result send_node_command(request_context& context,
   auto after = co_await read_cluster(context);
   if (!after) co_return std::move(after).problem();
   for (const auto& node : after->record.nodes)
-    if (node.number == number) co_return json_response(200, to_json(make_summary(*after, node)));
+    if (node.number == number) co_return json_response(200, to_json(summarize_node(*after, node)));
   co_return unknown_node_problem();
 }
 
@@ -196,7 +196,7 @@ handler_result list_partitions(request_context& context) {
   if (!cluster) co_return std::move(cluster).problem();
   std::vector<partition_summary> partitions;
   for (std::uint32_t number = 0; number < cluster->record.partitions_count; ++number)
-    partitions.push_back(make_summary(*cluster, number));
+    partitions.push_back(summarize_partition(*cluster, number));
   co_return json_response(200, to_json(partitions));
 }
 
@@ -220,7 +220,7 @@ handler_result transfer_partition_leadership(request_context& context) {
   const auto leader = cluster->status.leaders.at(*partition);
   if (leader == 0)
     co_return problem{code::shard_unavailable, "The partition has no leader at the moment."};
-  const auto summary = to_json(make_summary(*cluster, *partition));
+  const auto summary = to_json(summarize_partition(*cluster, *partition));
   if (leader == node->number) co_return json_response(200, summary);
   for (const auto member : find_partition_members(*cluster, *partition).voters) {
     if (node_of(member) != node->number) continue;
@@ -228,7 +228,7 @@ handler_result transfer_partition_leadership(request_context& context) {
     command.partition = static_cast<keys::partition_number>(*partition);
     command.kind = replica_command_kind::lead;
     command.to = member;
-    context.shared().ports.cluster->send_command(leader, std::move(command));
+    context.services().ports.cluster->send_replica_command(leader, std::move(command));
     co_return json_response(202, summary);
   }
   co_return problem{code::invalid_transition,
@@ -237,11 +237,13 @@ handler_result transfer_partition_leadership(request_context& context) {
 
 // -- entities -------------------------------------------------------------------------------------
 
-problem invalid_entity_id() { return {code::not_found, "This is not the id of an entity."}; }
+problem invalid_entity_id_problem() {
+  return {code::not_found, "This is not the id of an entity."};
+}
 
 handler_result read_entity_location(request_context& context) {
   const auto id = entity_id_from_text(context.path_parameters.at(0));
-  if (!id) co_return invalid_entity_id();
+  if (!id) co_return invalid_entity_id_problem();
   auto cluster = co_await read_cluster(context);
   if (!cluster) co_return std::move(cluster).problem();
   const auto partition = partition_of(id->slot, cluster->record.partitions_count);
@@ -255,8 +257,8 @@ handler_result read_entity_location(request_context& context) {
 
 handler_result inspect_entity(request_context& context) {
   const auto id = entity_id_from_text(context.path_parameters.at(0));
-  if (!id) co_return invalid_entity_id();
-  inspection wanted;
+  if (!id) co_return invalid_entity_id_problem();
+  inspection_request wanted;
   if (context.query_parameters.integer_value("history") == 1)
     wanted.events_max = inspected_events_max;
   wanted.after =
@@ -300,7 +302,7 @@ resource cluster_admin_routes() {
                        .summary = "Lists the nodes of the cluster.",
                        .description = "`reachable` is what the node that you ask sees.",
                        .handler = list_nodes,
-                       .responses = {json_response_of<std::vector<node_summary>>()}}),
+                       .responses = {json_response_spec<std::vector<node_summary>>()}}),
           admin_route({.method = post,
                        .pattern = "/admin/nodes/{name}/drain",
                        .summary = "Moves all replicas from a node to others.",
@@ -309,7 +311,7 @@ resource cluster_admin_routes() {
                            "the response: `replicas` shows how many are left.",
                        .body = &json_body<empty_body>,
                        .handler = drain_node,
-                       .responses = {json_response_of<node_summary>()},
+                       .responses = {json_response_spec<node_summary>()},
                        .problems = {code::invalid_transition, code::gone},
                        .example_values = R"({"state": "draining"})"}),
           admin_route({.method = post,
@@ -317,7 +319,7 @@ resource cluster_admin_routes() {
                        .summary = "Stops draining a node.",
                        .body = &json_body<empty_body>,
                        .handler = cancel_drain,
-                       .responses = {json_response_of<node_summary>()},
+                       .responses = {json_response_spec<node_summary>()},
                        .problems = {code::invalid_transition, code::gone}}),
           admin_route({.method = del,
                        .pattern = "/admin/nodes/{name}",
@@ -329,7 +331,7 @@ resource cluster_admin_routes() {
                                                       "together with its replicas.",
                                        .high = 1}},
                        .handler = remove_node,
-                       .responses = {json_response_of<node_summary>()},
+                       .responses = {json_response_spec<node_summary>()},
                        .problems = {code::invalid_transition, code::gone},
                        .example_values = R"({
                          "state": "removed", "reachable": false, "leaders": 0, "replicas": 0
@@ -338,7 +340,7 @@ resource cluster_admin_routes() {
                        .pattern = "/admin/partitions",
                        .summary = "Lists the partitions with their leaders and replicas.",
                        .handler = list_partitions,
-                       .responses = {json_response_of<std::vector<partition_summary>>()},
+                       .responses = {json_response_spec<std::vector<partition_summary>>()},
                        .example_values = R"({"partition": 0, "replicas": ["n1", "n2", "n3"]})"}),
           admin_route({.method = post,
                        .pattern = "/admin/partitions/{number}/transfer",
@@ -346,9 +348,9 @@ resource cluster_admin_routes() {
                        .description = "The response shows the partition before the change.",
                        .body = &json_body<transfer_body>,
                        .handler = transfer_partition_leadership,
-                       .responses = {json_response_of<partition_summary>(
+                       .responses = {json_response_spec<partition_summary>(
                                          200, "The node is the leader already."),
-                                     json_response_of<partition_summary>(202)},
+                                     json_response_spec<partition_summary>(202)},
                        .problems = {code::invalid_transition},
                        .example_values = R"({"partition": 0, "replicas": ["n1", "n2", "n3"]})"}),
           admin_route(
@@ -357,7 +359,7 @@ resource cluster_admin_routes() {
                .summary = "Returns the partition and the nodes of an entity.",
                .description = "The entity need not exist: its id alone determines the partition.",
                .handler = read_entity_location,
-               .responses = {json_response_of<entity_location>()},
+               .responses = {json_response_spec<entity_location>()},
                .example_values = R"({
                          "id": "lst_VF413HFM8DKN4HV8VW6KXXS31Z5N3",
                          "partition": 61, "replicas": ["n1", "n2", "n3"]
@@ -376,7 +378,7 @@ resource cluster_admin_routes() {
                                .description = "Only events after this version of the entity.",
                                .high = 9'007'199'254'740'991}},
                .handler = inspect_entity,
-               .responses = {json_response_of<inspected>()},
+               .responses = {json_response_spec<inspected>()},
                .example_values = R"({
                          "kind": "listing",
                          "shown": {"title": "City bicycle, 28 inches"},

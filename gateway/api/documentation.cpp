@@ -57,7 +57,7 @@ handler_result read_openapi(request_context&) {
 
 resource documentation_routes() {
   using enum http_method;
-  const success_response openapi_response{
+  const success_response_spec openapi_response{
       .schema = [](schema_registry&) { return std::string{R"({"type":"object"})"}; },
       .description = "An OpenAPI 3.1 document.",
       .example = R"({"openapi":"3.1.0"})"};
@@ -85,8 +85,8 @@ resource documentation_routes() {
            .caller = access::anonymous,
            .served_on = listener::both,
            .handler = list_problem_codes,
-           .responses = {text_response_of("text/html",
-                                          "<!doctype html><html lang=\"en\">...</html>")}},
+           .responses = {text_response_spec("text/html",
+                                            "<!doctype html><html lang=\"en\">...</html>")}},
           {.method = get,
            .pattern = "/problems/{code}",
            .summary = "Explains a problem code on a web page.",
@@ -94,8 +94,8 @@ resource documentation_routes() {
            .caller = access::anonymous,
            .served_on = listener::both,
            .handler = serve_problem_code_page,
-           .responses = {text_response_of("text/html",
-                                          "<!doctype html><html lang=\"en\">...</html>")}},
+           .responses = {text_response_spec("text/html",
+                                            "<!doctype html><html lang=\"en\">...</html>")}},
       }};
 }
 

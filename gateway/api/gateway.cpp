@@ -72,9 +72,9 @@ struct gateway::parts {
       : shared{.options = options,
                .ports = ports,
                .keys = derive_secrets(secret),
-               .tokens = access_tokens{derive_secrets(secret).signing_seed, options.tokens},
+               .tokens = access_token_signer{derive_secrets(secret).signing_seed, options.tokens},
                .passwords = make_argon2_hasher(options.passwords)},
-        public_api(shared, listener::public_api, api_resources(), respond_with_page),
+        public_api(shared, listener::public_api, api_resources(), try_make_web_response),
         admin(shared, listener::admin, api_resources(), nullptr),
         pushes(shared) {}
 

@@ -11,7 +11,7 @@ namespace {
 /// category.
 std::optional<problem> check_category(const request_context& context,
                                       const std::optional<std::string>& category) {
-  if (!category || context.shared().options.categories->contains(*category)) return std::nullopt;
+  if (!category || context.services().options.categories->contains(*category)) return std::nullopt;
   return invalid_field("/category", code::validation_failed,
                        "must be the id of a category: see GET /v1/categories");
 }
@@ -20,7 +20,7 @@ handler_result create_listing(request_context& context) {
   const auto& body = context.body<listing::create_body>();
   if (auto refusal = check_category(context, body.details.category.value))
     co_return *std::move(refusal);
-  auto seller = unpacked<user::seller_status>(co_await context.send(
+  auto seller = unpack_answer<user::seller_status>(co_await context.send(
       context.internal_query<user::query>(context.user(), user::read_seller_status{})));
   if (!seller) co_return std::move(seller).problem();
   const listing_id id{context.user().slot, context.ulid_from_idempotency_key("listing")};
@@ -41,8 +41,8 @@ handler_result edit_listing(request_context& context) {
 }
 
 handler_result list_categories(request_context& context) {
-  const auto& options = context.shared().options;
-  auto out = json_response(200, options.categories->json(options.main_currency));
+  const auto& options = context.services().options;
+  auto out = json_response(200, options.categories->list_as_json(options.main_currency));
   out.fields.emplace_back("Cache-Control", "public, max-age=300");
   co_return out;
 }
@@ -62,7 +62,7 @@ struct listing_filter {
   /// Without a status filter, all listings match except removed ones.
   std::optional<listing::phase> status;
 
-  bool matches(const listing::row& one) const {
+  bool matches(const listing::filter_fields& one) const {
     return (!category || is_in_category(one.category)) &&
            (!condition || one.condition == *condition) && (!seller || one.seller_id == *seller) &&
            (!currency || one.price.currency == *currency) &&
@@ -85,7 +85,7 @@ result<listing_filter> read_listing_filter(const request_context& context) {
   listing_filter out;
   if (const auto category = given.text_value("category")) out.category = std::string{*category};
   if (const auto condition = given.text_value("condition"))
-    out.condition = enum_from<listing::condition>(*condition);
+    out.condition = enum_from_name<listing::condition>(*condition);
   if (const auto seller = given.text_value("seller_id")) {
     out.seller = id_from_text<user_id>(*seller);
     if (!out.seller)
@@ -103,7 +103,7 @@ result<listing_filter> read_listing_filter(const request_context& context) {
   // Amounts of different currencies cannot be compared.
   const bool needs_currency =
       out.price_min || out.price_max || is_sorted_by_price(*given.text_value("sort"));
-  if (needs_currency && !out.currency) out.currency = context.shared().options.main_currency;
+  if (needs_currency && !out.currency) out.currency = context.services().options.main_currency;
   return out;
 }
 
@@ -131,12 +131,12 @@ list_query choose_list_query(const listing_filter& filter, std::string_view sort
   return out;
 }
 
-handler_result respond_listings(const request_context& context, listing_filter filter) {
+handler_result respond_with_listings(const request_context& context, listing_filter filter) {
   auto listings = choose_list_query(filter, *context.query_parameters.text_value("sort"));
   listings.kind = listing_id::kind;
   listings.query = packed(listing::query{listing::read{}});
   listings.matches_row = [filter](std::string_view value) {
-    listing::row row{};
+    listing::filter_fields row{};
     return unpack(value, row) && filter.matches(row);
   };
   listings.matches_entity = [filter](const std::string& json) {
@@ -154,7 +154,7 @@ handler_result browse_listings(request_context& context) {
   auto filter = read_listing_filter(context);
   if (!filter) co_return std::move(filter).problem();
   filter->status = listing::phase::published;
-  co_return co_await respond_listings(context, *std::move(filter));
+  co_return co_await respond_with_listings(context, *std::move(filter));
 }
 
 handler_result list_own_listings(request_context& context) {
@@ -162,8 +162,8 @@ handler_result list_own_listings(request_context& context) {
   if (!filter) co_return std::move(filter).problem();
   filter->seller = context.user();
   if (const auto status = context.query_parameters.text_value("status"))
-    filter->status = enum_from<listing::phase>(*status);
-  co_return co_await respond_listings(context, *std::move(filter));
+    filter->status = enum_from_name<listing::phase>(*status);
+  co_return co_await respond_with_listings(context, *std::move(filter));
 }
 
 /// Returns the query parameters that the public list and the seller's own list of listings share,
@@ -228,7 +228,7 @@ resource listing_routes() {
                           "`currency` is the main currency of the market.",
            .caller = access::anonymous,
            .handler = list_categories,
-           .responses = {json_response_of<category_list>(200, "All categories.")},
+           .responses = {json_response_spec<category_list>(200, "All categories.")},
            .example_values = R"({
              "id": "bikes", "names": {"en": "Bicycles", "de": "Fahrräder"}, "children": [],
              "currency": "EUR"
@@ -238,10 +238,10 @@ resource listing_routes() {
            .summary = "Creates a listing as a draft.",
            .description =
                "You need a seller account. Nobody else sees the draft until you publish it.",
-           .key = idempotency_key::required,
+           .key = idempotency_key_rule::required,
            .body = &json_body<listing::create_body>,
            .handler = create_listing,
-           .responses = {json_response_of<listing::view>(201)},
+           .responses = {json_response_spec<listing::view>(201)},
            .problems = {code::seller_not_ready, code::already_exists},
            .example_values = R"({
              "status": "draft",
@@ -256,7 +256,7 @@ resource listing_routes() {
            .parameters = listing_list_query_parameters(
                {{.name = "seller_id", .description = "Only listings of this user."}}),
            .handler = browse_listings,
-           .responses = {page_response_of<listing::view>()}},
+           .responses = {page_response_spec<listing::view>()}},
           {.method = get,
            .pattern = "/v1/me/listings",
            .summary = "Lists your own listings.",
@@ -268,7 +268,7 @@ resource listing_routes() {
                                 "ones.",
                  .choices = "draft|published|paused|sold_out|closed"}}),
            .handler = list_own_listings,
-           .responses = {page_response_of<listing::view>()}},
+           .responses = {page_response_spec<listing::view>()}},
           api::query<listing::read>(
               {.method = get,
                .pattern = "/v1/listings/{id}",
@@ -284,7 +284,7 @@ resource listing_routes() {
                           "change the quantity.",
            .body = &json_body<listing::edit_body>,
            .handler = edit_listing,
-           .responses = {json_response_of<listing::view>()},
+           .responses = {json_response_spec<listing::view>()},
            .problems = {code::invalid_transition, code::currency_mismatch},
            .example_values = R"({
              "title": null, "description": null, "category": null, "condition": null,
@@ -330,7 +330,7 @@ resource listing_routes() {
                    "`delta` is the difference. If you send `expected_quantity`, nothing "
                    "happens unless it is the present `quantity`. You cannot take away what is "
                    "sold or reserved.",
-               .key = idempotency_key::required,
+               .key = idempotency_key_rule::required,
                .problems = {code::insufficient_stock, code::invalid_transition,
                             code::limit_exceeded},
                .example_values = R"({

@@ -80,7 +80,7 @@ live_connection::live_connection(loop_state& loop, session_claims claims)
     : loop_(loop),
       claims_(std::move(claims)),
       name_(make_connection_name(loop.shared.ports.entropy)),
-      trace_(traceparent_of({}, std::string_view{name_}.substr(name_prefix.size()))) {}
+      trace_(make_traceparent({}, std::string_view{name_}.substr(name_prefix.size()))) {}
 
 // -- called by the WebSocket ----------------------------------------------------------------------
 
@@ -91,7 +91,7 @@ void live_connection::opened(std::shared_ptr<websocket_sender> sender) {
 
 task<void> live_connection::receive(std::string_view text) {
   const auto self = shared_from_this();
-  if (!check_rate(text)) co_return;
+  if (!enforce_rate_limit(text)) co_return;
   const auto message = read_envelope(text);
   if (!message) {
     send_error(id_of_invalid_message(text), {}, message.problem());
@@ -186,7 +186,7 @@ const live_connection::message_type* live_connection::find_message_type(std::str
 }
 
 task<live_connection::refusal> live_connection::handle_hello(const live_envelope& message) {
-  auto hello = read_data<hello_data>(message);
+  auto hello = parse_payload<hello_data>(message);
   if (!hello) co_return std::move(hello).problem();
   hello_received_ = true;
   const auto& options = loop_.shared.options;
@@ -201,14 +201,14 @@ task<live_connection::refusal> live_connection::handle_hello(const live_envelope
 }
 
 task<live_connection::refusal> live_connection::handle_subscribe(const live_envelope& message) {
-  auto data = read_data<subscribe_data>(message);
+  auto data = parse_payload<subscribe_data>(message);
   if (!data) co_return std::move(data).problem();
   const auto channel = message.channel();
   co_return co_await subscribe(channel, data->after_seq, message.message_id());
 }
 
 task<live_connection::refusal> live_connection::handle_unsubscribe(const live_envelope& message) {
-  auto data = read_data<no_data>(message);
+  auto data = parse_payload<no_data>(message);
   if (!data) co_return std::move(data).problem();
   const auto channel = message.channel();
   if (!subscriptions_.contains(internal_channel_name(channel))) co_return unknown_channel_problem();
@@ -218,14 +218,14 @@ task<live_connection::refusal> live_connection::handle_unsubscribe(const live_en
 }
 
 task<live_connection::refusal> live_connection::handle_resume(const live_envelope& message) {
-  auto data = read_data<resume_data>(message);
+  auto data = parse_payload<resume_data>(message);
   if (!data) co_return std::move(data).problem();
   if (data->channels.empty()) send_message({.type = "resumed", .ref = message.message_id()});
   co_return co_await resume_subscriptions(data->channels, message.message_id());
 }
 
 task<live_connection::refusal> live_connection::handle_chat_send(const live_envelope& message) {
-  auto post = read_data<room::post_body>(message);
+  auto post = parse_payload<room::post_body>(message);
   if (!post) co_return std::move(post).problem();
   const auto channel = message.channel();
   const auto room = room_of_channel(channel);
@@ -248,14 +248,14 @@ task<live_connection::refusal> live_connection::handle_chat_send(const live_enve
 }
 
 task<live_connection::refusal> live_connection::handle_chat_read(const live_envelope& message) {
-  auto mark = read_data<room::mark_read_body>(message);
+  auto mark = parse_payload<room::mark_read_body>(message);
   if (!mark) co_return std::move(mark).problem();
   const auto channel = message.channel();
   const auto room = room_of_channel(channel);
   if (!room) co_return unknown_channel_problem();
   const auto seq = static_cast<std::uint64_t>(mark->seq.value);
-  auto response = co_await loop_.entities->send(
-      make_request(*room, request_mode::command, packed(room::command{room::mark_read{seq}})));
+  auto response = co_await loop_.entities->send(make_entity_request(
+      *room, request_mode::command, packed(room::command{room::mark_read{seq}})));
   if (!response) co_return std::move(response).problem();
   const auto data = R"({"seq":)" + std::to_string(seq) + R"(,"status":"read"})";
   send_message({.type = "ack", .ref = message.message_id(), .channel = channel, .data = data});
@@ -263,7 +263,7 @@ task<live_connection::refusal> live_connection::handle_chat_read(const live_enve
 }
 
 task<live_connection::refusal> live_connection::handle_ping(const live_envelope& message) {
-  const auto data = read_data<no_data>(message);
+  const auto data = parse_payload<no_data>(message);
   if (!data) co_return data.problem();
   send_message({.type = "pong", .ref = message.message_id()});
   co_return std::nullopt;
@@ -323,8 +323,8 @@ task<live_connection::refusal> live_connection::confirm_unnumbered_subscription(
     const std::string& channel, std::string_view ref) {
   std::string data = R"({"head_seq":0})";
   if (const auto id = listing_of_channel(channel)) {
-    auto response = co_await loop_.entities->send(
-        make_request(*id, request_mode::query, packed(listing::query{listing::read_live_view{}})));
+    auto response = co_await loop_.entities->send(make_entity_request(
+        *id, request_mode::query, packed(listing::query{listing::read_live_view{}})));
     if (!response && response.problem().code == code::not_found)
       co_return unknown_channel_problem();
     if (!response) co_return std::move(response).problem();
@@ -390,7 +390,8 @@ task<void> live_connection::read_missed_messages(std::shared_ptr<live_connection
   check(room.has_value(), "only the channels of rooms have sequences");
   replay_range range{.room = *room, .after = before->second.delivered};
   const auto head = co_await self->read_last_sequence(*room);
-  result<history> found = problem{code::shard_unavailable, "The chat room cannot be read now."};
+  result<replay_batch> found =
+      problem{code::shard_unavailable, "The chat room cannot be read now."};
   if (head) {
     range.head = *head;
     found = co_await self->read_history(range);
@@ -406,9 +407,9 @@ task<void> live_connection::read_missed_messages(std::shared_ptr<live_connection
 /// Returns the number of the room's last message, or an error if the user is not a member.
 task<result<std::uint64_t>> live_connection::read_last_sequence(room_id room) {
   auto response = co_await loop_.entities->send(
-      make_request(room, request_mode::query, packed(room::query{room::read_membership{}})));
+      make_entity_request(room, request_mode::query, packed(room::query{room::read_membership{}})));
   if (!response) co_return std::move(response).problem();
-  room::member_view membership{};
+  room::membership_response membership{};
   if (!unpack(response->bytes, membership))
     co_return problem{code::internal, "The server could not read a response of its own."};
   co_return membership.last_seq;
@@ -416,8 +417,8 @@ task<result<std::uint64_t>> live_connection::read_last_sequence(room_id room) {
 
 /// Reads messages from the newest backwards, up to a limit. So after a long absence the client gets
 /// the newest messages and a link to the others.
-task<result<live_connection::history>> live_connection::read_history(replay_range range) {
-  history out;
+task<result<live_connection::replay_batch>> live_connection::read_history(replay_range range) {
+  replay_batch out;
   out.lowest = range.head + 1;
   std::size_t bytes = 0;
   while (out.lowest > range.after + 1) {
@@ -443,7 +444,7 @@ task<result<live_connection::history>> live_connection::read_history(replay_rang
 }
 
 void live_connection::send_history(const std::string& channel, const replay_range& range,
-                                   const history& found) {
+                                   const replay_batch& found) {
   if (found.lowest > range.after + 1) {
     const auto after = std::to_string(range.after);
     const auto data = R"({"from":)" + std::to_string(range.after + 1) + R"(,"to":)" +
@@ -486,7 +487,7 @@ void live_connection::send_error(std::string_view ref, std::string_view channel,
   send_message({.type = "error", .ref = ref, .channel = channel, .data = response.body});
 }
 
-bool live_connection::check_rate(std::string_view text) {
+bool live_connection::enforce_rate_limit(std::string_view text) {
   const auto now_us = loop_.shared.ports.clock.monotonic_us();
   const auto limit = loop_.limits.take_from_bucket(rate_class::live, name_, now_us);
   if (limit.allowed) return true;
@@ -506,8 +507,8 @@ void live_connection::close(std::uint16_t status, std::string_view reason) {
   if (sender_) sender_->close(status, reason);
 }
 
-request_envelope live_connection::make_request(entity_id to, request_mode mode,
-                                               std::string body) const {
+request_envelope live_connection::make_entity_request(entity_id to, request_mode mode,
+                                                      std::string body) const {
   request_envelope out;
   out.to = to;
   out.by = claims_.user;

@@ -63,7 +63,7 @@ class live_connection final : public channel_subscriber,
     std::uint64_t after = 0;
     std::uint64_t head = 0;
   };
-  struct history {
+  struct replay_batch {
     std::vector<std::string> newest_first;  ///< JSON of the messages
     std::uint64_t lowest = 0;               ///< sequence number of the oldest message read
   };
@@ -95,17 +95,18 @@ class live_connection final : public channel_subscriber,
   static task<void> read_missed_messages(std::shared_ptr<live_connection> self,
                                          std::string channel);
   task<result<std::uint64_t>> read_last_sequence(room_id room);
-  task<result<history>> read_history(replay_range range);
-  void send_history(const std::string& channel, const replay_range& range, const history& found);
+  task<result<replay_batch>> read_history(replay_range range);
+  void send_history(const std::string& channel, const replay_range& range,
+                    const replay_batch& found);
   void finish_replay(const std::string& channel);
 
   // Sending and closing.
   void send_message(const server_message& message);
   void send_error(std::string_view ref, std::string_view channel, const problem& why);
-  bool check_rate(std::string_view text);
+  bool enforce_rate_limit(std::string_view text);
   void count_invalid_message();
   void close(std::uint16_t status, std::string_view reason);
-  request_envelope make_request(entity_id to, request_mode mode, std::string body) const;
+  request_envelope make_entity_request(entity_id to, request_mode mode, std::string body) const;
 
   loop_state& loop_;
   session_claims claims_;

@@ -71,7 +71,7 @@ std::string id_of_invalid_message(std::string_view message);
 
 /// Reads the member `data` of a message as a T; a missing one is read as {}.
 template <class T>
-result<T> read_data(const live_envelope& message) {
+result<T> parse_payload(const live_envelope& message) {
   auto data = from_json<T>(message.data ? std::string_view{message.data->text} : "{}");
   if (data) return data;
   auto why = std::move(data).problem();

@@ -57,7 +57,7 @@ task<void> recheck_live_sessions(loop_state& loop) {
   const milliseconds longest{loop.shared.options.refresh_lifetime_s * 1000};
   const auto now = loop.shared.now();
   for (std::size_t i = 0; i < connections.size(); ++i) {
-    user::session_state state{};
+    user::session_validity state{};
     const bool ended = responses[i] ? unpack(responses[i]->bytes, state) && !state.alive
                                     : responses[i].problem().code == code::not_found;
     if (ended) connections[i]->close_unauthenticated("session_revoked");
@@ -97,7 +97,7 @@ task<void> catch_up_subscriptions_once(loop_state& loop) {
   const auto responses = co_await send_in_batches(loop, std::move(requests));
   for (std::size_t i = 0; i < subscriptions.size(); ++i) {
     const auto& [connection, position] = subscriptions[i];
-    room::member_view room{};
+    room::membership_response room{};
     if (responses[i] && unpack(responses[i]->bytes, room))
       connection->catch_up(position.channel, room.last_seq);
     else if (!responses[i] && responses[i].problem().retryable())
@@ -152,7 +152,7 @@ struct ticket_view {
 BOOST_DESCRIBE_STRUCT(ticket_view, (), (ticket, expires_in))
 
 handler_result create_ticket(request_context& context) {
-  const auto& shared = context.shared();
+  const auto& shared = context.services();
   const auto lifetime_s = shared.options.ticket_lifetime_s;
   const ticket_view out{
       .ticket = issue_ticket(shared.keys.ticket, *context.caller, shared.ports.entropy.next(),
@@ -171,7 +171,7 @@ task<result<websocket_accepted>> accept_live_connection(request_context& context
   if (!ticket)
     co_return problem{code::unauthenticated,
                       "Get a ticket from POST /v1/ws/tickets and send it as ?ticket=<ticket>."};
-  const bool names_protocol = request.count("sec-websocket-protocol") > 0;
+  const bool names_protocol = request.header_count("sec-websocket-protocol") > 0;
   if (names_protocol && !offers_subprotocol(request, live_subprotocol))
     co_return problem{code::malformed_request, "Offer the subprotocol resalehub.v1.json, or none."};
   auto claims = co_await redeem_ticket(context.loop, *ticket);
@@ -185,7 +185,8 @@ task<result<websocket_accepted>> accept_live_connection(request_context& context
 
 /// Answers HEAD requests for the address of the WebSocket, where every GET is a handshake.
 handler_result respond_upgrade_required(request_context& context) {
-  co_return upgrade_refusal("Connect with the WebSocket protocol, version 13.", context.request);
+  co_return upgrade_required_response("Connect with the WebSocket protocol, version 13.",
+                                      context.request);
 }
 
 }  // namespace
@@ -205,7 +206,7 @@ resource live_channel_routes() {
                "for one connection within `expires_in` seconds.",
            .body = &json_body<empty_body>,
            .handler = create_ticket,
-           .responses = {json_response_of<ticket_view>(201)}},
+           .responses = {json_response_spec<ticket_view>(201)}},
           {.method = get,
            .pattern = "/v1/ws",
            .summary = "Opens the live channel.",

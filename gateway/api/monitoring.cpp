@@ -15,13 +15,13 @@ handler_result read_health(request_context&) {
 }
 
 handler_result read_readiness(request_context& context) {
-  const auto& node = context.shared().ports.node;
+  const auto& node = context.services().ports.node;
   if (!node.ready()) co_return problem{code::shard_unavailable, node.not_ready_reason()};
   co_return json_response(200, to_json(health_view{"ready"}));
 }
 
 handler_result read_metrics(request_context& context) {
-  auto out = json_response(200, context.shared().ports.node.metrics_text());
+  auto out = json_response(200, context.services().ports.node.metrics_text());
   out.content_type = "text/plain; version=0.0.4; charset=utf-8";
   co_return out;
 }
@@ -41,7 +41,7 @@ resource monitoring_routes() {
                .served_on = listener::both,
                .rate = rate_class::none,
                .handler = read_health,
-               .responses = {json_response_of<health_view>()}},
+               .responses = {json_response_spec<health_view>()}},
               {.method = get,
                .pattern = "/readyz",
                .summary = "Returns 200 while the node can serve requests.",
@@ -52,7 +52,7 @@ resource monitoring_routes() {
                .served_on = listener::both,
                .rate = rate_class::none,
                .handler = read_readiness,
-               .responses = {json_response_of<health_view>()},
+               .responses = {json_response_spec<health_view>()},
                .example_values = R"({"status": "ready"})"},
               {.method = get,
                .pattern = "/metrics",
@@ -61,7 +61,7 @@ resource monitoring_routes() {
                .served_on = listener::admin,
                .rate = rate_class::none,
                .handler = read_metrics,
-               .responses = {text_response_of("text/plain", "resalehub_ready 1\n")}},
+               .responses = {text_response_spec("text/plain", "resalehub_ready 1\n")}},
           }};
 }
 

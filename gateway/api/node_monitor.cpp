@@ -21,10 +21,11 @@ bool node_monitor::ready() const {
 
 std::string node_monitor::not_ready_reason() const {
   const auto* running = node_.load();
-  if (running == nullptr || marked_not_ready_ || running->disk().level == disk_space_level::enough)
+  if (running == nullptr || marked_not_ready_ ||
+      running->disk_space().level == disk_space_level::enough)
     return node_status::not_ready_reason();
-  return "The disk of this node is nearly full: " + std::to_string(running->disk().free_bytes) +
-         " bytes are free.";
+  return "The disk of this node is nearly full: " +
+         std::to_string(running->disk_space().free_bytes) + " bytes are free.";
 }
 
 std::string node_monitor::metrics_text() const { return resalehub::metrics_text(all_); }

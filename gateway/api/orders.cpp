@@ -46,7 +46,7 @@ resource order_routes() {
                               limit_parameter,
                               cursor_parameter},
                .handler = list_orders,
-               .responses = {page_response_of<order::view>()}},
+               .responses = {page_response_spec<order::view>()}},
               api::query<order::read>({.method = get,
                                        .pattern = "/v1/orders/{id}",
                                        .summary = "Returns an order.",

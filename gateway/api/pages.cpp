@@ -38,7 +38,7 @@ std::string escape_html(std::string_view text) {
 }
 
 /// Returns the address of this web site as the client sees it, such as "https://shop.example".
-std::string site_address(const http_request& request) {
+std::string site_base_url(const http_request& request) {
   return (request.uses_tls ? "https://" : "http://") +
          std::string{request.field("host").value_or("")};
 }
@@ -98,7 +98,7 @@ http_response page_response(const http_request& request, int status,
         "index.html has a title");
   const auto title = escape_html(head->title);
   const auto description = escape_html(head->description);
-  const auto site = escape_html(site_address(request));
+  const auto site = escape_html(site_base_url(request));
   std::string elements = "<title>" + title + "</title>";
   elements += "<meta name=\"description\" content=\"" + description + "\">";
   elements += "<meta property=\"og:type\" content=\"product\">";
@@ -121,7 +121,7 @@ std::string category_picture_path(std::string_view category) {
 
 /// Returns the page of a listing, with status 404 if the listing does not exist or is not public.
 /// While the listing cannot be read, the page has no description.
-task<http_response> listing_page(loop_state& loop, const http_request& request) {
+task<http_response> listing_page_response(loop_state& loop, const http_request& request) {
   const auto id =
       id_from_text<listing_id>(std::string_view{request.path}.substr(listing_path.size()));
   if (!id) co_return page_response(request, 404, std::nullopt);
@@ -154,7 +154,7 @@ task<http_response> sitemap_response(loop_state& loop, const http_request& reque
   newest.deadline = loop.shared.deadline();
   auto rows = co_await loop.entities->scan_index(std::move(newest));
   if (!rows) co_return to_response(rows.problem(), request);
-  const auto site = escape_html(site_address(request));
+  const auto site = escape_html(site_base_url(request));
   http_response out{.content_type = "application/xml; charset=utf-8", .route = "pages"};
   out.fields = {{"Cache-Control", "public, max-age=3600"}};
   out.body =
@@ -176,13 +176,13 @@ http_response robots_response(const http_request& request) {
   out.body =
       "User-agent: *\nAllow: /v1/listings\nAllow: /v1/categories\nAllow: /v1/users\n"
       "Disallow: /v1/\nSitemap: " +
-      site_address(request) + "/sitemap.xml\n";
+      site_base_url(request) + "/sitemap.xml\n";
   return out;
 }
 
 /// Returns whether a browser asks for a page. Programs that look for an unknown resource of the API
 /// get a problem document instead.
-bool wants_page(const http_request& request) {
+bool wants_html_page(const http_request& request) {
   const std::string_view path = request.path;
   for (const std::string_view of_api : {"/v1/", "/problems", "/assets/", "/.well-known/"})
     if (path.starts_with(of_api)) return false;
@@ -191,15 +191,15 @@ bool wants_page(const http_request& request) {
 
 }  // namespace
 
-task<std::optional<http_response>> respond_with_page(loop_state& loop,
-                                                     const http_request& request) {
+task<std::optional<http_response>> try_make_web_response(loop_state& loop,
+                                                         const http_request& request) {
   const std::string_view path = request.path;
   if (path == "/" || path == "/index.html") co_return page_response(request, 200, std::nullopt);
   if (path == "/robots.txt") co_return robots_response(request);
   if (path == "/sitemap.xml") co_return co_await sitemap_response(loop, request);
-  if (path.starts_with(listing_path)) co_return co_await listing_page(loop, request);
+  if (path.starts_with(listing_path)) co_return co_await listing_page_response(loop, request);
   if (const auto* file = find_web_file(path)) co_return file_response(request, *file);
-  if (wants_page(request)) co_return page_response(request, 200, std::nullopt);
+  if (wants_html_page(request)) co_return page_response(request, 200, std::nullopt);
   co_return std::nullopt;
 }
 

@@ -8,6 +8,7 @@ namespace resalehub {
 
 /// Responds to a GET request for a path that belongs to no route of the API. Returns nothing if it
 /// is neither a file nor a page of the shop. See request_dispatcher.
-task<std::optional<http_response>> respond_with_page(loop_state& loop, const http_request& request);
+task<std::optional<http_response>> try_make_web_response(loop_state& loop,
+                                                         const http_request& request);
 
 }  // namespace resalehub

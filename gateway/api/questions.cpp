@@ -19,7 +19,7 @@ handler_result ask_question(request_context& context) {
                                        .author = {.id = context.user()},
                                        .text = context.body<question::text_body>().text,
                                        .created_at = {}},
-                           .blocked_words = context.shared().options.blocked_words};
+                           .blocked_words = context.services().options.blocked_words};
   // Send the command even if the listing could not be read: if this is a retry, the question
   // returns its first response.
   auto response = co_await context.send(context.command<question::command>(id, command));
@@ -60,10 +60,10 @@ resource question_routes() {
               {.method = post,
                .pattern = "/v1/listings/{id}/questions",
                .summary = "Asks a public question about a listing.",
-               .key = idempotency_key::required,
+               .key = idempotency_key_rule::required,
                .body = &json_body<question::text_body>,
                .handler = ask_question,
-               .responses = {json_response_of<question::view>(201)},
+               .responses = {json_response_spec<question::view>(201)},
                .problems = {code::forbidden},
                .example_values = R"({"status": "pending"})"},
               {.method = get,
@@ -72,7 +72,7 @@ resource question_routes() {
                .caller = access::optional_sign_in,
                .parameters = {limit_parameter, cursor_parameter},
                .handler = list_questions,
-               .responses = {page_response_of<question::view>()}},
+               .responses = {page_response_spec<question::view>()}},
               api::command<question::answer_, question::text_body>(
                   {.method = post,
                    .pattern = "/v1/questions/{id}/answer",

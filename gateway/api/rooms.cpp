@@ -20,7 +20,7 @@ request_envelope make_post_message_request(const secret_key& fingerprint_key, co
   out.by = sender;
   out.mode = request_mode::keyed;
   out.id = derive_request_id("message", to_text(room), to_text(sender), body.client_msg_id.value);
-  out.fingerprint = fingerprint_of(fingerprint_key, to_json(body));
+  out.fingerprint = body_fingerprint_of(fingerprint_key, to_json(body));
   out.body = packed(room::command{room::post{body.client_msg_id.value, body.text.value}});
   return out;
 }
@@ -85,8 +85,8 @@ struct refreshed_room_page {
 
 /// Reads the rooms of a page of the list. The list may be up to `room::report_interval` old, so its
 /// total of unread messages is corrected with the rooms' current counts.
-task<result<refreshed_room_page>> read_rooms(const request_context& context,
-                                             const room_list::page& listed) {
+task<result<refreshed_room_page>> refresh_room_page(const request_context& context,
+                                                    const room_list::page& listed) {
   static const std::string read_room = packed(room::query{room::read{}});
   std::vector<request_envelope> queries;
   for (const auto& one : listed.entries)
@@ -111,9 +111,9 @@ handler_result list_rooms(request_context& context) {
   if (!wanted) co_return std::move(wanted).problem();
   room_list::read_page query{.after = wanted->after.value_or(""), .limit = wanted->limit};
   auto request = context.query<room_list::query>(room_list::derive_id(context.user()), query);
-  const auto listed = unpacked<room_list::page>(co_await context.send(std::move(request)));
+  const auto listed = unpack_answer<room_list::page>(co_await context.send(std::move(request)));
   if (!listed) co_return listed.problem();
-  auto rooms = co_await read_rooms(context, *listed);
+  auto rooms = co_await refresh_room_page(context, *listed);
   if (!rooms) co_return std::move(rooms).problem();
   std::vector<std::string> items;
   for (auto& [at, json] : rooms->by_time) items.push_back(std::move(json));
@@ -143,7 +143,7 @@ RESALEHUB_DESCRIBE(room_page, data, page, unread_total)
 handler_result post_message(request_context& context) {
   auto id = context.path_id<room_id>();
   if (!id) co_return std::move(id).problem();
-  auto request = make_post_message_request(context.shared().keys.fingerprint, *id, context.user(),
+  auto request = make_post_message_request(context.services().keys.fingerprint, *id, context.user(),
                                            context.body<room::post_body>());
   request.deadline = context.deadline;
   request.trace = context.request.trace;
@@ -223,11 +223,11 @@ resource room_routes() {
                "Send `listing_id` to write to the seller of a listing. Send `order_id` as the "
                "buyer or the seller of an order to write to the other one, whatever has become of "
                "the listing. There is one room for each buyer and listing, and one for each order.",
-           .key = idempotency_key::required,
+           .key = idempotency_key_rule::required,
            .body = &json_body<room::open_body>,
            .handler = open_room,
-           .responses = {json_response_of<room::view>(200, "The room that exists already."),
-                         json_response_of<room::view>(201, "A new room.")},
+           .responses = {json_response_spec<room::view>(200, "The room that exists already."),
+                         json_response_spec<room::view>(201, "A new room.")},
            .problems = {code::not_found, code::forbidden}},
           {.method = get,
            .pattern = "/v1/rooms",
@@ -237,7 +237,7 @@ resource room_routes() {
                "all your rooms.",
            .parameters = {limit_parameter, cursor_parameter},
            .handler = list_rooms,
-           .responses = {json_response_of<room_page>(200, "One page of the list.")}},
+           .responses = {json_response_spec<room_page>(200, "One page of the list.")}},
           api::query<room::read>(
               {.method = get, .pattern = "/v1/rooms/{id}", .summary = "Returns a chat room."}),
           {.method = post,
@@ -248,9 +248,9 @@ resource room_routes() {
            .rate = rate_class::chat,
            .body = &json_body<room::post_body>,
            .handler = post_message,
-           .responses = {json_response_of<room::message>(200,
-                                                         "The message that was posted before."),
-                         json_response_of<room::message>(201, "The new message.")},
+           .responses = {json_response_spec<room::message>(200,
+                                                           "The message that was posted before."),
+                         json_response_spec<room::message>(201, "The new message.")},
            .problems = {code::idempotency_key_reused}},
           {.method = get,
            .pattern = "/v1/rooms/{id}/messages",
@@ -260,7 +260,7 @@ resource room_routes() {
                           sequence("before_seq", "Only messages before this number, newest first."),
                           limit_parameter, cursor_parameter},
            .handler = list_messages,
-           .responses = {page_response_of<room::message>()}},
+           .responses = {page_response_spec<room::message>()}},
           {.method = put,
            .pattern = "/v1/rooms/{id}/read",
            .summary = "Marks the messages of a chat room as read.",
@@ -268,7 +268,7 @@ resource room_routes() {
                "`seq` is the last message that you have read. The mark never moves back.",
            .body = &json_body<room::mark_read_body>,
            .handler = mark_room_read,
-           .responses = {json_response_of<room::view>()},
+           .responses = {json_response_spec<room::view>()},
            .problems = {code::invalid_sequence}},
       }};
 }

@@ -41,7 +41,7 @@ resource sandbox_payment_routes() {
                       .rate = rate_class::none,
                       .parameters = {limit_parameter, cursor_parameter},
                       .handler = list_captures,
-                      .responses = {page_response_of<capture_view>()}}}};
+                      .responses = {page_response_spec<capture_view>()}}}};
 }
 
 }  // namespace resalehub

@@ -36,7 +36,7 @@ struct cookie_session_view {
 BOOST_DESCRIBE_STRUCT(cookie_session_view, (), (user, csrf_token, expires_in))
 
 /// Describes a response that is a `session_view` or a `cookie_session_view`.
-success_response describe_session_response(int status, std::string_view description) {
+success_response_spec session_response_spec(int status, std::string_view description) {
   return {.status = status,
           .schema =
               [](schema_registry& schemas) {
@@ -68,10 +68,10 @@ struct key_set_view {
 BOOST_DESCRIBE_STRUCT(key_view, (), (kty, crv, use, alg, kid, x))
 BOOST_DESCRIBE_STRUCT(key_set_view, (), (keys))
 
-problem wrong_password() {
+problem wrong_credentials_problem() {
   return {code::unauthenticated, "The e-mail address or the password is wrong."};
 }
-problem invalid_refresh_token() {
+problem invalid_refresh_token_problem() {
   return {code::unauthenticated, "The refresh token is not valid. Sign in again."};
 }
 
@@ -85,7 +85,7 @@ user::client client_info_of_request(const request_context& context) {
   // The last 64 bits of an IPv6 address change often; the first ones name the network.
   std::array<char, 16> bytes{};
   if (inet_pton(AF_INET6, network.c_str(), bytes.data()) == 1) network.assign(bytes.data(), 8);
-  out.device = u64_at(mac_of(context.shared().keys.device, network), 0);
+  out.device = u64_at(mac_of(context.services().keys.device, network), 0);
   return out;
 }
 
@@ -101,9 +101,9 @@ result<http_response> make_session_response(const request_context& context,
                                             result<answer>&& response, int status,
                                             token_transport transport) {
   const bool replayed = response.ok() && response->replayed;
-  auto grant = unpacked<user::session_grant>(std::move(response));
+  auto grant = unpack_answer<user::session_grant>(std::move(response));
   if (!grant) return std::move(grant).problem();
-  const auto& shared = context.shared();
+  const auto& shared = context.services();
   const session_claims claims{.user = grant->user_id,
                               .session = grant->session,
                               .generation = grant->generation,
@@ -131,26 +131,27 @@ result<http_response> make_session_response(const request_context& context,
 }
 
 /// The refresh token of a request, which is in its body or in a cookie.
-struct request_refresh_token {
+struct presented_refresh_token {
   token_transport transport;
   session_claims claims;
 };
 
 /// Fails with unauthenticated if the token is missing, invalid or has expired, and with forbidden
 /// if it comes from a cookie and the request has no CSRF token.
-result<request_refresh_token> read_request_refresh_token(const request_context& context) {
-  const auto& shared = context.shared();
+result<presented_refresh_token> read_request_refresh_token(const request_context& context) {
+  const auto& shared = context.services();
   const auto& in_body = context.body<user::refresh_body>().refresh_token;
   const auto in_cookie = cookie_of(context.request, refresh_cookie);
-  if (!in_body && !in_cookie) return invalid_refresh_token();
+  if (!in_body && !in_cookie) return invalid_refresh_token_problem();
   const auto claims = read_refresh_token(shared.keys.refresh,
                                          in_body ? std::string_view{in_body->value} : *in_cookie);
   const milliseconds lifetime{shared.options.refresh_lifetime_s * 1000};
-  if (!claims || shared.now() >= claims->issued_at + lifetime) return invalid_refresh_token();
-  if (in_body) return request_refresh_token{token_transport::response_body, *claims};
+  if (!claims || shared.now() >= claims->issued_at + lifetime)
+    return invalid_refresh_token_problem();
+  if (in_body) return presented_refresh_token{token_transport::response_body, *claims};
   if (auto refusal = check_csrf_token(shared.keys.csrf, context.request, *claims))
     return *std::move(refusal);
-  return request_refresh_token{token_transport::cookies, *claims};
+  return presented_refresh_token{token_transport::cookies, *claims};
 }
 
 /// Returns the response to a request whose refresh token was refused. Cookies with a token that is
@@ -172,7 +173,7 @@ handler_result sign_up(request_context& context) {
   auto email = email_claim::normalize_email(profile.email.value);
   if (!email) co_return std::move(email).problem();
   profile.email = *std::move(email);
-  auto hash = co_await context.shared().passwords->hash(body.password.value);
+  auto hash = co_await context.services().passwords->hash(body.password.value);
   if (!hash) co_return std::move(hash).problem();
   const auto address = profile.email.value;
   user::sign_up command{.profile = std::move(profile),
@@ -193,12 +194,12 @@ task<result<user::credentials>> fetch_credentials(const request_context& context
                                                   std::string_view address, std::uint64_t device) {
   const auto email = email_claim::normalize_email(address);
   if (!email) co_return user::credentials{};
-  auto owner =
-      unpacked<email_claim::owner>(co_await context.send(context.internal_query<email_claim::query>(
+  auto owner = unpack_answer<email_claim::owner>(
+      co_await context.send(context.internal_query<email_claim::query>(
           email_claim::derive_id(*email), email_claim::read_owner{})));
   if (!owner && owner.problem().code != code::not_found) co_return std::move(owner).problem();
   if (!owner) co_return user::credentials{};
-  auto found = unpacked<user::credentials>(co_await context.send(
+  auto found = unpack_answer<user::credentials>(co_await context.send(
       context.internal_query<user::query>(owner->user_id, user::read_credentials{device})));
   if (!found && found.problem().code == code::not_found) co_return user::credentials{};
   co_return found;
@@ -220,9 +221,9 @@ handler_result login(request_context& context) {
     if (!limit.allowed) co_return rate_limited_problem(limit);
   }
   auto matches =
-      co_await context.shared().passwords->matches(body.password.value, account->password_hash);
+      co_await context.services().passwords->matches(body.password.value, account->password_hash);
   if (!matches) co_return std::move(matches).problem();
-  if (!*matches) co_return wrong_password();
+  if (!*matches) co_return wrong_credentials_problem();
   auto request = context.command<user::command>(account->user_id, user::open_session{client});
   auto response = co_await context.send(std::move(request));
   co_return make_session_response(context, std::move(response), 200,
@@ -242,7 +243,7 @@ handler_result refresh_session(request_context& context) {
       co_await context.send(context.command<user::command>(claims.user, user::refresh{command}));
   if (!response && (response.problem().code == code::session_revoked ||
                     response.problem().code == code::not_found)) {
-    end_session_on_all_loops(context.shared(), claims.user, claims.session);
+    end_session_on_all_loops(context.services(), claims.user, claims.session);
     problem ended{code::session_revoked, "This session has ended. Sign in again."};
     co_return refuse_refresh_token(context, std::move(ended));
   }
@@ -257,7 +258,7 @@ handler_result logout(request_context& context) {
       context.command<user::command>(claims.user, user::end_session{claims.session}));
   if (!response && response.problem().code != code::not_found)
     co_return std::move(response).problem();
-  end_session_on_all_loops(context.shared(), claims.user, claims.session);
+  end_session_on_all_loops(context.services(), claims.user, claims.session);
   auto out = json_response(204, {});
   if (sent->transport == token_transport::cookies) delete_session_cookies(out);
   co_return out;
@@ -279,22 +280,22 @@ handler_result end_session(request_context& context) {
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
   if (error != std::errc{} || end != text.data() + text.size())
     co_return problem{code::not_found, "You have no session with this id."};
-  auto state = unpacked<user::session_state>(co_await context.send(
+  auto state = unpack_answer<user::session_validity>(co_await context.send(
       context.query<user::query>(context.user(), user::read_session{number})));
   if (!state) co_return std::move(state).problem();
   if (!state->alive) co_return problem{code::not_found, "You have no session with this id."};
   auto response = co_await context.send(
       context.command<user::command>(context.user(), user::end_session{number}));
   if (!response) co_return std::move(response).problem();
-  end_session_on_all_loops(context.shared(), context.user(), number);
+  end_session_on_all_loops(context.services(), context.user(), number);
   auto out = json_response(204, {});
-  if (number == context.caller->session && signs_in_by_cookie(context.request))
+  if (number == context.caller->session && uses_cookie_auth(context.request))
     delete_session_cookies(out);
   co_return out;
 }
 
 handler_result read_key_set(request_context& context) {
-  co_return json_response(200, context.shared().tokens.key_set_json());
+  co_return json_response(200, context.services().tokens.key_set_json());
 }
 
 }  // namespace
@@ -336,12 +337,11 @@ resource session_routes() {
            .description = "An e-mail address can have one account: for another one the response is "
                           "409 `already_exists`.",
            .caller = access::anonymous,
-           .key = idempotency_key::required,
+           .key = idempotency_key_rule::required,
            .rate = rate_class::sign_up,
            .body = &json_body<user::signup_body>,
            .handler = sign_up,
-           .responses = {describe_session_response(201,
-                                                   "The new user and the tokens of a session.")},
+           .responses = {session_response_spec(201, "The new user and the tokens of a session.")},
            .problems = {code::already_exists}},
           {.method = post,
            .pattern = "/v1/auth/login",
@@ -352,8 +352,7 @@ resource session_routes() {
            .rate = rate_class::login,
            .body = &json_body<user::login_body>,
            .handler = login,
-           .responses = {describe_session_response(200,
-                                                   "The user and the tokens of a new session.")},
+           .responses = {session_response_spec(200, "The user and the tokens of a new session.")},
            .problems = {code::unauthenticated}},
           {.method = post,
            .pattern = "/v1/auth/refresh",
@@ -366,8 +365,8 @@ resource session_routes() {
            .caller = access::anonymous,
            .body = &refresh_body,
            .handler = refresh_session,
-           .responses = {describe_session_response(200,
-                                                   "The user and the next tokens of the session.")},
+           .responses = {session_response_spec(200,
+                                               "The user and the next tokens of the session.")},
            .problems = {code::unauthenticated, code::session_revoked, code::forbidden}},
           {.method = post,
            .pattern = "/v1/auth/logout",
@@ -383,7 +382,7 @@ resource session_routes() {
            .pattern = "/v1/auth/sessions",
            .summary = "Lists your sessions, newest first.",
            .handler = list_sessions,
-           .responses = {json_response_of<user::session_list>(200, "All your sessions.")}},
+           .responses = {json_response_spec<user::session_list>(200, "All your sessions.")}},
           {.method = del,
            .pattern = "/v1/auth/sessions/{id}",
            .summary = "Ends one of your sessions.",
@@ -397,7 +396,7 @@ resource session_routes() {
                           "signature of our access tokens.",
            .caller = access::anonymous,
            .handler = read_key_set,
-           .responses = {json_response_of<key_set_view>(200, "The key set.")}},
+           .responses = {json_response_spec<key_set_view>(200, "The key set.")}},
       }};
 }
 

@@ -11,14 +11,14 @@ handler_result edit_profile(request_context& context) {
   user::edit command{context.body<user::edit_body>()};
   auto request = context.command<user::command>(context.user(), std::move(command));
   auto response = co_await context.send(std::move(request));
-  forget_name_on_all_loops(context.shared(), context.user());
+  forget_name_on_all_loops(context.services(), context.user());
   co_return to_http_response(std::move(response));
 }
 
 handler_result change_password(request_context& context) {
   const auto& body = context.body<user::password_body>();
-  auto& passwords = *context.shared().passwords;
-  auto account = unpacked<user::credentials>(co_await context.send(
+  auto& passwords = *context.services().passwords;
+  auto account = unpack_answer<user::credentials>(co_await context.send(
       context.internal_query<user::query>(context.user(), user::read_credentials{})));
   if (!account) co_return std::move(account).problem();
   const auto matches =
@@ -33,10 +33,10 @@ handler_result change_password(request_context& context) {
                                 .password_hash = *std::move(hash),
                                 .session = context.caller->session};
   auto request = context.command<user::command>(context.user(), std::move(command));
-  const auto ended = unpacked<user::ended_sessions>(co_await context.send(std::move(request)));
+  const auto ended = unpack_answer<user::ended_sessions>(co_await context.send(std::move(request)));
   if (!ended) co_return ended.problem();
   for (const auto session : ended->sessions)
-    end_session_on_all_loops(context.shared(), context.user(), session);
+    end_session_on_all_loops(context.services(), context.user(), session);
   co_return json_response(204, {});
 }
 
@@ -105,7 +105,7 @@ resource user_routes() {
                           "within two seconds.",
            .body = &json_body<user::edit_body>,
            .handler = edit_profile,
-           .responses = {json_response_of<user::view>()},
+           .responses = {json_response_spec<user::view>()},
            .addresses_caller = true},
           {.method = post,
            .pattern = "/v1/me/password",
@@ -119,7 +119,7 @@ resource user_routes() {
               {.method = get,
                .pattern = "/v1/me/addresses",
                .summary = "Lists your postal addresses.",
-               .responses = {json_response_of<user::address_list>(200, "All your addresses.")},
+               .responses = {json_response_spec<user::address_list>(200, "All your addresses.")},
                .example_values = R"({"id": "home"})",
                .addresses_caller = true}),
           {.method = put,
@@ -129,8 +129,8 @@ resource user_routes() {
                           "can have 10 addresses.",
            .body = &json_body<user::address_body>,
            .handler = save_address,
-           .responses = {json_response_of<user::address_view>(),
-                         json_response_of<user::address_view>(201)},
+           .responses = {json_response_spec<user::address_view>(),
+                         json_response_spec<user::address_view>(201)},
            .problems = {code::limit_exceeded},
            .example_values = R"({"id": "home"})"},
           {.method = del,
@@ -143,7 +143,7 @@ resource user_routes() {
                .pattern = "/v1/users/{id}",
                .summary = "Returns what everybody may know about a person.",
                .caller = access::optional_sign_in,
-               .responses = {json_response_of<user::public_profile>()}}),
+               .responses = {json_response_spec<user::public_profile>()}}),
           api::command<user::open_seller>(
               {.method = post,
                .pattern = "/v1/me/seller",
@@ -151,7 +151,7 @@ resource user_routes() {
                .description =
                    "You need a seller account to create listings. If it is open already, "
                    "the response is the same.",
-               .responses = {json_response_of<user::seller_view>()},
+               .responses = {json_response_spec<user::seller_view>()},
                .example_values = R"({"status": "open"})",
                .addresses_caller = true}),
       }};

@@ -45,11 +45,13 @@ std::optional<std::uint64_t> parse_session_number(std::string_view text) {
   return value;
 }
 
-problem invalid_token() { return {code::unauthenticated, "The access token is not valid."}; }
+problem invalid_token_problem() {
+  return {code::unauthenticated, "The access token is not valid."};
+}
 
 }  // namespace
 
-access_tokens::access_tokens(const secret_key& seed, access_token_rules rules)
+access_token_signer::access_token_signer(const secret_key& seed, access_token_rules rules)
     : rules_(std::move(rules)) {
   static_assert(crypto_sign_SEEDBYTES == sizeof(secret_key));
   crypto_sign_seed_keypair(public_key_.data(), private_key_.data(), seed.data());
@@ -59,7 +61,7 @@ access_tokens::access_tokens(const secret_key& seed, access_token_rules rules)
   header_ = to_base64url(R"({"alg":"EdDSA","kid":")" + key_id_ + R"(","typ":"at+jwt"})") + ".";
 }
 
-std::string access_tokens::issue(const session_claims& claims) const {
+std::string access_token_signer::issue(const session_claims& claims) const {
   const std::int64_t issued_s = claims.issued_at.unix_ms / 1000;
   const token_payload payload{.iss = rules_.issuer,
                               .aud = rules_.audience,
@@ -80,40 +82,41 @@ std::string access_tokens::issue(const session_claims& claims) const {
   return token;
 }
 
-bool access_tokens::is_signature_valid(std::string_view signed_part,
-                                       std::string_view signature) const {
+bool access_token_signer::is_signature_valid(std::string_view signed_part,
+                                             std::string_view signature) const {
   return signature.size() == signature_size &&
          crypto_sign_verify_detached(reinterpret_cast<const unsigned char*>(signature.data()),
                                      reinterpret_cast<const unsigned char*>(signed_part.data()),
                                      signed_part.size(), public_key_.data()) == 0;
 }
 
-result<session_claims> access_tokens::verify(std::string_view token, instant now) const {
-  if (token.size() > token_size_max || !token.starts_with(header_)) return invalid_token();
+result<session_claims> access_token_signer::verify(std::string_view token, instant now) const {
+  if (token.size() > token_size_max || !token.starts_with(header_)) return invalid_token_problem();
   const auto dot = token.find('.', header_.size());
   if (dot == std::string_view::npos || token.find('.', dot + 1) != std::string_view::npos)
-    return invalid_token();
+    return invalid_token_problem();
   const auto payload = from_base64url(token.substr(header_.size(), dot - header_.size()));
   const auto signature = from_base64url(token.substr(dot + 1));
   if (!payload || !signature || !is_signature_valid(token.substr(0, dot), *signature))
-    return invalid_token();
+    return invalid_token_problem();
   return read_claims(*payload, now);
 }
 
-result<session_claims> access_tokens::read_claims(std::string_view payload, instant now) const {
+result<session_claims> access_token_signer::read_claims(std::string_view payload,
+                                                        instant now) const {
   auto read = from_json<token_payload>(payload);
   // Refuse a token that differs from what issue() would write for its claims, even if the signature
   // is valid: another version of the server issued it.
-  if (!read || to_json(*read) != payload) return invalid_token();
+  if (!read || to_json(*read) != payload) return invalid_token_problem();
   const auto user = id_from_text<user_id>(read->sub);
   const auto session = parse_session_number(read->sid);
   if (read->iss != rules_.issuer || read->aud != rules_.audience || !user || !session)
-    return invalid_token();
+    return invalid_token_problem();
   const std::int64_t now_s = now.unix_ms / 1000;
   if (read->gen < 0 || read->iat < 0 || read->iat > now_s + rules_.clock_skew_s ||
       read->nbf > now_s + rules_.clock_skew_s || read->exp <= read->iat ||
       read->exp - read->iat > rules_.lifetime_s)
-    return invalid_token();
+    return invalid_token_problem();
   if (now_s >= read->exp + rules_.clock_skew_s)
     return problem{code::token_expired, "The access token has expired."};
   session_claims claims{.user = *user,
@@ -121,11 +124,11 @@ result<session_claims> access_tokens::read_claims(std::string_view payload, inst
                         .generation = static_cast<std::uint64_t>(read->gen),
                         .issued_at = {read->iat * 1000},
                         .expires_at = {(read->exp + rules_.clock_skew_s) * 1000}};
-  if (read->jti != jti_of(claims)) return invalid_token();
+  if (read->jti != jti_of(claims)) return invalid_token_problem();
   return claims;
 }
 
-std::string access_tokens::key_set_json() const {
+std::string access_token_signer::key_set_json() const {
   const std::string_view key{reinterpret_cast<const char*>(public_key_.data()), 32};
   return R"({"keys":[{"kty":"OKP","crv":"Ed25519","use":"sig","alg":"EdDSA","kid":")" + key_id_ +
          R"(","x":")" + to_base64url(key) + R"("}]})";

@@ -35,9 +35,9 @@ struct session_claims {
   friend bool operator==(const session_claims&, const session_claims&) = default;
 };
 
-class access_tokens {
+class access_token_signer {
  public:
-  access_tokens(const secret_key& seed, access_token_rules rules);
+  access_token_signer(const secret_key& seed, access_token_rules rules);
 
   /// Ignores `claims.expires_at`: a token expires `lifetime_s` after it was issued.
   std::string issue(const session_claims& claims) const;

@@ -53,7 +53,7 @@ task<result<bool>> is_session_active(loop_state& loop, session_claims claims) {
     if (response.problem().code == code::not_found) co_return false;
     co_return std::move(response).problem();
   }
-  user::session_state state{};
+  user::session_validity state{};
   if (!unpack(response->bytes, state))
     co_return problem{code::internal, "The server could not read a response of its own."};
   co_return state.alive;
@@ -63,7 +63,8 @@ namespace {
 
 /// Returns the session of an access token that is not cached, and caches it. Its result is optional
 /// only because recheck_session() returns the same type.
-task<result<std::optional<session_claims>>> load_session(loop_state& loop, std::string_view token) {
+task<result<std::optional<session_claims>>> verify_and_cache_session(loop_state& loop,
+                                                                     std::string_view token) {
   const auto& shared = loop.shared;
   const std::int64_t now_us = shared.ports.clock.monotonic_us();
   auto claims = shared.tokens.verify(token, shared.now());
@@ -77,22 +78,22 @@ task<result<std::optional<session_claims>>> load_session(loop_state& loop, std::
 
 }  // namespace
 
-bool signs_in_by_cookie(const http_request& request) {
-  return request.count("authorization") == 0 && cookie_of(request, access_cookie);
+bool uses_cookie_auth(const http_request& request) {
+  return request.header_count("authorization") == 0 && cookie_of(request, access_cookie);
 }
 
 task<result<std::optional<session_claims>>> authenticate(loop_state& loop,
                                                          const http_request& request) {
   auto token = bearer_token_of(request);
   if (!token) co_return std::move(token).problem();
-  const bool is_cookie = signs_in_by_cookie(request);
+  const bool is_cookie = uses_cookie_auth(request);
   if (is_cookie) *token = cookie_of(request, access_cookie);
   if (!*token) co_return std::optional<session_claims>{};
   const auto& shared = loop.shared;
   const std::int64_t now_us = shared.ports.clock.monotonic_us();
   const auto* cached = loop.sessions.find(**token, shared.now());
   result<std::optional<session_claims>> session = std::optional<session_claims>{};
-  if (cached == nullptr) session = co_await load_session(loop, **token);
+  if (cached == nullptr) session = co_await verify_and_cache_session(loop, **token);
   else if (now_us - cached->checked_us < 1'000 * shared.options.session_recheck_ms)
     *session = cached->claims;
   else session = co_await recheck_session(loop, **token, cached->checked_us);

@@ -21,7 +21,7 @@ task<result<std::optional<session_claims>>> authenticate(loop_state& loop,
                                                          const http_request& request);
 
 /// Returns whether authenticate() takes the access token from a cookie.
-bool signs_in_by_cookie(const http_request& request);
+bool uses_cookie_auth(const http_request& request);
 
 /// Asks the user entity whether the session still exists.
 task<result<bool>> is_session_active(loop_state& loop, session_claims claims);

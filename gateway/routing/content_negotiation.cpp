@@ -13,7 +13,7 @@ std::string_view trimmed(std::string_view text) {
   return text;
 }
 
-std::string lower(std::string_view text) {
+std::string lowercased(std::string_view text) {
   std::string out{text};
   for (auto& c : out)
     if (c >= 'A' && c <= 'Z') c = static_cast<char>(c + 32);
@@ -29,7 +29,7 @@ std::string_view take_until_separator(std::string_view& rest, char separator) {
 }
 
 /// Returns a quality value, such as the 0.5 in "q=0.5", in thousandths; 0 if it is malformed.
-int quality_of(std::string_view text) {
+int parse_q_value(std::string_view text) {
   if (text.empty() || text.size() > 5 || (text[0] != '0' && text[0] != '1')) return 0;
   int value = (text[0] - '0') * 1000;
   if (text.size() > 1 && text[1] != '.') return 0;
@@ -57,9 +57,9 @@ std::optional<problem> check_content_type(const http_request& request) {
   const auto type = request.field("content-type");
   if (!type) return refused;
   auto rest = *type;
-  if (lower(take_until_separator(rest, ';')) != "application/json") return refused;
+  if (lowercased(take_until_separator(rest, ';')) != "application/json") return refused;
   while (!rest.empty()) {
-    const auto parameter = lower(take_until_separator(rest, ';'));
+    const auto parameter = lowercased(take_until_separator(rest, ';'));
     const auto name = parameter.substr(0, parameter.find('='));
     // A media type parameter must have no space before "=": RFC 9110, 5.6.6.
     if (name.find_first_of(" \t") != std::string::npos) return refused;
@@ -80,11 +80,12 @@ std::optional<problem> check_accept(const http_request& request) {
       auto rest = take_until_separator(ranges, ',');
       if (rest.empty()) continue;
       has_range = true;
-      const int closeness = json_media_range_specificity(lower(take_until_separator(rest, ';')));
+      const int closeness =
+          json_media_range_specificity(lowercased(take_until_separator(rest, ';')));
       int wanted = 1000;
       while (!rest.empty()) {
-        const auto parameter = lower(take_until_separator(rest, ';'));
-        if (parameter.starts_with("q=")) wanted = quality_of(parameter.substr(2));
+        const auto parameter = lowercased(take_until_separator(rest, ';'));
+        if (parameter.starts_with("q=")) wanted = parse_q_value(parameter.substr(2));
       }
       if (closeness < closest || closeness == 0) continue;
       quality = closeness > closest ? wanted : std::max(quality, wanted);
@@ -103,10 +104,10 @@ bool accepts_gzip(const http_request& request) {
     std::string_view codings = value;
     while (!codings.empty()) {
       auto rest = take_until_separator(codings, ',');
-      const auto coding = lower(take_until_separator(rest, ';'));
-      const auto weight = lower(take_until_separator(rest, ';'));
+      const auto coding = lowercased(take_until_separator(rest, ';'));
+      const auto weight = lowercased(take_until_separator(rest, ';'));
       if (coding != "gzip" && coding != "*") continue;
-      quality = weight.starts_with("q=") ? quality_of(std::string_view{weight}.substr(2)) : 1000;
+      quality = weight.starts_with("q=") ? parse_q_value(std::string_view{weight}.substr(2)) : 1000;
       if (coding == "gzip") return quality > 0;
     }
   }
@@ -172,10 +173,10 @@ bool matches_if_none_match(const http_request& request, std::string_view tag) {
 }
 
 result<std::optional<std::string_view>> bearer_token_of(const http_request& request) {
-  if (request.count("authorization") == 0) return std::optional<std::string_view>{};
+  if (request.header_count("authorization") == 0) return std::optional<std::string_view>{};
   const auto value = request.field("authorization").value_or("");
   const auto space = value.find(' ');
-  if (space == std::string_view::npos || lower(value.substr(0, space)) != "bearer")
+  if (space == std::string_view::npos || lowercased(value.substr(0, space)) != "bearer")
     return problem{code::unauthenticated,
                    "Send the access token in the header Authorization, as \"Bearer <token>\"."};
   return std::optional<std::string_view>{trimmed(value.substr(space + 1))};

@@ -25,7 +25,7 @@ std::optional<std::string_view> request_origin_if_allowed(const gateway_options&
 }  // namespace
 
 bool is_origin_allowed(const gateway_options& options, const http_request& request) {
-  if (request.count("origin") == 0) return true;
+  if (request.header_count("origin") == 0) return true;
   if (request_origin_if_allowed(options, request)) return true;
   const auto origin = request.field("origin");
   const auto host = request.field("host");
@@ -46,8 +46,8 @@ void add_cors_headers(const gateway_options& options, const http_request& reques
 std::optional<http_response> preflight_response(const gateway_options& options,
                                                 const http_request& request,
                                                 std::string_view methods) {
-  const bool is_preflight =
-      request.method == http_method::options && request.count("access-control-request-method") == 1;
+  const bool is_preflight = request.method == http_method::options &&
+                            request.header_count("access-control-request-method") == 1;
   if (!is_preflight || !request_origin_if_allowed(options, request)) return std::nullopt;
   http_response out;
   out.status = 204;

@@ -17,7 +17,7 @@ std::shared_ptr<entity_client> entity_client::create(loop_executor loop, entity_
 /// Sends the requests (node_actors::send). When all responses have arrived, `complete_requests`
 /// resumes the coroutine.
 void entity_client::start_requests(std::vector<request_envelope>& requests,
-                                   std::vector<result<answer>>& responses, completion next) {
+                                   std::vector<result<answer>>& responses, resume_callback next) {
   const auto group = std::make_shared<waiting_coroutine>(std::move(next));
   group->responses = &responses;
   group->missing = requests.size();
@@ -35,7 +35,7 @@ task<result<answer>> entity_client::send(request_envelope request) {
   std::vector<result<answer>> responses(1, answer{});
   awaitable_token token;
   co_await boost::asio::async_initiate<awaitable_token, void()>(
-      [&](completion next) { start_requests(requests, responses, std::move(next)); }, token);
+      [&](resume_callback next) { start_requests(requests, responses, std::move(next)); }, token);
   co_return std::move(responses.front());
 }
 
@@ -44,7 +44,7 @@ task<std::vector<result<answer>>> entity_client::send_all(std::vector<request_en
   if (requests.empty()) co_return responses;
   awaitable_token token;
   co_await boost::asio::async_initiate<awaitable_token, void()>(
-      [&](completion next) { start_requests(requests, responses, std::move(next)); }, token);
+      [&](resume_callback next) { start_requests(requests, responses, std::move(next)); }, token);
   co_return responses;
 }
 
@@ -52,7 +52,7 @@ task<result<std::vector<listed_row>>> entity_client::scan_index(scan request) {
   result<std::vector<listed_row>> rows{std::vector<listed_row>{}};
   awaitable_token token;
   co_await boost::asio::async_initiate<awaitable_token, void()>(
-      [&](completion next) {
+      [&](resume_callback next) {
         request.ticket = ++last_ticket_;
         request.sink = shared_from_this();
         pending_scans_.emplace(last_ticket_, pending_scan{std::move(next), &rows});

@@ -30,12 +30,12 @@ class entity_client final : public response_sink,
   void deliver_scan(scan_response response) override;
 
  private:
-  using completion =
+  using resume_callback =
       boost::asio::async_result<boost::asio::use_awaitable_t<loop_executor>, void()>::handler_type;
   /// A coroutine that waits for the responses to one or more requests.
   struct waiting_coroutine {
-    explicit waiting_coroutine(completion next) : resume(std::move(next)) {}
-    completion resume;
+    explicit waiting_coroutine(resume_callback next) : resume(std::move(next)) {}
+    resume_callback resume;
     /// Points to the variable in which the waiting coroutine receives the responses.
     std::vector<result<answer>>* responses = nullptr;
     std::size_t missing = 0;
@@ -45,14 +45,14 @@ class entity_client final : public response_sink,
     std::size_t index = 0;  ///< position of the request's response in the coroutine's `responses`
   };
   struct pending_scan {
-    completion resume;
+    resume_callback resume;
     /// Points to the variable in which the waiting coroutine receives the scanned rows.
     result<std::vector<listed_row>>* rows = nullptr;
   };
 
   entity_client(loop_executor loop, entity_router& entities) : loop_(loop), entities_(entities) {}
   void start_requests(std::vector<request_envelope>& requests,
-                      std::vector<result<answer>>& responses, completion next);
+                      std::vector<result<answer>>& responses, resume_callback next);
   void complete_requests(std::vector<response_envelope>& batch);
   void complete_scan(scan_response& response);
 

@@ -14,9 +14,10 @@ const std::string key_upper_bound(64, '\xff');
 
 /// Queries all entities at once and appends to `items` the JSON of those that still exist and match
 /// the filter.
-task<std::optional<problem>> append_entities(const request_context& context, const list_query& list,
-                                             const std::vector<entity_id>& ids,
-                                             std::vector<std::string>& items) {
+task<std::optional<problem>> fetch_matching_entities(const request_context& context,
+                                                     const list_query& list,
+                                                     const std::vector<entity_id>& ids,
+                                                     std::vector<std::string>& items) {
   std::vector<request_envelope> queries;
   for (const auto& id : ids)
     queries.push_back(context.make_request(id, request_mode::query, list.query));
@@ -52,10 +53,10 @@ scan make_scan_after_key(const request_context& context, const list_query& list,
 namespace {
 
 /// Reads the rows of an index that may belong to a list, in bounded scans.
-class row_reader {
+class index_row_reader {
  public:
-  row_reader(const request_context& context, const list_query& list,
-             std::optional<std::string> last_key)
+  index_row_reader(const request_context& context, const list_query& list,
+                   std::optional<std::string> last_key)
       : context_(context), list_(list), last_key_(std::move(last_key)) {}
 
   /// Returns the next `count` rows that match the list's filter. Returns fewer at the end of the
@@ -84,13 +85,13 @@ class row_reader {
   static constexpr std::size_t scan_rows_max = 1'000;
 
   bool is_scan_budget_used_up() const {
-    return rows_read_ >= context_.shared().options.list_rows_max ||
-           context_.shared().ports.clock.steady_now() >= stop_at_;
+    return rows_read_ >= context_.services().options.list_rows_max ||
+           context_.services().ports.clock.steady_now() >= stop_at_;
   }
 
   /// Most lists are read with one small scan. If few rows match, the scans grow.
   task<std::optional<problem>> scan(std::size_t wanted) {
-    const auto left = context_.shared().options.list_rows_max - rows_read_;
+    const auto left = context_.services().options.list_rows_max - rows_read_;
     scan_rows_ = std::min({std::max(wanted + 1, 4 * scan_rows_), scan_rows_max, left});
     auto rows = co_await context_.loop.entities->scan_index(
         make_scan_after_key(context_, list_, last_key_, scan_rows_));
@@ -109,7 +110,7 @@ class row_reader {
   std::size_t scan_rows_ = 0;
   bool is_at_end_ = false;
   steady_instant stop_at_ =
-      context_.deadline - milliseconds{context_.shared().options.request_deadline_ms / 2};
+      context_.deadline - milliseconds{context_.services().options.request_deadline_ms / 2};
 };
 
 }  // namespace
@@ -117,7 +118,7 @@ class row_reader {
 handler_result respond_with_entity_list(const request_context& context, list_query list) {
   auto wanted = page_request_of(context);
   if (!wanted) co_return std::move(wanted).problem();
-  row_reader reader{context, list, std::move(wanted->after)};
+  index_row_reader reader{context, list, std::move(wanted->after)};
   std::vector<std::string> items;
   while (items.size() < wanted->limit) {
     auto rows = co_await reader.next(wanted->limit - items.size());
@@ -126,7 +127,7 @@ handler_result respond_with_entity_list(const request_context& context, list_que
     std::vector<entity_id> ids;
     for (const auto& row : *rows)
       if (const auto id = row_key::id_at_end(row.key, list.kind)) ids.push_back(*id);
-    if (auto refusal = co_await append_entities(context, list, ids, items))
+    if (auto refusal = co_await fetch_matching_entities(context, list, ids, items))
       co_return *std::move(refusal);
   }
   // Look for one more row, so that the last page does not promise another one that is empty.

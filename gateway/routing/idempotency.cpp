@@ -10,7 +10,7 @@ constexpr std::size_t key_size_max = 255;
 }  // namespace
 
 result<std::string> idempotency_key_of(const http_request& request) {
-  const auto count = request.count("idempotency-key");
+  const auto count = request.header_count("idempotency-key");
   if (count > 1)
     return problem{code::malformed_request, "Send the header Idempotency-Key only once."};
   const auto key = count == 1 ? *request.field("idempotency-key") : std::string_view{};
@@ -25,7 +25,7 @@ result<std::string> idempotency_key_of(const http_request& request) {
   return std::string{key};
 }
 
-request_id request_id_of(const idempotency_scope& scope, std::string_view key) {
+request_id idempotent_request_id_of(const idempotency_scope& scope, std::string_view key) {
   const std::string caller = scope.caller.is_none() ? "anonymous" : to_text(scope.caller);
   std::string operation{scope.method};
   operation += ' ';
@@ -33,7 +33,7 @@ request_id request_id_of(const idempotency_scope& scope, std::string_view key) {
   return derive_request_id(caller, operation, scope.path, key);
 }
 
-std::uint64_t fingerprint_of(const secret_key& key, std::string_view canonical_body) {
+std::uint64_t body_fingerprint_of(const secret_key& key, std::string_view canonical_body) {
   const auto value = u64_at(mac_of(key, canonical_body), 0);
   return value == 0 ? 1 : value;
 }

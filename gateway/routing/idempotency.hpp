@@ -26,10 +26,10 @@ struct idempotency_scope {
   std::string_view pattern;
   std::string_view path;
 };
-request_id request_id_of(const idempotency_scope& scope, std::string_view key);
+request_id idempotent_request_id_of(const idempotency_scope& scope, std::string_view key);
 
 /// Hashes a canonical body with a secret key, because the body may contain a password. Never
 /// returns 0, which stands for "no body".
-std::uint64_t fingerprint_of(const secret_key& key, std::string_view canonical_body);
+std::uint64_t body_fingerprint_of(const secret_key& key, std::string_view canonical_body);
 
 }  // namespace resalehub

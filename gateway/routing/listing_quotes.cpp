@@ -5,7 +5,7 @@
 namespace resalehub {
 
 task<result<listing::quote>> fetch_quote(const request_context& context, listing_id id) {
-  co_return unpacked<listing::quote>(
+  co_return unpack_answer<listing::quote>(
       co_await context.send(context.query<listing::query>(id, listing::read_quote{})));
 }
 
@@ -18,7 +18,7 @@ task<result<std::vector<std::optional<listing::quote>>>> fetch_quotes(
   auto responses = co_await context.loop.entities->send_all(std::move(queries));
   std::vector<std::optional<listing::quote>> out;
   for (auto& response : responses) {
-    auto quote = unpacked<listing::quote>(std::move(response));
+    auto quote = unpack_answer<listing::quote>(std::move(response));
     if (!quote && quote.problem().code != code::not_found) co_return std::move(quote).problem();
     out.push_back(quote ? std::optional{*std::move(quote)} : std::nullopt);
   }

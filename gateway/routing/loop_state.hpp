@@ -37,7 +37,7 @@ struct gateway_services {
   gateway_options options;
   gateway_ports ports;
   secrets keys;
-  access_tokens tokens;
+  access_token_signer tokens;
   std::unique_ptr<password_hasher> passwords;
   std::vector<std::unique_ptr<loop_state>> loops{};
 

@@ -113,7 +113,7 @@ std::string parameters_of(const route& row, const resource& group) {
     append_comma_separated(out, R"({"in":"query","name":)" + quoted(one.name) +
                                     R"(,"description":)" + quoted(one.description) +
                                     R"(,"schema":)" + schema_of(one) + "}");
-  if (row.key == idempotency_key::required)
+  if (row.key == idempotency_key_rule::required)
     append_comma_separated(
         out, R"({"in":"header","name":"Idempotency-Key","required":true,"description":)"
              R"("A new value for each operation, such as a UUID. A retry sends the same value.",)"
@@ -187,7 +187,8 @@ std::string responses_of(const route& row, const resource& group, schema_registr
   return out;
 }
 
-std::string operation_of(const route& row, const resource& group, schema_registry& schemas) {
+std::string openapi_operation_json(const route& row, const resource& group,
+                                   schema_registry& schemas) {
   std::string out = R"({"operationId":)" + quoted(operation_id(row)) + R"(,"tags":[)" +
                     quoted(group.name) + R"(],"summary":)" + quoted(row.summary);
   if (!row.description.empty()) out += R"(,"description":)" + quoted(row.description);
@@ -255,13 +256,13 @@ std::vector<code> problem_codes_of(const route& row) {
   if (row.caller != access::anonymous && row.method != http_method::get)
     out.insert(code::forbidden);  // returned if a browser's request lacks the CSRF token
   if (row.served_on != listener::public_api) out.insert(code::unauthenticated);
-  if (row.rate_limit() != rate_class::none) out.insert(code::rate_limited);
+  if (row.effective_rate_class() != rate_class::none) out.insert(code::rate_limited);
   if (!row.parameters.empty()) out.insert({code::invalid_parameter});
   if (std::any_of(row.parameters.begin(), row.parameters.end(),
                   [](const parameter_spec& one) { return one.name == "cursor"; }))
     out.insert({code::invalid_cursor, code::cursor_expired});
   if (row.pattern.find('{') != std::string_view::npos) out.insert(code::not_found);
-  if (row.key == idempotency_key::required)
+  if (row.key == idempotency_key_rule::required)
     out.insert({code::idempotency_key_required, code::idempotency_key_reused,
                 code::idempotency_in_progress});
   if (row.method != http_method::get)
@@ -290,8 +291,9 @@ std::string openapi_document(const std::vector<resource>& resources, listener se
     for (const auto& row : group.routes) {
       if (row.served_on != served_on && row.served_on != listener::both) continue;
       has_routes = true;
-      append_comma_separated(by_path[row.pattern], "\"" + lower_case_method_name(row.method) +
-                                                       "\":" + operation_of(row, group, schemas));
+      append_comma_separated(by_path[row.pattern],
+                             "\"" + lower_case_method_name(row.method) +
+                                 "\":" + openapi_operation_json(row, group, schemas));
     }
     if (has_routes)
       append_comma_separated(tags, R"({"name":)" + quoted(group.name) + R"(,"description":)" +

@@ -53,7 +53,7 @@ class example_maker {
     if (type == "integer")
       return name == "amount" ? 4500 : std::max<std::int64_t>(1, schema.value("minimum", 1));
     if (type == "boolean") return false;
-    return type == "string" ? make_text(schema) : json::object();
+    return type == "string" ? make_example_string(schema) : json::object();
   }
 
  private:
@@ -75,7 +75,7 @@ class example_maker {
     return out;
   }
 
-  static json make_text(const json& schema) {
+  static json make_example_string(const json& schema) {
     if (schema.value("pattern", std::string{}) == "^[A-Z]{3}$") return "EUR";
     if (schema.value("format", std::string{}) == "date-time") return "2027-03-01T12:00:00.000Z";
     return "string";

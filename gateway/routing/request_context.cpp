@@ -103,8 +103,8 @@ result<page_request> page_request_of(const request_context& context) {
   out.limit =
       static_cast<std::size_t>(context.query_parameters.integer_value("limit").value_or(20));
   if (const auto cursor = context.query_parameters.text_value("cursor")) {
-    auto last_key = read_cursor(context.shared().keys.cursor, cursor_scope(context), *cursor,
-                                context.shared().now());
+    auto last_key = read_cursor(context.services().keys.cursor, cursor_scope(context), *cursor,
+                                context.services().now());
     if (!last_key) return std::move(last_key).problem();
     out.after = *std::move(last_key);
   }
@@ -123,7 +123,7 @@ http_response list_response(const request_context& context, const std::vector<st
   if (last_key.empty()) {
     body += "null";
   } else {
-    const auto& shared = context.shared();
+    const auto& shared = context.services();
     const auto cursor =
         issue_cursor(shared.keys.cursor, cursor_scope(context), last_key,
                      shared.now() + milliseconds{shared.options.cursor_lifetime_ms});

@@ -35,7 +35,7 @@ struct request_context {
   /// the client has this version.
   bool is_version_exact = true;
 
-  gateway_services& shared() const { return loop.shared; }
+  gateway_services& services() const { return loop.shared; }
   entity_id caller_id() const {
     return caller ? static_cast<entity_id>(caller->user) : entity_id{};
   }
@@ -112,7 +112,7 @@ result<http_response> to_http_response(result<answer>&& from);
 
 /// Decodes an entity's response from MessagePack. Fails with `internal` if it is not a T.
 template <class T>
-result<T> unpacked(result<answer>&& from) {
+result<T> unpack_answer(result<answer>&& from) {
   if (!from) return std::move(from).problem();
   T out{};
   if (!unpack(from->bytes, out))

@@ -24,7 +24,7 @@ task<std::optional<problem>> check_access(request_context& context) {
     const auto why = caller.problem().code;
     // Browsers delete an expired access token themselves. Do not delete it here: another tab may
     // have got a new one meanwhile.
-    context.has_dead_cookies = signs_in_by_cookie(context.request) &&
+    context.has_dead_cookies = uses_cookie_auth(context.request) &&
                                (why == code::session_revoked || why == code::unauthenticated);
     // If sign-in is optional, treat a caller with an expired or revoked token as anonymous.
     const bool has_ended = why == code::token_expired || why == code::session_revoked;
@@ -49,15 +49,15 @@ std::optional<problem> check_headers_and_parameters(request_context& context) {
   auto given = read_parameters(context.request.query, row.parameters);
   if (!given) return std::move(given).problem();
   context.query_parameters = *std::move(given);
-  if (row.key == idempotency_key::required) {
+  if (row.key == idempotency_key_rule::required) {
     auto key = idempotency_key_of(context.request);
     if (!key) return std::move(key).problem();
     context.key = *std::move(key);
-    context.idempotent_request = request_id_of({.caller = context.caller_id(),
-                                                .method = name_of(row.method),
-                                                .pattern = row.pattern,
-                                                .path = context.request.path},
-                                               context.key);
+    context.idempotent_request = idempotent_request_id_of({.caller = context.caller_id(),
+                                                           .method = name_of(row.method),
+                                                           .pattern = row.pattern,
+                                                           .path = context.request.path},
+                                                          context.key);
   }
   auto expected = expected_version_of(context.request);
   if (!expected) return std::move(expected).problem();
@@ -68,7 +68,7 @@ std::optional<problem> check_headers_and_parameters(request_context& context) {
   return std::nullopt;
 }
 
-std::optional<problem> read_body(request_context& context) {
+std::optional<problem> parse_json_body(request_context& context) {
   const auto& request = context.request;
   const auto* type = context.row.body;
   if (type == nullptr) {
@@ -77,8 +77,8 @@ std::optional<problem> read_body(request_context& context) {
   }
   std::string_view body = request.body;
   if (body.empty()) {
-    if (!type->may_be_absent && request.count("content-length") == 0 &&
-        request.count("transfer-encoding") == 0)
+    if (!type->may_be_absent && request.header_count("content-length") == 0 &&
+        request.header_count("transfer-encoding") == 0)
       return problem{code::length_required, "Send a JSON body with its Content-Length."};
     if (!type->may_be_absent)
       return problem{code::malformed_json, "The body is empty. Send a JSON object."};
@@ -89,15 +89,15 @@ std::optional<problem> read_body(request_context& context) {
   auto parsed = type->read(body);
   if (!parsed) return std::move(parsed).problem();
   context.parsed_body = *std::move(parsed);
-  if (context.row.key == idempotency_key::required)
-    context.fingerprint = fingerprint_of(context.shared().keys.fingerprint,
-                                         type->canonical(context.parsed_body.get()));
+  if (context.row.key == idempotency_key_rule::required)
+    context.fingerprint = body_fingerprint_of(context.services().keys.fingerprint,
+                                              type->canonical(context.parsed_body.get()));
   return std::nullopt;
 }
 
 // -- headers of the response ----------------------------------------------------------------------
 
-const std::string* header_of(const http_response& response, std::string_view name) {
+const std::string* find_response_header(const http_response& response, std::string_view name) {
   for (const auto& [known, value] : response.fields)
     if (known == name) return &value;
   return nullptr;
@@ -107,7 +107,7 @@ const std::string* header_of(const http_response& response, std::string_view nam
 void apply_if_none_match(const request_context& context, http_response& response) {
   if (!context.row.supports_if_none_match || !context.is_version_exact || response.status != 200)
     return;
-  const auto* tag = header_of(response, "ETag");
+  const auto* tag = find_response_header(response, "ETag");
   if (tag == nullptr || !matches_if_none_match(context.request, *tag)) return;
   response.status = 304;
   response.body.clear();
@@ -121,7 +121,7 @@ void add_route_headers(const request_context& context, const rate_limit_result& 
   // The owner may see more than others: caches must keep the responses to different callers apart.
   if (is_public) response.fields.emplace_back("Vary", "Authorization, Cookie");
   if (context.has_dead_cookies) delete_session_cookies(response);
-  if (header_of(response, "Cache-Control") == nullptr) {
+  if (find_response_header(response, "Cache-Control") == nullptr) {
     const bool cacheable = is_public && !context.caller && !context.has_dead_cookies &&
                            (response.status == 200 || response.status == 304);
     response.fields.emplace_back("Cache-Control", cacheable ? "public, no-cache" : "no-store");
@@ -135,21 +135,22 @@ void add_route_headers(const request_context& context, const rate_limit_result& 
   const bool limited_by_handler = limit.allowed && response.status == 429;
   if (limit.rule.permits > 0 && !limited_by_handler) {
     response.fields.emplace_back("RateLimit-Policy",
-                                 rate_limit_policy_header(row.rate_limit(), limit.rule));
-    response.fields.emplace_back("RateLimit", rate_limit_header(row.rate_limit(), limit));
+                                 rate_limit_policy_header(row.effective_rate_class(), limit.rule));
+    response.fields.emplace_back("RateLimit", rate_limit_header(row.effective_rate_class(), limit));
   }
 }
 
 }  // namespace
 
 request_dispatcher::request_dispatcher(gateway_services& shared, listener served_on,
-                                       const std::vector<resource>& resources, page_handler pages)
+                                       const std::vector<resource>& resources,
+                                       web_page_handler pages)
     : shared_(shared), listener_(served_on), matcher_(resources, served_on), pages_(pages) {}
 
 task<http_response> request_dispatcher::respond(http_request& request) {
   http_response response;
   const auto sent = request.field("traceparent").value_or("");
-  request.trace = traceparent_of(sent, request.request_id);
+  request.trace = make_traceparent(sent, request.request_id);
   if (auto refusal = check_admin_token(request)) {
     response = to_response(*refusal, request);
     response.fields.emplace_back("Cache-Control", "no-store");
@@ -157,9 +158,9 @@ task<http_response> request_dispatcher::respond(http_request& request) {
   }
   auto matched = find_route(request, response);
   if (!matched && matched.problem().code == code::not_found) {
-    auto page = co_await find_page(request);
+    auto page = co_await try_serve_web_page(request);
     if (page) response = *std::move(page);
-    if (header_of(response, "Cache-Control") == nullptr)
+    if (find_response_header(response, "Cache-Control") == nullptr)
       response.fields.emplace_back("Cache-Control", "no-store");
     compress_response(request, response);
     co_return response;
@@ -191,7 +192,7 @@ task<http_response> request_dispatcher::respond(http_request& request) {
   co_return response;
 }
 
-task<std::optional<http_response>> request_dispatcher::find_page(
+task<std::optional<http_response>> request_dispatcher::try_serve_web_page(
     const http_request& request) const {
   const bool is_read = request.method == http_method::get || request.method == http_method::head;
   if (pages_ == nullptr || !is_read) co_return std::nullopt;
@@ -230,10 +231,10 @@ task<std::optional<problem>> request_dispatcher::check_request(request_context& 
   // branches: see request_handler.
   const auto bucket =
       context.caller ? to_text(context.caller->user) : client_limit_key(context.request);
-  limit = co_await take_rate_limit_permit(context.loop, context.row.rate_limit(), bucket);
+  limit = co_await take_rate_limit_permit(context.loop, context.row.effective_rate_class(), bucket);
   if (!limit.allowed) co_return rate_limited_problem(limit);
   if (auto refusal = check_headers_and_parameters(context)) co_return refusal;
-  co_return read_body(context);
+  co_return parse_json_body(context);
 }
 
 /// Checks the token that the admin listener requires for all its routes if the option `admin.token`

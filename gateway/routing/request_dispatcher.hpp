@@ -12,14 +12,14 @@ namespace resalehub {
 
 /// Responds to a GET request whose path belongs to no route. Returns nothing if there is no page or
 /// file at this address either.
-using page_handler = task<std::optional<http_response>> (*)(loop_state& loop,
-                                                            const http_request& request);
+using web_page_handler = task<std::optional<http_response>> (*)(loop_state& loop,
+                                                                const http_request& request);
 
 class request_dispatcher final : public http_application {
  public:
   /// The references must outlive the dispatcher. `pages` may be null.
   request_dispatcher(gateway_services& shared, listener served_on,
-                     const std::vector<resource>& resources, page_handler pages);
+                     const std::vector<resource>& resources, web_page_handler pages);
 
   task<http_response> respond(http_request& request) override;
   void add_common_headers(const http_request& request, http_response& response) const override;
@@ -30,14 +30,14 @@ class request_dispatcher final : public http_application {
  private:
   std::optional<problem> check_admin_token(const http_request& request) const;
   result<matched_route> find_route(const http_request& request, http_response& refusal) const;
-  task<std::optional<http_response>> find_page(const http_request& request) const;
+  task<std::optional<http_response>> try_serve_web_page(const http_request& request) const;
   task<std::optional<problem>> check_request(request_context& context, rate_limit_result& limit);
   task<result<websocket_accepted>> accept_websocket(http_request& request, const route& row);
 
   gateway_services& shared_;
   listener listener_;
   route_matcher matcher_;
-  page_handler pages_;
+  web_page_handler pages_;
 };
 
 }  // namespace resalehub

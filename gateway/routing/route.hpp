@@ -31,7 +31,7 @@ enum class access : std::uint8_t {
 };
 /// Which of the node's two HTTP servers serves the route.
 enum class listener : std::uint8_t { public_api, admin, both };
-enum class idempotency_key : std::uint8_t { no, required };
+enum class idempotency_key_rule : std::uint8_t { no, required };
 
 /// Reads, re-encodes and describes request bodies of one C++ type. Use `&json_body<T>`.
 struct body_type {
@@ -45,7 +45,7 @@ struct body_type {
 
 /// One status with which a route answers when it succeeds. Make it with a function of
 /// route_templates.hpp.
-struct success_response {
+struct success_response_spec {
   int status = 200;
   std::string (*schema)(schema_registry& schemas) = nullptr;  ///< null: the response has no body
   /// Text for the API document. If it is empty, the default text of the status is used.
@@ -77,7 +77,7 @@ struct route {
 
   access caller = access::signed_in;
   listener served_on = listener::public_api;
-  idempotency_key key = idempotency_key::no;
+  idempotency_key_rule key = idempotency_key_rule::no;
   /// The route's rate limit class. The default is `read` for GET and `write` for other methods.
   std::optional<rate_class> rate{};
   parameter_specs parameters{};     ///< query parameters that the route accepts
@@ -87,7 +87,7 @@ struct route {
   /// Set if a GET is a WebSocket handshake; `handler` then answers HEAD only.
   websocket_acceptor accept_websocket = nullptr;
 
-  std::vector<success_response> responses{};
+  std::vector<success_response_spec> responses{};
   std::vector<code> problems{};  ///< further problem codes; problem_codes_of() adds the common ones
   /// A JSON object with values for the examples of this route; see `resource::example_values`.
   std::string_view example_values{};
@@ -98,7 +98,7 @@ struct route {
   /// The route reads or changes the caller's own user entity, not one that the path names.
   bool addresses_caller = false;
 
-  rate_class rate_limit() const {
+  rate_class effective_rate_class() const {
     return rate.value_or(method == http_method::get ? rate_class::read : rate_class::write);
   }
   /// Returns whether the route concerns an existing entity, whose version If-Match can name.

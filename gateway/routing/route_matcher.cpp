@@ -23,7 +23,8 @@ std::vector<std::string_view> split_path(std::string_view path) {
 
 bool is_parameter(std::string_view part) { return part.starts_with('{'); }
 
-bool matches(const std::vector<std::string_view>& pattern, const std::vector<std::string>& path) {
+bool pattern_matches_path(const std::vector<std::string_view>& pattern,
+                          const std::vector<std::string>& path) {
   return std::equal(pattern.begin(), pattern.end(), path.begin(), path.end(),
                     [](std::string_view expected, const std::string& part) {
                       return is_parameter(expected) ? !part.empty() : expected == part;
@@ -53,7 +54,7 @@ result<matched_route> route_matcher::match(http_method method, std::string_view 
   const auto wanted = method == http_method::head ? http_method::get : method;
   matched_route out;
   for (const auto& [row, parts] : routes_) {
-    if (parts.size() != given.size() || !matches(parts, given)) continue;
+    if (parts.size() != given.size() || !pattern_matches_path(parts, given)) continue;
     if (row->method == wanted) {
       out.row = row;
       for (std::size_t i = 0; i < parts.size(); ++i)

@@ -32,7 +32,7 @@ inline constexpr body_type json_body{
 
 /// Describes a successful response with a `View` as JSON.
 template <class View>
-success_response json_response_of(int status = 200, std::string_view description = {}) {
+success_response_spec json_response_spec(int status = 200, std::string_view description = {}) {
   return {.status = status,
           .schema = [](schema_registry& schemas) { return schemas.of<View>(schema_use::response); },
           .description = description};
@@ -40,7 +40,7 @@ success_response json_response_of(int status = 200, std::string_view description
 
 /// Describes a successful response with one page of a list whose items are a `View`.
 template <class View>
-success_response page_response_of() {
+success_response_spec page_response_spec() {
   return {.schema =
               [](schema_registry& schemas) {
                 return page_schema(schemas.of<View>(schema_use::response));
@@ -49,7 +49,8 @@ success_response page_response_of() {
 }
 
 /// Describes a successful response with text that is not JSON.
-inline success_response text_response_of(std::string_view media_type, std::string_view example) {
+inline success_response_spec text_response_spec(std::string_view media_type,
+                                                std::string_view example) {
   return {.schema = [](schema_registry&) { return std::string{R"({"type":"string"})"}; },
           .description = "The text.",
           .media_type = media_type,
@@ -76,7 +77,7 @@ struct entity_routes {
       }
     };
     if (row.method != http_method::del) row.body = &json_body<Body>;
-    if (row.responses.empty()) row.responses = {json_response_of<View>()};
+    if (row.responses.empty()) row.responses = {json_response_spec<View>()};
     return row;
   }
 
@@ -88,7 +89,7 @@ struct entity_routes {
       static const std::string packed_query = packed(Query{Alternative{}});
       return send_to_entity(context, Id::kind, request_mode::query, packed_query);
     };
-    if (row.responses.empty()) row.responses = {json_response_of<View>()};
+    if (row.responses.empty()) row.responses = {json_response_spec<View>()};
     row.supports_if_none_match = true;
     return row;
   }

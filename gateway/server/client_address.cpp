@@ -92,8 +92,8 @@ forwarding_chain read_x_forwarded(const http_request& request) {
 
 /// Returns the last address in the list that is not a trusted proxy: the entries before it may be
 /// invented by the client. Returns nullopt if there is no such address.
-std::optional<ip::address> find_client(const trusted_proxies& proxies,
-                                       const std::vector<std::string_view>& addresses) {
+std::optional<ip::address> last_untrusted_address(const trusted_proxies& proxies,
+                                                  const std::vector<std::string_view>& addresses) {
   for (auto at = addresses.rbegin(); at != addresses.rend(); ++at) {
     const auto address = read_address(*at);
     if (!address) return std::nullopt;
@@ -105,7 +105,7 @@ std::optional<ip::address> find_client(const trusted_proxies& proxies,
 }  // namespace
 
 result<trusted_proxies> trusted_proxies::parse(const std::vector<std::string>& entries,
-                                               proxy_headers headers) {
+                                               proxy_header_style headers) {
   trusted_proxies out;
   out.headers_ = headers;
   for (const auto& entry : entries) {
@@ -140,9 +140,9 @@ void apply_proxy_headers(const trusted_proxies& proxies, http_request& request) 
   if (proxies.empty()) return;
   const auto peer = read_address(request.remote_address);
   if (!peer || !proxies.contains(*peer)) return;
-  const auto chain = proxies.headers() == proxy_headers::forwarded ? read_forwarded(request)
-                                                                   : read_x_forwarded(request);
-  if (const auto client = find_client(proxies, chain.addresses))
+  const auto chain = proxies.headers() == proxy_header_style::forwarded ? read_forwarded(request)
+                                                                        : read_x_forwarded(request);
+  if (const auto client = last_untrusted_address(proxies, chain.addresses))
     request.remote_address = client->to_string();
   if (!chain.protocol.empty()) request.uses_tls = equal_ignoring_case(chain.protocol, "https");
 }

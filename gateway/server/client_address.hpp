@@ -15,17 +15,18 @@ namespace resalehub {
 
 /// The headers that the proxies write. The other kind is ignored, because a proxy passes it on as
 /// the client sent it.
-enum class proxy_headers { x_forwarded, forwarded };
+enum class proxy_header_style { x_forwarded, forwarded };
 
 class trusted_proxies {
  public:
   /// Reads entries such as "10.0.0.7", "10.0.0.0/8" and "fd00::/8". Fails with a problem that names
   /// the first invalid one.
-  static result<trusted_proxies> parse(const std::vector<std::string>& entries,
-                                       proxy_headers headers = proxy_headers::x_forwarded);
+  static result<trusted_proxies> parse(
+      const std::vector<std::string>& entries,
+      proxy_header_style headers = proxy_header_style::x_forwarded);
 
   bool empty() const { return networks_.empty(); }
-  proxy_headers headers() const { return headers_; }
+  proxy_header_style headers() const { return headers_; }
   bool contains(const boost::asio::ip::address& address) const;
 
  private:
@@ -34,7 +35,7 @@ class trusted_proxies {
     int prefix_bits;
   };
   std::vector<network> networks_;
-  proxy_headers headers_ = proxy_headers::x_forwarded;
+  proxy_header_style headers_ = proxy_header_style::x_forwarded;
 };
 
 /// Replaces `remote_address` and `uses_tls` of a request by what trusted proxies say about the

@@ -46,7 +46,7 @@ class client_transport {
   /// again.
   void perform_handshake(wait_type& direction, error_code& error) {
     const auto step = channel_->perform_handshake();
-    direction = step == tls_step::wants_write ? tcp_socket::wait_write : tcp_socket::wait_read;
+    direction = step == tls_outcome::wants_write ? tcp_socket::wait_write : tcp_socket::wait_read;
     error = to_error_code(step);
   }
 
@@ -55,7 +55,7 @@ class client_transport {
       return socket_.read_some(buffer, error);
     std::size_t count = 0;
     const auto step = channel_->read(buffer.data(), buffer.size(), count);
-    read_wants_write_ = step == tls_step::wants_write;
+    read_wants_write_ = step == tls_outcome::wants_write;
     error = to_error_code(step);
     return count;
   }
@@ -64,7 +64,7 @@ class client_transport {
       return socket_.write_some(bytes, error);
     std::size_t count = 0;
     const auto step = channel_->write(bytes.data(), bytes.size(), count);
-    write_wants_read_ = step == tls_step::wants_read;
+    write_wants_read_ = step == tls_outcome::wants_read;
     error = to_error_code(step);
     return count;
   }
@@ -76,7 +76,7 @@ class client_transport {
         [this, operation](auto handler) {
           if (operation == tcp_socket::wait_read && channel_ && channel_->has_decrypted_bytes())
             return post_completion(std::move(handler));
-          socket_.async_wait(socket_direction(operation), std::move(handler));
+          socket_.async_wait(direction_to_wait_for(operation), std::move(handler));
         },
         token);
   }
@@ -127,19 +127,19 @@ class client_transport {
 
   /// Returns what to wait for on the socket. A TLS read may first have to write to the socket, and
   /// a TLS write may first have to read from it.
-  wait_type socket_direction(wait_type operation) const {
+  wait_type direction_to_wait_for(wait_type operation) const {
     if (operation == tcp_socket::wait_read && read_wants_write_) return tcp_socket::wait_write;
     if (operation == tcp_socket::wait_write && write_wants_read_) return tcp_socket::wait_read;
     return operation;
   }
 
-  static error_code to_error_code(tls_step step) {
+  static error_code to_error_code(tls_outcome step) {
     switch (step) {
-      case tls_step::done: return {};
-      case tls_step::wants_read:
-      case tls_step::wants_write: return boost::asio::error::would_block;
-      case tls_step::ended: return boost::asio::error::eof;
-      case tls_step::failed: break;
+      case tls_outcome::done: return {};
+      case tls_outcome::wants_read:
+      case tls_outcome::wants_write: return boost::asio::error::would_block;
+      case tls_outcome::ended: return boost::asio::error::eof;
+      case tls_outcome::failed: break;
     }
     return boost::asio::error::connection_reset;
   }

@@ -90,7 +90,7 @@ bool frame_validator::start_frame(unsigned char byte, std::int64_t now_us) {
   opcode_ = byte & 0x0F;
   phase_ = phase::length;
   has_reserved_bits_ = (byte & 0x70) != 0;
-  if (opcode_ == ping || opcode_ == pong) return count_control_frame(now_us);
+  if (opcode_ == ping || opcode_ == pong) return check_control_frame_rate(now_us);
   if (opcode_ == close) close_payload_.clear();
   if (opcode_ != continuation && opcode_ != text) return true;
   bool last = (byte & 0x80) != 0;
@@ -100,7 +100,7 @@ bool frame_validator::start_frame(unsigned char byte, std::int64_t now_us) {
   return true;
 }
 
-bool frame_validator::count_control_frame(std::int64_t now_us) {
+bool frame_validator::check_control_frame_rate(std::int64_t now_us) {
   if (now_us - controls_since_us_ >= second_us) {
     controls_since_us_ = now_us;
     controls_ = 0;

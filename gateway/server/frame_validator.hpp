@@ -35,7 +35,7 @@ class frame_validator {
   // The functions that return bool return false after a violation.
   bool accept_header_byte(unsigned char byte, std::int64_t now_us);
   bool start_frame(unsigned char byte, std::int64_t now_us);
-  bool count_control_frame(std::int64_t now_us);
+  bool check_control_frame_rate(std::int64_t now_us);
   void finish_length_field();
   std::size_t skip_payload(std::string_view bytes);
   bool finish_frame();

@@ -38,7 +38,7 @@ void write_member(std::string& out, std::string_view name, std::string_view valu
   write_text(out, value);
 }
 
-void write_meta(std::string& out, const std::vector<meta_entry>& meta) {
+void write_problem_meta_json(std::string& out, const std::vector<meta_entry>& meta) {
   char before = '{';
   out += ",\"meta\":";
   for (const auto& entry : meta) {
@@ -50,7 +50,7 @@ void write_meta(std::string& out, const std::vector<meta_entry>& meta) {
   out += '}';
 }
 
-void write_errors(std::string& out, const std::vector<field_problem>& errors) {
+void write_field_errors_json(std::string& out, const std::vector<field_problem>& errors) {
   char before = '[';
   out += ",\"errors\":";
   for (const auto& one : errors) {
@@ -90,7 +90,7 @@ std::optional<std::string_view> http_request::field(std::string_view name) const
   return found;
 }
 
-std::size_t http_request::count(std::string_view name) const {
+std::size_t http_request::header_count(std::string_view name) const {
   return static_cast<std::size_t>(std::count_if(
       fields.begin(), fields.end(), [&](const auto& field) { return field.first == name; }));
 }
@@ -119,8 +119,8 @@ http_response to_response(const problem& why, const http_request& request) {
         "Retry-After", std::to_string(std::max<std::int64_t>(1, (*wait_ms + 999) / 1000)));
   }
   if (row.status >= 500) write_member(out, "effect", failed_request_effect(why, request.method));
-  if (!why.errors.empty()) write_errors(out, why.errors);
-  if (!why.meta.empty()) write_meta(out, why.meta);
+  if (!why.errors.empty()) write_field_errors_json(out, why.errors);
+  if (!why.meta.empty()) write_problem_meta_json(out, why.meta);
   out += '}';
   return response;
 }

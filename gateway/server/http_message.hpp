@@ -33,7 +33,7 @@ struct http_request {
   /// Returns the value of a header, or nullopt if the header is missing or repeated. `name` is in
   /// lower case, here and in count().
   std::optional<std::string_view> field(std::string_view name) const;
-  std::size_t count(std::string_view name) const;
+  std::size_t header_count(std::string_view name) const;
 };
 
 struct http_response {

@@ -64,7 +64,7 @@ class connection_acceptor : public std::enable_shared_from_this<connection_accep
     return error;
   }
   result<done> load_certificate() { return tls_context_.load(); }
-  void reload() {
+  void reload_certificate() {
     if (has_tls_) tls_context_.reload();
   }
   std::uint16_t port() const { return socket_.local_endpoint().port(); }
@@ -146,7 +146,7 @@ class connection_acceptor : public std::enable_shared_from_this<connection_accep
                                    .slot = *std::move(held_slot)};
     asio::post(loop->executor(), [allowed, loop, connection = std::move(connection)]() mutable {
       allowed ? http_session::start(std::move(loop), std::move(connection))
-              : http_session::reject(std::move(loop), std::move(connection));
+              : http_session::reject_as_overloaded(std::move(loop), std::move(connection));
     });
   }
 
@@ -189,8 +189,8 @@ result<std::uint16_t> http_server::listen(const std::string& address, std::uint1
   return acceptor_->port();
 }
 
-void http_server::reload() {
-  asio::post(loops_.executor(0), [acceptor = acceptor_] { acceptor->reload(); });
+void http_server::reload_certificate() {
+  asio::post(loops_.executor(0), [acceptor = acceptor_] { acceptor->reload_certificate(); });
 }
 
 void http_server::stop(milliseconds within, std::function<void()> stopped) {

@@ -45,7 +45,7 @@ class http_server {
   /// Reads the certificate files again, for new connections. The server also does this by itself
   /// within seconds after the files have changed. If they are invalid, it keeps the old
   /// certificate. Any thread.
-  void reload();
+  void reload_certificate();
 
   const http_server_metrics& metrics() const { return context_->metrics; }
 

@@ -56,7 +56,7 @@ http_limits public_http_limits(const options& set) {
   auto limits = admin_http_limits(set);
   limits.host_names = *set.http_names;
   const auto headers =
-      *set.http_use_forwarded ? proxy_headers::forwarded : proxy_headers::x_forwarded;
+      *set.http_use_forwarded ? proxy_header_style::forwarded : proxy_header_style::x_forwarded;
   // check_trusted_proxies() has refused invalid entries at start.
   if (auto parsed = trusted_proxies::parse(*set.http_trusted_proxies, headers))
     limits.proxies = *std::move(parsed);

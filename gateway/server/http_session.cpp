@@ -47,7 +47,8 @@ void http_session::start(std::shared_ptr<session_loop> loop, accepted_connection
   asio::co_spawn(executor, self->run(self), asio::detached);
 }
 
-void http_session::reject(std::shared_ptr<session_loop> loop, accepted_connection connection) {
+void http_session::reject_as_overloaded(std::shared_ptr<session_loop> loop,
+                                        accepted_connection connection) {
   auto executor = loop->executor();
   auto self = std::make_shared<http_session>(std::move(loop), std::move(connection));
   asio::co_spawn(executor, self->send_overloaded(self), asio::detached);
@@ -190,7 +191,7 @@ http_session::parse_step http_session::parse() {
   const auto& head = work.head.head();
   work.body.start(head);
   work.in.consume(head.size);  // the head's views stay valid until the next receive()
-  if (!head.has_body()) return classify_complete_request();
+  if (!head.has_body()) return classify_request_or_handshake();
   work.in_body = true;
   work.started_us = loop_->now_us();
   if (head.expects_continue) work.out += continue_bytes;
@@ -207,10 +208,10 @@ http_session::parse_step http_session::parse_body() {
     case body_outcome::complete: break;
   }
   work.in_body = false;
-  return classify_complete_request();
+  return classify_request_or_handshake();
 }
 
-http_session::parse_step http_session::classify_complete_request() {
+http_session::parse_step http_session::classify_request_or_handshake() {
   request_complete_us_ = loop_->now_us();
   const auto& request = workspace_->request;
   bool handshake =
@@ -330,7 +331,7 @@ void http_session::queue_response(http_response&& response) {
   auto size_before = work.out.size();
   const auto& request = work.request;
   append_response(work.out, response,
-                  {.date = loop_->date(),
+                  {.date = loop_->date_header(),
                    .request_id = request.request_id,
                    .method = request.method,
                    .connection = connection_header_of_response()});

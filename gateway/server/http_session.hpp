@@ -24,13 +24,14 @@ struct accepted_connection {
 class http_session final : public server_session,
                            public std::enable_shared_from_this<http_session> {
  public:
-  /// Use start() or reject(); the constructor is public for std::make_shared only.
+  /// Use start() or reject_as_overloaded(); the constructor is public for std::make_shared only.
   http_session(std::shared_ptr<session_loop> loop, accepted_connection connection);
 
   /// Serves the connection until one side closes it. The session keeps itself alive.
   static void start(std::shared_ptr<session_loop> loop, accepted_connection connection);
   /// Refuses a connection that exceeds a limit: sends 503 and closes it.
-  static void reject(std::shared_ptr<session_loop> loop, accepted_connection connection);
+  static void reject_as_overloaded(std::shared_ptr<session_loop> loop,
+                                   accepted_connection connection);
 
   void check_timeouts(std::int64_t now_us) override;
   void drain() override;
@@ -62,7 +63,7 @@ class http_session final : public server_session,
   bool receive();
   parse_step parse();
   parse_step parse_body();
-  parse_step classify_complete_request();
+  parse_step classify_request_or_handshake();
   void copy_head_to_request();
   parse_step refuse(const request_refusal& refusal);
   void queue_response(http_response&& response);

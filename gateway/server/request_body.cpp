@@ -125,7 +125,7 @@ void body_reader::scan_extension(char byte) {
       if (is_token_byte(byte)) return;
       if (byte == '=') phase_ = phase::extension_value_start;
       else if (ascii::is_blank(byte)) phase_ = phase::extension_gap;
-      else end_extension(byte);
+      else scan_after_extension(byte);
       return;
     case phase::extension_gap:
       if (ascii::is_blank(byte)) return;
@@ -137,7 +137,7 @@ void body_reader::scan_extension(char byte) {
       if (byte != '"' && !is_token_byte(byte)) break;
       phase_ = byte == '"' ? phase::extension_quoted : phase::extension_token;
       return;
-    case phase::extension_token: return is_token_byte(byte) ? void() : end_extension(byte);
+    case phase::extension_token: return is_token_byte(byte) ? void() : scan_after_extension(byte);
     case phase::extension_quoted:
       if (!is_allowed_in_quotes(byte)) break;
       if (byte == '"') phase_ = phase::extension_end;
@@ -147,7 +147,7 @@ void body_reader::scan_extension(char byte) {
       if (!is_allowed_in_quotes(byte)) break;
       phase_ = phase::extension_quoted;
       return;
-    case phase::extension_end: return end_extension(byte);
+    case phase::extension_end: return scan_after_extension(byte);
     case phase::size_start:
     case phase::size:
     case phase::size_feed:
@@ -162,7 +162,7 @@ void body_reader::scan_extension(char byte) {
   refuse(code::malformed_chunk, "A chunk extension is malformed.");
 }
 
-void body_reader::end_extension(char byte) {
+void body_reader::scan_after_extension(char byte) {
   if (byte == '\r') phase_ = phase::size_feed;
   else if (byte == ';') phase_ = phase::extension_start;
   else if (ascii::is_blank(byte)) phase_ = phase::extension_end;

@@ -58,7 +58,7 @@ class body_reader {
   void parse_byte(char byte);
   void scan_chunk_size(char byte);
   void scan_extension(char byte);
-  void end_extension(char byte);
+  void scan_after_extension(char byte);
   void finish_chunk_size();
   void scan_after_last_chunk(char byte);
   void expect_byte(char byte, char wanted, phase next);

@@ -19,7 +19,7 @@ struct header_summary {
 };
 
 void collect_connection_options(header_summary& known, std::string_view list) {
-  for_each_element(list, [&](std::string_view element) {
+  for_each_comma_separated(list, [&](std::string_view element) {
     if (equal_ignoring_case(element, "close")) known.has_close = true;
     if (equal_ignoring_case(element, "keep-alive")) known.has_keep_alive = true;
     if (equal_ignoring_case(element, "upgrade")) known.has_upgrade = true;
@@ -31,7 +31,7 @@ void collect_connection_options(header_summary& known, std::string_view list) {
   });
 }
 
-void collect_field(header_summary& known, const field_view& field) {
+void add_to_header_summary(header_summary& known, const field_view& field) {
   const auto& [name, value] = field;
   switch (name.size()) {  // skips most other headers without comparing strings
     case 4:
@@ -45,7 +45,7 @@ void collect_field(header_summary& known, const field_view& field) {
       break;
     case 7:
       if (equal_ignoring_case(name, "upgrade"))
-        for_each_element(value, [&](std::string_view protocol) {
+        for_each_comma_separated(value, [&](std::string_view protocol) {
           known.names_websocket |= equal_ignoring_case(protocol, "websocket");
         });
       break;
@@ -87,7 +87,7 @@ refusal check_transfer_encoding(request_head& head, const header_summary& known)
   std::size_t chunked = 0, commas = std::count(known.coding.begin(), known.coding.end(), ',');
   std::size_t elements = 0;
   bool valid = true;
-  for_each_element(known.coding, [&](std::string_view coding) {
+  for_each_comma_separated(known.coding, [&](std::string_view coding) {
     ++elements;
     chunked += equal_ignoring_case(coding, "chunked");
     valid = valid && is_token(coding) && !equal_ignoring_case(coding, "identity");
@@ -206,7 +206,7 @@ bool is_header_read_by_gateway(std::string_view name) {
 
 std::optional<request_refusal> validate_head(request_head& head, const http_limits& limits) {
   header_summary known;
-  for (const auto& field : head.fields) collect_field(known, field);
+  for (const auto& field : head.fields) add_to_header_summary(known, field);
   if (known.bad_connection)
     return request_refusal{code::malformed_request, "The Connection field is malformed."};
   refusal why;

@@ -23,7 +23,7 @@ bool is_header_read_by_gateway(std::string_view name);
 /// Calls `visit(element)` for each element of a comma-separated list. Removes spaces around the
 /// elements and skips empty ones.
 template <class Visit>
-void for_each_element(std::string_view list, Visit&& visit) {
+void for_each_comma_separated(std::string_view list, Visit&& visit) {
   while (!list.empty()) {
     auto comma = list.find(',');
     auto element = list.substr(0, comma);

@@ -29,7 +29,7 @@ struct request_workspace {
   http_request request;
 
   bool has_begun_request() const { return in_body || head.has_begun() || !in.empty(); }
-  bool is_reusable() const {
+  bool is_small_enough_to_reuse() const {
     return in.capacity() + out.capacity() + request.body.capacity() <= reusable_bytes_max;
   }
 };

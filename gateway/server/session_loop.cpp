@@ -29,7 +29,7 @@ session_loop::session_loop(std::shared_ptr<http_server_context> context, loop_ex
 
 void session_loop::start() { schedule_timeout_check(); }
 
-std::string_view session_loop::date() {
+std::string_view session_loop::date_header() {
   auto now = context_->clock.now();
   if (auto second = now.unix_ms / 1000; second != date_second_) {
     date_second_ = second;
@@ -54,7 +54,7 @@ std::unique_ptr<request_workspace> session_loop::borrow_workspace() {
 }
 
 void session_loop::return_workspace(std::unique_ptr<request_workspace> work) {
-  if (spare_workspaces_.size() >= spare_workspaces_max || !work->is_reusable()) return;
+  if (spare_workspaces_.size() >= spare_workspaces_max || !work->is_small_enough_to_reuse()) return;
   work->in.clear();
   work->out.clear();
   work->head.restart();

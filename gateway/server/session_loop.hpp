@@ -86,7 +86,7 @@ class session_loop : public std::enable_shared_from_this<session_loop> {
   http_application& application() const { return context_->application; }
   http_server_metrics& metrics() const { return context_->metrics; }
   std::int64_t now_us() const { return context_->clock.monotonic_us(); }
-  std::string_view date();  ///< value of the Date header
+  std::string_view date_header();  ///< value of the Date header
   /// Sets `id` to a new, unique request id of 32 hexadecimal digits.
   void assign_request_id(std::string& id);
 

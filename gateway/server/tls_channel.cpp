@@ -59,34 +59,34 @@ tls_channel::tls_channel(ssl_ctx_st* context, int socket) : session_(SSL_new(con
 
 tls_channel::~tls_channel() = default;
 
-tls_step tls_channel::to_tls_step(int outcome) {
+tls_outcome tls_channel::to_tls_outcome(int outcome) {
   switch (SSL_get_error(session_.get(), outcome)) {
-    case SSL_ERROR_NONE: return tls_step::done;
-    case SSL_ERROR_WANT_READ: return tls_step::wants_read;
-    case SSL_ERROR_WANT_WRITE: return tls_step::wants_write;
-    case SSL_ERROR_ZERO_RETURN: return tls_step::ended;
+    case SSL_ERROR_NONE: return tls_outcome::done;
+    case SSL_ERROR_WANT_READ: return tls_outcome::wants_read;
+    case SSL_ERROR_WANT_WRITE: return tls_outcome::wants_write;
+    case SSL_ERROR_ZERO_RETURN: return tls_outcome::ended;
     default: break;
   }
   has_failed_ = true;
-  return tls_step::failed;
+  return tls_outcome::failed;
 }
 
-tls_step tls_channel::perform_handshake() {
+tls_outcome tls_channel::perform_handshake() {
   ERR_clear_error();
-  return to_tls_step(SSL_do_handshake(session_.get()));
+  return to_tls_outcome(SSL_do_handshake(session_.get()));
 }
 
-tls_step tls_channel::read(void* bytes, std::size_t capacity, std::size_t& count) {
-  ERR_clear_error();
-  count = 0;
-  return to_tls_step(SSL_read_ex(session_.get(), bytes, capacity, &count));
-}
-
-tls_step tls_channel::write(const void* bytes, std::size_t size, std::size_t& count) {
+tls_outcome tls_channel::read(void* bytes, std::size_t capacity, std::size_t& count) {
   ERR_clear_error();
   count = 0;
-  if (size == 0) return tls_step::done;
-  return to_tls_step(SSL_write_ex(session_.get(), bytes, size, &count));
+  return to_tls_outcome(SSL_read_ex(session_.get(), bytes, capacity, &count));
+}
+
+tls_outcome tls_channel::write(const void* bytes, std::size_t size, std::size_t& count) {
+  ERR_clear_error();
+  count = 0;
+  if (size == 0) return tls_outcome::done;
+  return to_tls_outcome(SSL_write_ex(session_.get(), bytes, size, &count));
 }
 
 bool tls_channel::has_decrypted_bytes() const { return SSL_pending(session_.get()) > 0; }

@@ -12,7 +12,7 @@ namespace resalehub {
 
 /// The result of a TLS operation. `wants_read` and `wants_write`: repeat the call when the socket
 /// can be read or written. `ended`: the client has closed the connection properly.
-enum class tls_step : unsigned char { done, wants_read, wants_write, ended, failed };
+enum class tls_outcome : unsigned char { done, wants_read, wants_write, ended, failed };
 
 class tls_channel {
  public:
@@ -21,17 +21,17 @@ class tls_channel {
   tls_channel(const tls_channel&) = delete;
   tls_channel& operator=(const tls_channel&) = delete;
 
-  tls_step perform_handshake();
+  tls_outcome perform_handshake();
   /// `count` is the number of bytes read or written if the result is `done`, else 0. The next write
   /// must begin with the first byte that was not written.
-  tls_step read(void* bytes, std::size_t capacity, std::size_t& count);
-  tls_step write(const void* bytes, std::size_t size, std::size_t& count);
+  tls_outcome read(void* bytes, std::size_t capacity, std::size_t& count);
+  tls_outcome write(const void* bytes, std::size_t size, std::size_t& count);
   /// Returns whether `read` can return bytes without reading from the socket.
   bool has_decrypted_bytes() const;
   void send_close_notify();
 
  private:
-  tls_step to_tls_step(int outcome);
+  tls_outcome to_tls_outcome(int outcome);
 
   struct deleter {
     void operator()(ssl_st* session) const;

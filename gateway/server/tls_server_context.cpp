@@ -21,7 +21,7 @@ int select_http_1(SSL*, const unsigned char** chosen, unsigned char* size,
   return outcome == OPENSSL_NPN_NEGOTIATED ? SSL_TLSEXT_ERR_OK : SSL_TLSEXT_ERR_ALERT_FATAL;
 }
 
-result<done> configure(SSL_CTX* context) {
+result<done> configure_https_context(SSL_CTX* context) {
   SSL_CTX_set_min_proto_version(context, TLS1_2_VERSION);
   SSL_CTX_set_cipher_list(context, tls_1_2_ciphers);
   SSL_CTX_set_options(
@@ -39,7 +39,7 @@ result<done> configure(SSL_CTX* context) {
 }  // namespace
 
 reloadable_tls_context make_http_tls_context(tls_files files) {
-  return {std::move(files), configure};
+  return {std::move(files), configure_https_context};
 }
 
 }  // namespace resalehub

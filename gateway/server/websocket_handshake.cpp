@@ -26,11 +26,12 @@ bool offers_subprotocol(const http_request& request, std::string_view name) {
   bool offered = false;
   for (const auto& [field, value] : request.fields)
     if (field == "sec-websocket-protocol")
-      for_each_element(value, [&](std::string_view element) { offered |= element == name; });
+      for_each_comma_separated(value,
+                               [&](std::string_view element) { offered |= element == name; });
   return offered;
 }
 
-http_response upgrade_refusal(std::string detail, const http_request& request) {
+http_response upgrade_required_response(std::string detail, const http_request& request) {
   auto response = to_response(problem{code::upgrade_required, std::move(detail)}, request);
   response.fields.emplace_back("Sec-WebSocket-Version", "13");
   response.fields.emplace_back("Upgrade", "websocket");
@@ -45,10 +46,10 @@ std::optional<http_response> check_websocket_handshake(const request_head& head,
   };
   if (!head.upgrades_to_websocket)
     return refused(code::malformed_request, "This path accepts only WebSocket handshakes.");
-  if (request.count("sec-websocket-version") != 1)
+  if (request.header_count("sec-websocket-version") != 1)
     return refused(code::malformed_request, "One Sec-WebSocket-Version is required.");
   if (request.field("sec-websocket-version") != "13")
-    return upgrade_refusal("Only WebSocket version 13 is supported.", request);
+    return upgrade_required_response("Only WebSocket version 13 is supported.", request);
   auto key = request.field("sec-websocket-key");
   if (!key || !is_websocket_key(*key))
     return refused(code::malformed_request, "One Sec-WebSocket-Key of 16 bytes is required.");

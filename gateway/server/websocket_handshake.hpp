@@ -14,7 +14,7 @@ std::optional<http_response> check_websocket_handshake(const request_head& head,
                                                        const http_request& request);
 
 /// Returns a 426 response that names the supported protocol and version (RFC 9110 section 15.5.22).
-http_response upgrade_refusal(std::string detail, const http_request& request);
+http_response upgrade_required_response(std::string detail, const http_request& request);
 
 /// Returns whether Sec-WebSocket-Protocol contains this subprotocol.
 bool offers_subprotocol(const http_request& request, std::string_view name);

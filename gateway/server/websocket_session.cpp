@@ -60,12 +60,12 @@ class websocket_session final : public websocket_sender,
 
   task<bool> accept_handshake(websocket_handover start);
   task<void> read_messages();
-  task<void> receive(std::string_view text);
+  task<void> pass_to_handler(std::string_view text);
   task<void> flush_and_close();
   void schedule_flush();
   void flush();
   void await_writable();
-  void encode_queue();
+  void encode_queued_messages();
   void start_close();
   void release_idle_buffers();
   void append_close_frame(const protocol_violation& violation);
@@ -115,7 +115,7 @@ task<bool> websocket_session::accept_handshake(websocket_handover start) {
                 std::string(start.request.field("sec-websocket-key").value_or("")));
   stream_.set_option(
       beast::websocket::stream_base::decorator([&](beast::websocket::response_type& response) {
-        response.set(beast::http::field::date, std::string(loop_->date()));
+        response.set(beast::http::field::date, std::string(loop_->date_header()));
         response.set("Request-Id", start.request.request_id);
         if (!start.accepted.subprotocol.empty())
           response.set(beast::http::field::sec_websocket_protocol, start.accepted.subprotocol);
@@ -130,7 +130,7 @@ task<bool> websocket_session::accept_handshake(websocket_handover start) {
   stream_.set_option(
       beast::websocket::stream_base::decorator([](beast::websocket::response_type&) {}));
   // Remove Beast's Server header: attackers should not learn which library we use.
-  auto& out = transport.send_buffer();
+  auto& out = transport.outgoing_bytes();
   if (auto at = out.find("Server: "); at != std::string::npos)
     out.erase(at, out.find("\r\n", at) + 2 - at);
   transport.set_on_written([this] { schedule_flush(); });
@@ -145,7 +145,7 @@ task<void> websocket_session::read_messages() {
     auto [error, count] = co_await stream_.async_read(buffer, as_error);
     if (error) break;
     if (phase_ == phase::open)
-      co_await receive({static_cast<const char*>(buffer.data().data()), buffer.size()});
+      co_await pass_to_handler({static_cast<const char*>(buffer.data().data()), buffer.size()});
     buffer.clear();
     if (buffer.capacity() > idle_buffer_bytes_max) buffer.shrink_to_fit();
   }
@@ -154,7 +154,7 @@ task<void> websocket_session::read_messages() {
     append_close_frame(*violation);
 }
 
-task<void> websocket_session::receive(std::string_view text) {
+task<void> websocket_session::pass_to_handler(std::string_view text) {
   bool threw = false;
   try {
     co_await handler_->receive(text);
@@ -167,7 +167,7 @@ task<void> websocket_session::receive(std::string_view text) {
 /// Writes the remaining frames and gives the client time to read them before the socket is closed.
 task<void> websocket_session::flush_and_close() {
   auto& socket = stream_.next_layer().socket();
-  auto& out = stream_.next_layer().send_buffer();
+  auto& out = stream_.next_layer().outgoing_bytes();
   close_deadline_us_ = loop_->now_us() + loop_->limits().websocket_close_ms * 1000;
   error_code error;
   flush();
@@ -194,7 +194,7 @@ void websocket_session::send(std::shared_ptr<const std::string> text) {
   if (phase_ != phase::open) return;
   queued_bytes_ += text->size();
   queue_.push_back(std::move(text));
-  if (queued_bytes_ + stream_.next_layer().send_buffer().size() <=
+  if (queued_bytes_ + stream_.next_layer().outgoing_bytes().size() <=
       loop_->limits().websocket_queue_bytes)
     return schedule_flush();
   loop_->metrics().slow_consumers.fetch_add(1, std::memory_order_relaxed);
@@ -223,9 +223,9 @@ void websocket_session::schedule_flush() {
 }
 
 void websocket_session::flush() {
-  auto& out = stream_.next_layer().send_buffer();
+  auto& out = stream_.next_layer().outgoing_bytes();
   while (!blocked_) {
-    if (out.empty()) encode_queue();
+    if (out.empty()) encode_queued_messages();
     if (out.empty()) return;
     error_code error;
     auto count = stream_.next_layer().socket().write_some(asio::buffer(out), error);
@@ -247,8 +247,8 @@ void websocket_session::await_writable() {
 
 /// Encodes queued messages as frames, enough for one write. After the last message, starts the
 /// close if one was requested.
-void websocket_session::encode_queue() {
-  auto& out = stream_.next_layer().send_buffer();
+void websocket_session::encode_queued_messages() {
+  auto& out = stream_.next_layer().outgoing_bytes();
   if (out.capacity() > write_bytes_max) std::string().swap(out);
   if (phase_ != phase::open && phase_ != phase::close_requested) return;
   // Writing a frame calls schedule_flush(). Suppress that here, because the caller flushes anyway.
@@ -275,7 +275,7 @@ void websocket_session::start_close() {
 /// Appends the close frame that tells the client why frame_validator refused its frame. Beast
 /// cannot do this, because it never received the refused frame.
 void websocket_session::append_close_frame(const protocol_violation& violation) {
-  auto& out = stream_.next_layer().send_buffer();
+  auto& out = stream_.next_layer().outgoing_bytes();
   out += '\x88';
   out += static_cast<char>(2 + violation.reason.size());
   out += static_cast<char>(violation.code >> 8);
@@ -303,7 +303,7 @@ void websocket_session::check_timeouts(std::int64_t now_us) {
 
 /// Frees the send buffers of an idle connection.
 void websocket_session::release_idle_buffers() {
-  auto& out = stream_.next_layer().send_buffer();
+  auto& out = stream_.next_layer().outgoing_bytes();
   if (out.empty()) std::string().swap(out);
   if (queue_.empty()) queue_.shrink_to_fit();
 }

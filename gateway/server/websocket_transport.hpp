@@ -30,7 +30,7 @@ class websocket_transport {
 
   executor_type get_executor() { return socket_.get_executor(); }
   client_transport& socket() { return socket_; }
-  std::string& send_buffer() { return outbound_; }
+  std::string& outgoing_bytes() { return outbound_; }
   const std::optional<protocol_violation>& violation() const { return validator_.violation(); }
   std::int64_t last_received_us() const { return last_received_us_; }
 
@@ -39,7 +39,7 @@ class websocket_transport {
     early_bytes_ = std::move(early_bytes);
     last_received_us_ = loop_->now_us();
   }
-  /// Sets a function that is called after every write to send_buffer().
+  /// Sets a function that is called after every write to outgoing_bytes().
   void set_on_written(std::function<void()> written) { on_written_ = std::move(written); }
 
   // -- called by Beast ---
@@ -152,7 +152,7 @@ class websocket_transport {
 };
 
 // Beast finds these functions by name to close the connection. The teardown functions do nothing,
-// because the session first sends what is left in send_buffer() and then closes the socket itself.
+// because the session first sends the rest of outgoing_bytes() and then closes the socket itself.
 inline void teardown(boost::beast::role_type, websocket_transport&,
                      boost::system::error_code& error) {
   error = {};

@@ -101,8 +101,8 @@ TEST_CASE("row keys sort in the order of their values") {
   const listing_id id{0x1234, ulid{9, 8, 7}};
   CHECK(row_key::ascending(255) < row_key::ascending(256));
   CHECK(row_key::newest_first(instant{2}, id) < row_key::newest_first(instant{1}, id));
-  CHECK(row_key::lowest_first(999, id) < row_key::lowest_first(1000, id));
-  CHECK(row_key::leading_number(row_key::lowest_first(1000, id)) == 1000);
+  CHECK(row_key::lowest_amount_first(999, id) < row_key::lowest_amount_first(1000, id));
+  CHECK(row_key::leading_number(row_key::lowest_amount_first(1000, id)) == 1000);
   CHECK(row_key::id_at_end<listing_id>(row_key::newest_first(instant{1}, id)) == id);
   CHECK(!row_key::id_at_end<listing_id>("short"));
   CHECK(!row_key::leading_number("short"));

@@ -25,7 +25,7 @@ std::optional<int> serve(options& set, std::vector<const char*> words) {
   words.insert(words.begin(), "serve");
   command_line line;
   if (const auto code = parse(words, line)) return code;
-  if (load(set, line.node_flags, nullptr)) return exit_usage_error;
+  if (load_all_options(set, line.node_flags, nullptr)) return exit_usage_error;
   return std::nullopt;
 }
 

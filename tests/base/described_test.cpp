@@ -28,13 +28,13 @@ BOOST_DESCRIBE_ENUM(shade, new_, dark)
 using namespace resalehub;
 
 TEST_CASE("an unknown enumerator name is refused") {
-  CHECK_FALSE(enum_from<toy::shade>("light").has_value());
-  CHECK_FALSE(enum_from<toy::shade>("new_").has_value());
+  CHECK_FALSE(enum_from_name<toy::shade>("light").has_value());
+  CHECK_FALSE(enum_from_name<toy::shade>("new_").has_value());
 }
 
 TEST_CASE("an enumerator's trailing underscore is not part of its text") {
   CHECK(name_of(toy::shade::new_) == "new");
-  CHECK(enum_from<toy::shade>("new") == toy::shade::new_);
+  CHECK(enum_from_name<toy::shade>("new") == toy::shade::new_);
   CHECK(name_of(toy::shade::dark) == "dark");
 }
 

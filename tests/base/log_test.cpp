@@ -35,14 +35,14 @@ TEST_CASE("an unknown log level is refused") {
 }
 
 TEST_CASE("nothing is logged below the minimum level or before the log is open") {
-  CHECK_FALSE(is_logged(log_level::error));
+  CHECK_FALSE(is_log_level_enabled(log_level::error));
   const std::string file = "/tmp/resalehub_log_test.jsonl";
   std::remove(file.c_str());
   REQUIRE(open_log({log_level::warning, file}));
   log_event(log_level::info, "quiet");
   log_event(log_level::error, "loud", {{"status", 500}, {"route", std::string{"/v1/me"}}});
   close_log();
-  CHECK_FALSE(is_logged(log_level::error));
+  CHECK_FALSE(is_log_level_enabled(log_level::error));
   std::ifstream in{file};
   std::string first;
   std::string second;

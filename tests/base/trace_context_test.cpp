@@ -23,7 +23,7 @@ TEST_CASE("an invalid traceparent is ignored") {
     CAPTURE(bad);
     CHECK_FALSE(is_traceparent(bad));
     CHECK(trace_id_of(bad).empty());
-    CHECK(traceparent_of(bad, request) ==
+    CHECK(make_traceparent(bad, request) ==
           "00-48fd22c1de1c7f75d77d3a8de93878fa-d77d3a8de93878fa-00");
   }
 }
@@ -31,13 +31,13 @@ TEST_CASE("an invalid traceparent is ignored") {
 TEST_CASE("a client's trace continues in a new span") {
   CHECK(trace_id_of(sound) == "0af7651916cd43dd8448eb211c80319c");
   CHECK(span_id_of(sound) == "b7ad6b7169203331");
-  const auto ours = traceparent_of(sound, request);
+  const auto ours = make_traceparent(sound, request);
   CHECK(ours == "00-0af7651916cd43dd8448eb211c80319c-d77d3a8de93878fa-01");
   CHECK(is_traceparent(ours));
 }
 
 TEST_CASE("a later traceparent version may have additional fields") {
   CHECK(is_traceparent("01-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01-more"));
-  CHECK(traceparent_of("01-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01-more", request)
+  CHECK(make_traceparent("01-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01-more", request)
             .starts_with("00-0af7651916cd43dd8448eb211c80319c-"));
 }

@@ -9,7 +9,7 @@ using namespace resalehub;
 TEST_CASE("every option is explained with its value, source and bounds, in columns") {
   options all;
   CHECK_FALSE(all.http_port.set("81", "flag --http.port"));
-  const auto text = explain(all);
+  const auto text = options_as_table(all);
   std::size_t lines = 0;
   for (const char c : text) lines += c == '\n';
   CHECK(lines == 2 * all.all.size());
@@ -26,7 +26,7 @@ TEST_CASE("every option is explained with its value, source and bounds, in colum
 
 TEST_CASE("the same explanation is available as JSON") {
   options all;
-  const auto rows = from_json<std::vector<std::map<std::string, raw_json>>>(explain_json(all));
+  const auto rows = from_json<std::vector<std::map<std::string, raw_json>>>(options_as_json(all));
   REQUIRE(rows);
   CHECK(rows->size() == all.all.size());
   CHECK(rows->front().at("name").text == "\"data_dir\"");

@@ -13,7 +13,7 @@ const char* const file_name = "/tmp/resalehub_load_test.toml";
 /// Loads a file with this text. Returns the error, or "ok".
 std::string loaded(options& all, const std::string& text) {
   std::ofstream{file_name} << text;
-  const auto why = load(all, {.config_file = file_name, .given = {}}, nullptr);
+  const auto why = load_all_options(all, {.config_file = file_name, .given = {}}, nullptr);
   std::remove(file_name);
   return why.value_or("ok");
 }
@@ -24,11 +24,12 @@ std::string loaded(const std::string& text) {
 
 std::string with_environment(options& all, const char* entry) {
   const char* const environment[] = {"HOME=/root", entry, nullptr};
-  return load(all, {}, environment).value_or("ok");
+  return load_all_options(all, {}, environment).value_or("ok");
 }
 
 std::string with_flag(options& all, const std::string& name, const std::string& text) {
-  return load(all, {.config_file = "", .given = {{name, text}}}, nullptr).value_or("ok");
+  return load_all_options(all, {.config_file = "", .given = {{name, text}}}, nullptr)
+      .value_or("ok");
 }
 
 }  // namespace
@@ -76,7 +77,7 @@ TEST_CASE("a missing or malformed TOML file is refused") {
   CHECK(loaded("http.port = ").starts_with("file /tmp/resalehub_load_test.toml, line 1: "));
   CHECK(loaded("http.port = 1\nhttp.port = 2\n") != "ok");
   options all;
-  const auto why = load(all, {.config_file = "/nowhere/x.toml", .given = {}}, nullptr);
+  const auto why = load_all_options(all, {.config_file = "/nowhere/x.toml", .given = {}}, nullptr);
   REQUIRE(why);
   CHECK(why->find("/nowhere/x.toml") != std::string::npos);
 }
@@ -86,7 +87,8 @@ TEST_CASE("flags override the environment, which overrides the file") {
   std::ofstream{file_name} << "http.port = 1\nadmin.port = 2\ncluster.partitions = 3\n";
   const char* const environment[] = {"RESALEHUB_HTTP_PORT=4", "RESALEHUB_ADMIN_PORT=5",
                                      "RESALEHUB_CONFIG=/tmp/resalehub_load_test.toml", nullptr};
-  CHECK_FALSE(load(all, {.config_file = "", .given = {{"http.port", "6"}}}, environment));
+  CHECK_FALSE(
+      load_all_options(all, {.config_file = "", .given = {{"http.port", "6"}}}, environment));
   std::remove(file_name);
   CHECK(*all.http_port == 6);
   CHECK(*all.admin_port == 5);

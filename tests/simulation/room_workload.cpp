@@ -218,7 +218,7 @@ class room_workload final : public client_workload {
     std::vector<std::string> rows;
     std::vector<std::string> of_rows;
     const auto index = room::messages_index(one.id);
-    const auto first = keys::row_key(partition, index, "");
+    const auto first = keys::index_row_key(partition, index, "");
     store.scan({family::rows, first, keys::prefix_end_key(first)},
                [&](std::string_view, std::string_view value) {
                  rows.emplace_back(value);

@@ -154,7 +154,7 @@ void shopping::change_price(std::uint32_t client) {
 void shopping::fill_cart(const shopper& who) {
   send(command_of<user::command>(who->buyer, who->buyer, user::open_cart{}, fresh_key()),
        [this, who](const client_response& response) {
-         user::cart_pointer pointer;
+         user::open_cart_response pointer;
          if (!response || !*response || !unpack((*response)->bytes, pointer))
            return schedule_next(who->client);
          who->cart = pointer.cart_id;

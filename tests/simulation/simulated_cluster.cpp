@@ -518,13 +518,13 @@ bool simulated_cluster::apply_to_disk(const fault& one, simulated_machine& of) {
   } else if (one.kind == fault_kind::full_disk) {
     if (one.strength > 0) {
       if (of.running)
-        of.running->actors().set_disk_space(static_cast<disk_space_level>(one.strength));
+        of.running->actors().set_disk_space_level(static_cast<disk_space_level>(one.strength));
     } else {
       of.disk->set_capacity(of.disk->bytes_used() + 1);
     }
     time_.after(duration, [&of] {
       of.disk->set_capacity(0);
-      if (of.running) of.running->actors().set_disk_space(disk_space_level::enough);
+      if (of.running) of.running->actors().set_disk_space_level(disk_space_level::enough);
     });
   } else if (one.kind == fault_kind::flipped_bit) {
     if (can_lose(of))

@@ -134,7 +134,7 @@ class driven_node {
     if (!state) FAIL(state.problem().detail);
     log_ = std::move(log).value();
     state_ = std::move(state).value();
-    writer_ = make_inline_log_writer(*log_, [this](std::vector<durable_append> appends) {
+    writer_ = make_inline_log_writer(*log_, [this](std::vector<durable_append_notice> appends) {
       for (const auto& append : appends) durable(model_[append.group], append.ready);
     });
     applier_ = make_inline_applier(*state_, 4000, [this](std::vector<applied_notice> notices) {

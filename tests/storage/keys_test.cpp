@@ -19,18 +19,19 @@ entity_id entity(slot_number slot, std::uint8_t first, std::uint8_t last) {
 
 TEST_CASE("numbers in keys sort numerically", "[keys]") {
   const auto some = entity(7, 1, 2);
-  CHECK(keys::record_key(255, some) < keys::record_key(256, some));
+  CHECK(keys::entity_record_key(255, some) < keys::entity_record_key(256, some));
   CHECK(keys::event_key(1, some, 255) < keys::event_key(1, some, 256));
   CHECK(keys::event_key(1, some, UINT64_MAX) < keys::event_key(1, entity(7, 1, 3), 0));
-  CHECK(keys::record_key(1, entity(255, 9, 9)) < keys::record_key(1, entity(256, 0, 0)));
+  CHECK(keys::entity_record_key(1, entity(255, 9, 9)) <
+        keys::entity_record_key(1, entity(256, 0, 0)));
   CHECK(keys::outbox_key(1, some, 255) < keys::outbox_key(1, some, 256));
-  CHECK(keys::request_key(1, 255, request_id{}) < keys::request_day_prefix(1, 256));
-  CHECK(keys::day_of_request(keys::request_key(1, 255, request_id{})) == 255);
+  CHECK(keys::idempotency_record_key(1, 255, request_id{}) < keys::idempotency_day_prefix(1, 256));
+  CHECK(keys::day_of_idempotency_record(keys::idempotency_record_key(1, 255, request_id{})) == 255);
 }
 
 TEST_CASE("an event's key starts with its record's key", "[keys]") {
   const auto some = entity(7, 1, 2);
-  const auto record = keys::record_key(3, some);
+  const auto record = keys::entity_record_key(3, some);
   CHECK(keys::event_key(3, some, 9).substr(0, record.size()) == record);
   CHECK(record.substr(0, 2) == keys::partition_prefix(3));
 }
@@ -58,12 +59,12 @@ TEST_CASE("timer and outbox keys can be parsed", "[keys]") {
 
 TEST_CASE("an index row's key can be parsed after the index name", "[keys]") {
   const std::string key("a\0b", 3);
-  CHECK(keys::key_in_index(keys::row_key(0, "by_price", key)) == key);
-  CHECK(keys::row_key(1, "a", "z") < keys::row_key(1, "ab", "a"));
+  CHECK(keys::key_after_index_name(keys::index_row_key(0, "by_price", key)) == key);
+  CHECK(keys::index_row_key(1, "a", "z") < keys::index_row_key(1, "ab", "a"));
 }
 
 TEST_CASE("index rows are found in a partition whose number contains a zero byte", "[keys]") {
-  CHECK(keys::key_in_index(keys::row_key(256, "open", "k")) == "k");
+  CHECK(keys::key_after_index_name(keys::index_row_key(256, "open", "k")) == "k");
 }
 
 TEST_CASE("a prefix range ends after the last key with that prefix", "[keys]") {

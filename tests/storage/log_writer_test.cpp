@@ -24,9 +24,10 @@ TEST_CASE("an inline writer writes everything queued with one sync and one callb
           "[log_writer]") {
   const auto disk = crash_test_env::make();
   const auto store = open_log(*disk);
-  std::vector<std::vector<durable_append>> calls;
+  std::vector<std::vector<durable_append_notice>> calls;
   const auto writer = make_inline_log_writer(
-      *store, [&](std::vector<durable_append> appends) { calls.push_back(std::move(appends)); });
+      *store,
+      [&](std::vector<durable_append_notice> appends) { calls.push_back(std::move(appends)); });
   CHECK_FALSE(writer->run_once());
   writer->submit(entries(1, 1, {entry(1, 1, "a")}));
   writer->submit(entries(2, 1, {entry(1, 1, "b")}));
@@ -67,7 +68,7 @@ TEST_CASE("a callback of an inline writer can submit the next append", "[log_wri
   const auto disk = crash_test_env::make();
   const auto store = open_log(*disk);
   std::unique_ptr<inline_log_writer> writer;
-  writer = make_inline_log_writer(*store, [&](std::vector<durable_append> appends) {
+  writer = make_inline_log_writer(*store, [&](std::vector<durable_append_notice> appends) {
     if (appends[0].ready == 1) writer->submit(entries(1, 2, {entry(2, 1, "b")}));
   });
   writer->submit(entries(1, 1, {entry(1, 1, "a")}));
@@ -84,7 +85,7 @@ TEST_CASE("concurrent appends become durable once, in the order of their group",
   const auto store = open_log(*disk);
   std::map<group_number, std::uint64_t> last;
   bool in_order = true;
-  auto writer = make_log_writer(*store, [&](std::vector<durable_append> appends) {
+  auto writer = make_log_writer(*store, [&](std::vector<durable_append_notice> appends) {
     for (const auto& append : appends) in_order &= append.ready == ++last[append.group];
   });
   std::vector<std::thread> submitters;

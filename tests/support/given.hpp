@@ -169,7 +169,7 @@ class given {
     return call_ask(state_, q, context_of(caller));
   }
   std::string view_for(const entity_id& viewer) const { return call_view_json(state_, viewer); }
-  std::vector<index_row> rows() const { return call_add_index_rows(state_); }
+  std::vector<index_row> rows() const { return collect_index_rows(state_); }
   const State& state() const { return state_; }
   context context_of(const entity_id& caller) const {
     return {.self = self_,

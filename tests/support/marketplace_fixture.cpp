@@ -55,7 +55,7 @@ std::optional<listing::quote> marketplace_fixture::quote(const listing_id& id) {
 }
 
 cart_id marketplace_fixture::open_cart(const user_id& buyer) {
-  user::cart_pointer pointer{};
+  user::open_cart_response pointer{};
   const auto came = send<user::command>(buyer, buyer, user::open_cart{});
   check(came && came->ok() && unpack((**came).bytes, pointer), "a cart is pointed at");
   check(send<cart::command>(pointer.cart_id, buyer, cart::open{})->ok(), "and opens");

@@ -58,7 +58,7 @@ struct member {
     need_snapshot.insert(need_snapshot.end(), ready.need_snapshot.begin(),
                          ready.need_snapshot.end());
     reads.insert(reads.end(), ready.reads.begin(), ready.reads.end());
-    group->applied(applied_index);
+    group->confirm_applied(applied_index);
   }
 
   /// Takes over the state of another member, as a snapshot does. Call `reset_log` afterwards.
@@ -98,7 +98,7 @@ struct member {
         store(ready);
         take_effects(ready);
         if (!ready.must_persist) break;
-        ready = group->persisted(ready.number);
+        ready = group->confirm_persisted(ready.number);
       }
     }
   }

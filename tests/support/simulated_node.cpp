@@ -75,17 +75,17 @@ struct simulated_node::running_node {
     context =
         std::make_unique<node_context>(options_of(node, settings.actors), ports_of(node), node);
     context->host.metrics = &node.counters;  // they survive a crash
-    context->start_storage();
+    context->start_log_writer_and_applier();
     context->peer_router = system.spawn<lone_peer_router>();
     for (std::uint32_t p = 0; p < node.options_.partitions; ++p)
       context->partitions.push_back(
           system.spawn<partition_actor>(*context, static_cast<keys::partition_number>(p)));
-    for (const auto& partition : partitions()) caf::anon_send(partition, partition_flush{});
+    for (const auto& partition : partition_actors()) caf::anon_send(partition, partition_flush{});
   }
 
   ~running_node() {
     caf::anon_send_exit(context->peer_router, caf::exit_reason::kill);
-    for (const auto& partition : partitions())
+    for (const auto& partition : partition_actors())
       caf::anon_send_exit(partition, caf::exit_reason::kill);
     while (scheduler().try_run_once()) {
     }
@@ -106,7 +106,7 @@ struct simulated_node::running_node {
   caf::scheduler::test_coordinator& scheduler() {
     return dynamic_cast<caf::scheduler::test_coordinator&>(system.scheduler());
   }
-  const std::vector<caf::actor>& partitions() const { return context->partitions; }
+  const std::vector<caf::actor>& partition_actors() const { return context->partitions; }
 
   static node_actors_options options_of(const simulated_node& node, node_actors_options options) {
     options.founder = true;
@@ -198,7 +198,8 @@ void simulated_node::advance(milliseconds time) {
   constexpr milliseconds tick{100};
   for (const auto end = clock.at + time; clock.at < end;) {
     clock.at = std::min(end, clock.at + tick);
-    for (const auto& partition : node_->partitions()) caf::anon_send(partition, partition_tick{});
+    for (const auto& partition : node_->partition_actors())
+      caf::anon_send(partition, partition_tick{});
     run();
   }
 }

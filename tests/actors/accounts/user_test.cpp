@@ -208,10 +208,10 @@ TEST_CASE("opening an open seller account changes nothing") {
   active().when(ann, open_seller{}).then(seller_opened{});
   selling().when(ann, open_seller{}).then();
   const auto first = active().when(ann, open_cart{}).then_a<cart_opened>();
-  CHECK(first.reply_as<cart_pointer>().created);
-  CHECK(first.reply_as<cart_pointer>().cart_id.slot == ann.slot);
+  CHECK(first.reply_as<open_cart_response>().created);
+  CHECK(first.reply_as<open_cart_response>().cart_id.slot == ann.slot);
   const auto second = with_cart().when(ann, open_cart{}).then();
-  CHECK((second.reply_as<cart_pointer>() == cart_pointer{ann_cart, false}));
+  CHECK((second.reply_as<open_cart_response>() == open_cart_response{ann_cart, false}));
 }
 
 TEST_CASE("closing a cart has an effect only on the user's current cart") {

@@ -12,7 +12,7 @@ TEST_CASE("the built-in categories have names in English and German") {
   CHECK(tree.contains("bikes.city"));
   CHECK_FALSE(tree.contains("Bikes"));
   CHECK(
-      tree.json(*currency::from_text("EUR"))
+      tree.list_as_json(*currency::from_text("EUR"))
           .starts_with(
               R"({"data":[{"id":"bikes","names":{"de":"Fahrräder","en":"Bicycles"},"children":[{)"));
 }

@@ -318,7 +318,7 @@ TEST_CASE("an event marked as not changing index rows changes none") {
   for (const auto& e : std::vector<event>{adjusted(5), reserved(1, 1)}) {
     auto after = sample.state();
     apply(after, e);
-    CHECK(call_add_index_rows(after) == sample.rows());
+    CHECK(collect_index_rows(after) == sample.rows());
   }
 }
 

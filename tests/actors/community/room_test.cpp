@@ -115,7 +115,7 @@ TEST_CASE("a message gets the next number, is stored and is pushed") {
   CHECK(row.index == messages_index(self));
   CHECK(row.key == row_key::ascending(3));
   const auto pushed = d.effects<push>().at(0);
-  CHECK(pushed.channel == channel(self));
+  CHECK(pushed.channel == channel_name(self));
   CHECK(pushed.sequence == 3);
   CHECK(pushed.type == "chat.message");
   CHECK(pushed.body == json);

@@ -36,7 +36,7 @@ struct inspection_fixture : simulated_node {
     REQUIRE(outcome);
     return *outcome;
   }
-  inspected inspect(const inspection& wanted = {}) {
+  inspected inspect(const inspection_request& wanted = {}) {
     auto response = send_inspection(packed(wanted));
     REQUIRE(response.ok());
     auto read = from_json<inspected>(response->bytes);
@@ -49,7 +49,7 @@ struct inspection_fixture : simulated_node {
 
 TEST_CASE("a missing entity and an unreadable request show nothing") {
   inspection_fixture node;
-  auto response = node.send_inspection(packed(inspection{}));
+  auto response = node.send_inspection(packed(inspection_request{}));
   REQUIRE_FALSE(response.ok());
   CHECK(response.problem().code == code::not_found);
   node.send(tally::increase{1});

@@ -232,7 +232,7 @@ TEST_CASE("a cart is read with current prices and its problems") {
   contents s{};
   REQUIRE(unpack(of_two().ask(bob, read_contents{})->bytes, s));
   const auto now = [&](std::optional<listing::quote> first) {
-    return show_at_current_prices(s, {std::move(first), of(lamp)});
+    return view_json_at_current_prices(s, {std::move(first), of(lamp)});
   };
   CHECK(now(of(bike)).find(R"("problems":[])") != std::string::npos);
   CHECK(now({}).find(R"("code":"gone")") != std::string::npos);

@@ -26,7 +26,7 @@ constexpr milliseconds reservation_ms{60'000};
 
 /// Checks after every commit that a listing never sells more than it has.
 void check_stock(entity_simulator& world, const entity_id& self) {
-  if (!listing_id::matches(self)) return;
+  if (!listing_id::has_same_kind(self)) return;
   const auto s = world.state_of<listing::state>(self);
   REQUIRE(s.held >= 0);
   REQUIRE(s.available() >= 0);
@@ -113,7 +113,7 @@ class shop {
     world.run();
     const auto asked = world.ask(buyer, buyer, packed(user::command{user::open_cart{}}));
     world.run();
-    user::cart_pointer pointer{};
+    user::open_cart_response pointer{};
     REQUIRE(unpack(world.answer_of(asked)->value(), pointer));
     world.ask(pointer.cart_id, buyer, packed(cart::command{cart::open{}}));
     world.run();

@@ -170,8 +170,8 @@ TEST_CASE("an expired certificate and one that is not yet valid are refused") {
   attacked_cluster cluster;
   auto& authority = cluster.authority;
   const auto now = authority.clock.now();
-  const validity over{{now.unix_ms - 10 * 86'400'000LL}, 5};
-  const validity early{{now.unix_ms + 10 * 86'400'000LL}, 5};
+  const validity_period over{{now.unix_ms - 10 * 86'400'000LL}, 5};
+  const validity_period early{{now.unix_ms + 10 * 86'400'000LL}, 5};
   REQUIRE(make_node_certificate(authority.path, "n3", over, authority.entropy));
   REQUIRE(make_node_certificate(authority.path, "n4", early, authority.entropy));
   intruder client(cluster.one.port, authority.files("n3"));

@@ -31,7 +31,7 @@ struct temporary_directory {
   ~temporary_directory() { std::filesystem::remove_all(path); }
   temporary_directory(const temporary_directory&) = delete;
 
-  validity valid() const { return {clock.now(), 30}; }
+  validity_period valid() const { return {clock.now(), 30}; }
 
   std::string path;
   real_clock clock;

@@ -19,8 +19,8 @@ struct recording_owner final : request_forwarder_owner {
   bool links_full = false;
   void send_to_partition(request_envelope) override { ++asked_here; }
   void send_to_partition(scan) override {}
-  void list_own_rows(const remote_scan&) override {}
-  bool is_readable_here(keys::partition_number) const override { return false; }
+  void scan_local_replicas(const remote_scan&) override {}
+  bool can_scan_locally(keys::partition_number) const override { return false; }
   bool send(node_number to, const node_message& message) override {
     if (links_full) return false;
     if (const auto* one = std::get_if<remote_request>(&message))
@@ -63,7 +63,7 @@ struct fixture {
     one.slot = slot;
     one.deadline = clock.steady_now() + milliseconds{10'000};
     one.sink = sink;
-    forwarder.list(std::move(one));
+    forwarder.route_scan(std::move(one));
   }
   void pass(std::int64_t ms) {
     for (; ms > 0; ms -= 50) {

@@ -60,7 +60,7 @@ TEST_CASE("a broken invariant fails only its own group") {
   auto broken = alone();
   auto sound = alone();
   broken.run();
-  broken.group->applied(100);
+  broken.group->confirm_applied(100);
   CHECK(broken.group->failure().find("out of range") != std::string::npos);
   CHECK_FALSE(broken.group->has_ready());
   CHECK_FALSE(broken.group->propose("x"));
@@ -74,7 +74,7 @@ TEST_CASE("a broken invariant fails only its own group") {
 
 TEST_CASE("confirming a ready that was never handed out fails the group") {
   auto one = alone();
-  one.group->persisted(99);
+  one.group->confirm_persisted(99);
   CHECK(one.group->failure().find("never handed out") != std::string::npos);
 }
 
@@ -100,7 +100,7 @@ TEST_CASE("only a leader accepts proposals, up to the in-flight limit") {
   CHECK_FALSE(one.group->propose("x"));
   const auto ready = one.group->take_ready();
   CHECK_FALSE(one.group->propose("x"));
-  one.group->persisted(ready.number);
+  one.group->confirm_persisted(ready.number);
   CHECK(one.group->propose("x"));
 }
 
@@ -144,12 +144,12 @@ TEST_CASE("entries are committed only when durable; a later number covers earlie
   CHECK(first.committed.empty());
   CHECK(second.committed.empty());
   CHECK_FALSE(one.group->has_ready());
-  const auto after = one.group->persisted(second.number);
+  const auto after = one.group->confirm_persisted(second.number);
   REQUIRE(after.committed.size() == 2);
   CHECK(after.committed[0].data == first.entries[0].data);  // shared, not copied
   CHECK(after.committed[1].data == second.entries[0].data);
   CHECK_FALSE(after.must_persist);  // a commit index alone is not worth a sync
-  CHECK(one.group->persisted(first.number).committed.empty());
+  CHECK(one.group->confirm_persisted(first.number).committed.empty());
 }
 
 TEST_CASE("a restarted group keeps its log and replays from the applied index") {
@@ -191,7 +191,7 @@ TEST_CASE("a compacted log keeps the term at its compaction index and restarts t
   propose_all(one, {"a", "b", "c"});
   const auto unapplied = one.group->take_ready();
   CHECK_FALSE(one.group->compact(3));
-  auto committed = one.group->persisted(unapplied.number);
+  auto committed = one.group->confirm_persisted(unapplied.number);
   one.store(unapplied);
   one.take_effects(committed);
   const auto bytes = one.group->log_bytes();

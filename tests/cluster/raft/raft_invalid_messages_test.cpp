@@ -47,7 +47,7 @@ void step_corrupted_messages(std::uint64_t seed) {
     if (draw(20) == 0) victim.group->tick();
     if (draw(4) == 0) {
       const auto ready = victim.group->take_ready();
-      if (ready.must_persist && draw(2) == 0) victim.group->persisted(ready.number);
+      if (ready.must_persist && draw(2) == 0) victim.group->confirm_persisted(ready.number);
     }
     INFO(victim.group->failure());
     REQUIRE(victim.group->failure().empty());

@@ -98,7 +98,7 @@ TEST_CASE("learners learn of a single voter's term after its vote is durable") {
   REQUIRE(one.group->is_leader());
   REQUIRE(ready.hard);
   CHECK(ready.messages.empty());
-  CHECK_FALSE(one.group->persisted(ready.number).messages.empty());
+  CHECK_FALSE(one.group->confirm_persisted(ready.number).messages.empty());
 }
 
 TEST_CASE("a single voter becomes leader only when its log is durable") {
@@ -115,7 +115,7 @@ TEST_CASE("a single voter becomes leader only when its log is durable") {
   for (int i = 0; i < 40; ++i) group.tick();
   CHECK(group.failure().empty());
   CHECK_FALSE(group.is_leader());
-  group.persisted(second.number);
+  group.confirm_persisted(second.number);
   group.campaign();
   CHECK(group.is_leader());
   CHECK(group.term() == 10);
@@ -128,10 +128,10 @@ TEST_CASE("leaving a joint configuration does not wait for a heartbeat") {
   world.tick(4);
   REQUIRE(group.change_members({.voters = {1, 2, 3}}));
   const auto first = group.take_ready();
-  const auto joint = group.persisted(first.number);
+  const auto joint = group.confirm_persisted(first.number);
   REQUIRE(joint.members);
   while (group.has_ready()) group.take_ready();
-  group.applied(joint.committed.back().index);
+  group.confirm_applied(joint.committed.back().index);
   const auto end = group.take_ready();
   CHECK(end.entries.size() == 1);
   CHECK(end.messages.size() == 2);

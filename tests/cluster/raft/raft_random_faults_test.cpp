@@ -110,7 +110,7 @@ struct faulty_group {
       number = one.unsynced.front().number;
       one.unsynced.pop_front();
     }
-    if (number != 0) take_effects(one, one.core.group->persisted(number));
+    if (number != 0) take_effects(one, one.core.group->confirm_persisted(number));
   }
 
   void apply(slow_member& one, std::size_t readies) {
@@ -124,7 +124,7 @@ struct faulty_group {
         if (carries_writes(entry)) core.applied_data.push_back(*entry.data);
       }
       if (ready.members) core.options.members = *ready.members;
-      core.group->applied(core.applied_index);
+      core.group->confirm_applied(core.applied_index);
       one.unapplied.pop_front();
     }
   }

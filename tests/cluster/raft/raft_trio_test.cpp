@@ -192,8 +192,8 @@ TEST_CASE("a follower acknowledges an append only when all its entries are durab
   CHECK_FALSE(third.must_persist);
   CHECK(third.messages.size() == 1);
 
-  CHECK(follower.group->persisted(first.number).messages.size() == 1);
-  CHECK(follower.group->persisted(second.number).messages.size() == 1);
+  CHECK(follower.group->confirm_persisted(first.number).messages.size() == 1);
+  CHECK(follower.group->confirm_persisted(second.number).messages.size() == 1);
 }
 
 TEST_CASE("a follower answers heartbeats of a new term only after storing the term") {
@@ -209,7 +209,7 @@ TEST_CASE("a follower answers heartbeats of a new term only after storing the te
   const auto ready = late.group->take_ready();
   CHECK(ready.must_persist);
   CHECK(ready.messages.empty());
-  CHECK(late.group->persisted(ready.number).messages.size() == 1);
+  CHECK(late.group->confirm_persisted(ready.number).messages.size() == 1);
 }
 
 TEST_CASE("a vote is sent only after it is durable") {
@@ -222,7 +222,7 @@ TEST_CASE("a vote is sent only after it is durable") {
   CHECK(ready.hard->vote == 1);
   CHECK(ready.hard->term == 3);
   CHECK(ready.messages.empty());
-  CHECK(voter.group->persisted(ready.number).messages.size() == 1);
+  CHECK(voter.group->confirm_persisted(ready.number).messages.size() == 1);
 }
 
 }  // namespace resalehub

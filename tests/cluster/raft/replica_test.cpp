@@ -127,12 +127,12 @@ TEST_CASE("a re-added member gets a snapshot despite chunks for its former repli
   SECTION("written after its group failed") {
     node.one.on_applied({.index = 1000});  // was never committed, which fails the group
     node.one.process_ready();
-    REQUIRE_FALSE(node.one.exists());
+    REQUIRE_FALSE(node.one.has_raft_group());
     node.one.on_applied(chunk_written);
     node.add(next);
     node.one.on_append_durable(node.writer.appends.back().ready);
   }
-  if (node.one.exists()) node.one.receive(membership_ended{partition, former});
+  if (node.one.has_raft_group()) node.one.receive(membership_ended{partition, former});
   SECTION("written before the end of that life is durable") {
     node.one.on_applied(chunk_written);
     node.one.on_append_durable(node.writer.appends.back().ready);
@@ -160,7 +160,7 @@ TEST_CASE("a leader whose group failed gives up leadership and reports it") {
   REQUIRE(node.owner.leading == 1);
   node.one.on_applied({.index = 1000});  // was never committed, which fails the group
   node.one.process_ready();
-  CHECK_FALSE(node.one.exists());
+  CHECK_FALSE(node.one.has_raft_group());
   CHECK_FALSE(node.one.is_leader());
   CHECK_FALSE(node.one.can_serve_scans());
   CHECK(node.owner.following == std::vector{code::shard_unavailable});
@@ -171,7 +171,7 @@ TEST_CASE("a leader with a partial snapshot sends its state only when complete")
   lone_replica leader(1), added(2);
   leader.write_log();
   REQUIRE(leader.one.is_leader());
-  replica_command order{.partition = partition, .index = leader.one.members_index()};
+  replica_command order{.partition = partition, .index = leader.one.membership_log_index()};
   order.voters = {source};
   order.added = {2};
   leader.one.change_members(order);

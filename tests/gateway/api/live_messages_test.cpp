@@ -17,7 +17,7 @@ TEST_CASE("an error for an invalid envelope contains its id if that is valid") {
 TEST_CASE("invalid data is reported with its JSON pointer") {
   const auto from = read_envelope(R"({"v":1,"type":"subscribe","data":{"after_seq":"x","y":1}})");
   REQUIRE(from.ok());
-  const auto why = read_data<subscribe_data>(*from);
+  const auto why = parse_payload<subscribe_data>(*from);
   REQUIRE_FALSE(why.ok());
   REQUIRE(why.problem().errors.size() == 2);
   CHECK(why.problem().errors[0].pointer == "/data/after_seq");

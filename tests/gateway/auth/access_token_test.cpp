@@ -69,7 +69,7 @@ std::string changed(std::string text, const std::string& from, const std::string
 
 TEST_CASE("forty forged tokens are refused") {
   const auto seed = key_of(1);
-  const access_tokens tokens{seed, rules};
+  const access_token_signer tokens{seed, rules};
   const auto good = tokens.issue(somebody());
   const auto [header, payload, signature] = parts_of(good);
   const auto plain_header = *from_base64url(header);
@@ -148,7 +148,7 @@ TEST_CASE("forty forged tokens are refused") {
 }
 
 TEST_CASE("a token with any changed character is refused") {
-  const access_tokens tokens{key_of(1), rules};
+  const access_token_signer tokens{key_of(1), rules};
   const auto good = tokens.issue(somebody());
   for (std::size_t i = 0; i < good.size(); ++i) {
     auto bad = good;
@@ -160,7 +160,7 @@ TEST_CASE("a token with any changed character is refused") {
 }
 
 TEST_CASE("a token expires after its lifetime plus the clock skew") {
-  const access_tokens tokens{key_of(1), rules};
+  const access_token_signer tokens{key_of(1), rules};
   const auto token = tokens.issue(somebody());
   const auto late = tokens.verify(token, now + milliseconds{930'000});
   REQUIRE_FALSE(late.ok());
@@ -171,9 +171,9 @@ TEST_CASE("a token expires after its lifetime plus the clock skew") {
 }
 
 TEST_CASE("equal claims give equal tokens, and decode to the same claims") {
-  const access_tokens tokens{key_of(1), rules};
+  const access_token_signer tokens{key_of(1), rules};
   const auto token = tokens.issue(somebody());
-  CHECK(token == access_tokens{key_of(1), rules}.issue(somebody()));
+  CHECK(token == access_token_signer{key_of(1), rules}.issue(somebody()));
   const auto read = tokens.verify(token, now);
   REQUIRE(read.ok());
   CHECK(read->user == somebody().user);

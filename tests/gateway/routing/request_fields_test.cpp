@@ -119,21 +119,21 @@ TEST_CASE("an idempotency key has 1 to 255 printable characters and occurs once"
 
 TEST_CASE("an idempotency key is specific to a caller, method, route and path") {
   const idempotency_scope scope{.method = "POST", .pattern = "/v1/a/{id}", .path = "/v1/a/1"};
-  const auto first = request_id_of(scope, "k");
-  CHECK(first == request_id_of(scope, "k"));
+  const auto first = idempotent_request_id_of(scope, "k");
+  CHECK(first == idempotent_request_id_of(scope, "k"));
   auto other = scope;
   other.caller = user_id{1, ulid{1}};
-  CHECK(request_id_of(other, "k") != first);
+  CHECK(idempotent_request_id_of(other, "k") != first);
   other = scope;
   other.path = "/v1/a/2";
-  CHECK(request_id_of(other, "k") != first);
-  CHECK(request_id_of(scope, "l") != first);
+  CHECK(idempotent_request_id_of(other, "k") != first);
+  CHECK(idempotent_request_id_of(scope, "l") != first);
 }
 
 TEST_CASE("a fingerprint depends on the body and on the secret") {
-  CHECK(fingerprint_of(key_of(1), "{}") == fingerprint_of(key_of(1), "{}"));
-  CHECK(fingerprint_of(key_of(1), "{}") != fingerprint_of(key_of(1), "{\"a\":1}"));
-  CHECK(fingerprint_of(key_of(1), "{}") != fingerprint_of(key_of(2), "{}"));
+  CHECK(body_fingerprint_of(key_of(1), "{}") == body_fingerprint_of(key_of(1), "{}"));
+  CHECK(body_fingerprint_of(key_of(1), "{}") != body_fingerprint_of(key_of(1), "{\"a\":1}"));
+  CHECK(body_fingerprint_of(key_of(1), "{}") != body_fingerprint_of(key_of(2), "{}"));
 }
 
 // -- parameters -----------------------------------------------------------------------------------

@@ -22,7 +22,7 @@ std::string target_of(const route& row) {
 request_parts request_for(const route& row, const std::string& token) {
   request_parts out;
   if (row.caller == access::signed_in) out.token = token;
-  if (row.key == idempotency_key::required) out.key = "some-key";
+  if (row.key == idempotency_key_rule::required) out.key = "some-key";
   return out;
 }
 
@@ -87,7 +87,7 @@ TEST_CASE("every route refuses unknown parameters, a missing key and a malformed
     with.fields = {{"accept", "text/html"}};
     if (row->responses.front().media_type == "application/json")
       CHECK(api.call(method_of(*row), target, with).code() == "not_acceptable");
-    if (row->key == idempotency_key::no) continue;
+    if (row->key == idempotency_key_rule::no) continue;
     with = request_for(*row, token);
     with.key.clear();
     CHECK(api.call(method_of(*row), target, with).code() == "idempotency_key_required");

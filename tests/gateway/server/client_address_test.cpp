@@ -11,7 +11,7 @@ using header_fields = std::vector<std::pair<std::string, std::string>>;
 /// Returns the address that a request from `peer` with these headers is counted for. The proxies
 /// 10.0.0.0/8 and fd00::1 are trusted.
 http_request client_of(const std::string& peer, header_fields fields,
-                       proxy_headers headers = proxy_headers::x_forwarded) {
+                       proxy_header_style headers = proxy_header_style::x_forwarded) {
   const auto proxies = trusted_proxies::parse({"10.0.0.0/8", "fd00::1"}, headers).value();
   http_request request;
   request.remote_address = peer;
@@ -21,7 +21,7 @@ http_request client_of(const std::string& peer, header_fields fields,
 }
 
 std::string address_of(const std::string& peer, header_fields fields,
-                       proxy_headers headers = proxy_headers::x_forwarded) {
+                       proxy_header_style headers = proxy_header_style::x_forwarded) {
   return client_of(peer, std::move(fields), headers).remote_address;
 }
 
@@ -31,9 +31,9 @@ TEST_CASE("a trusted proxy names the client in Forwarded or X-Forwarded-For") {
   CHECK(address_of("10.0.0.7", {{"x-forwarded-for", "192.0.2.1"}}) == "192.0.2.1");
   CHECK(address_of("::ffff:10.0.0.7", {{"x-forwarded-for", "192.0.2.1:4711"}}) == "192.0.2.1");
   CHECK(address_of("fd00::1", {{"forwarded", "for=\"[2001:db8::1]:80\";proto=https"}},
-                   proxy_headers::forwarded) == "2001:db8::1");
+                   proxy_header_style::forwarded) == "2001:db8::1");
   CHECK(address_of("10.0.0.7", {{"forwarded", "For=192.0.2.1, for=10.0.0.8"}},
-                   proxy_headers::forwarded) == "192.0.2.1");
+                   proxy_header_style::forwarded) == "192.0.2.1");
 }
 
 TEST_CASE("a client cannot choose the address that it is counted for") {
@@ -49,8 +49,8 @@ TEST_CASE("a client cannot choose the address that it is counted for") {
                            {"x-forwarded-proto", "https"}};
   CHECK(address_of("10.0.0.7", both) == "192.0.2.1");
   CHECK(client_of("10.0.0.7", both).uses_tls);
-  CHECK(address_of("10.0.0.7", both, proxy_headers::forwarded) == "198.51.100.1");
-  CHECK_FALSE(client_of("10.0.0.7", both, proxy_headers::forwarded).uses_tls);
+  CHECK(address_of("10.0.0.7", both, proxy_header_style::forwarded) == "198.51.100.1");
+  CHECK_FALSE(client_of("10.0.0.7", both, proxy_header_style::forwarded).uses_tls);
   CHECK(address_of("10.0.0.7", {{"x-forwarded-for", "192.0.2.1, unknown"}}) == "10.0.0.7");
   CHECK(address_of("10.0.0.7", {}) == "10.0.0.7");
 }

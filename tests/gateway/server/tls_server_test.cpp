@@ -19,7 +19,7 @@ struct shop_keys {
     char name[] = "/tmp/tls_server_test_XXXXXX";
     REQUIRE(::mkdtemp(name) != nullptr);
     path = name;
-    const validity valid{clock.now(), 30};
+    const validity_period valid{clock.now(), 30};
     REQUIRE(make_authority(path, valid, chance));
     REQUIRE(make_node_certificate(path, "first", valid, chance));
     REQUIRE(make_node_certificate(path, "second", valid, chance));
@@ -247,7 +247,7 @@ TEST_CASE("a renewed certificate is used for new connections without a restart")
   tls_client before(world.port);
   CHECK(before.certified() == "first");
   keys.put("second");
-  world.server.reload();
+  world.server.reload_certificate();
   CHECK(comes([&] { return tls_client(world.port).certified() == "second"; }));
   before.send(https_get("/now?still"));
   CHECK(contains(before.read_response(), "now still"));

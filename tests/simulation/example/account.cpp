@@ -42,7 +42,7 @@ decision_or_problem on(const state& s, const transfer& c, const context&) {
 
 decision_or_problem on(const state& s, const credit& c, const context& ctx) {
   if (s.frozen) return account_frozen();
-  if (!account_id::matches(ctx.caller))
+  if (!account_id::has_same_kind(ctx.caller))
     return problem{code::forbidden, "only an account sends money"};
   return receive(ctx, c.amount_minor);
 }

@@ -270,9 +270,9 @@ std::vector<partition_status> test_cluster::partitions() {
   auto reports = std::make_shared<leader_reports>();
   for (machine_number machine = 1; machine <= options_.machines; ++machine) {
     if (!cluster_->is_up(machine)) continue;
-    const auto& partitions = cluster_->at(machine).running->actors().partitions();
+    const auto& partitions = cluster_->at(machine).running->actors().partition_actors();
     const auto collector = partitions.front().home_system().spawn<report_collector>(reports);
-    for (const auto& one : partitions) caf::anon_send(one, report_request{collector});
+    for (const auto& one : partitions) caf::anon_send(one, partition_report_request{collector});
     cluster_->time().after(second_ns, [address = caf::actor_cast<caf::actor_addr>(collector)] {
       if (auto still_there = caf::actor_cast<caf::actor>(address))
         caf::anon_send_exit(still_there, caf::exit_reason::kill);
@@ -329,7 +329,7 @@ void test_cluster::move_leadership(keys::partition_number which, machine_number 
     if (!unpack(leader.state().members(which), members)) return false;
     for (const auto one : members.members.voters)
       if (node_of(one) == node) command.to = one;
-    caf::anon_send(leader.actors().partitions()[which], std::move(command));
+    caf::anon_send(leader.actors().partition_actors()[which], std::move(command));
     for (int n = 0; n < 10; ++n)
       if (partitions()[which].leader == to) return true;
     return false;
