@@ -39,3 +39,5 @@ add_custom_target(benchmarks DEPENDS resalehub_bench bare_beast bare_rocksdb)
 if(TARGET resalehub)
   add_dependencies(benchmarks resalehub)
 endif()
+# The benchmarks use the same file-local names, and are seldom built.
+set_target_properties(resalehub_bench PROPERTIES UNITY_BUILD OFF)

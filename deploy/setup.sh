@@ -1,6 +1,6 @@
 # Functions that install the missing Debian packages and build the program, for ./run, ./test and
-# ./bench.sh, which source this file from the root folder. They print what they do, and nothing if
-# there is nothing to do. Only the installation needs root, or sudo.
+# ./bench.sh, which source this file from the root folder.
+# Only the installation needs root, or sudo.
 
 DEBIAN_PACKAGES="
   ca-certificates g++ cmake ninja-build ccache mold
@@ -100,15 +100,13 @@ configure() {
 
 # compile FOLDER TARGET: runs ninja. If another script is building in the folder, waits for it.
 compile() {
-  local folder=$1 target=$2 quiet=() plan
+  local folder=$1 target=$2 quiet=()
   exec 9>"$folder/compile.lock"
   flock 9
-  plan=$(ninja -C "$folder" -n "$target" 2>&1) || true
-  if [[ $plan != *"no work to do"* ]]; then
+  [ -f "$folder/.ninja_deps" ] ||
     print_step "building $target in $folder (the first time this takes several minutes)"
-    [ -t 2 ] || quiet=(--quiet)
-    ninja -C "$folder" "${quiet[@]}" "$target" >&2 || fail "the build failed"
-  fi
+  [ -t 2 ] || quiet=(--quiet)
+  ninja -C "$folder" -j "$(nproc)" "${quiet[@]}" "$target" >&2 || fail "the build failed"
   exec 9>&-
 }
 
