@@ -7,7 +7,7 @@ These are the kinds of jobs:
 - Catch2 executables: FOLDER/tests/<part>/<part>_test.
 - Python tests: tests/*_test.py and tests/process/test_*.py. The environment tells them the program
   (RESALEHUB_BINARY) and the sanitizer, if any (RESALEHUB_SANITIZE).
-- The shop: its unit tests (web/src/*.test.ts), and tests/browser/test_*.py in Chromium.
+- The shop: its unit tests (web/tests/), and tests/browser/test_*.py in Chromium.
 - Simulated clusters: FOLDER/tests/simulation/simulation, with 200 seeds and with the runs of
   tests/simulation/regressions.txt. Each run counts as a test.
 - Broken variants of the product, which the simulation must detect: simulation_breakable.
@@ -31,11 +31,12 @@ ROOT = pathlib.Path(__file__).resolve().parent.parent
 PYTHON = "/usr/bin/python3"
 BROWSER_PYTHON = str(ROOT / "build" / "browser" / "bin" / "python")  # has Playwright
 JOB_SECONDS_MAX = 1200
-SIMULATED_SEEDS = 200  # on two cores: five to ten minutes; `./test sim --seeds N` runs more
+SIMULATED_SEEDS = 200  # on two cores: two to four minutes; `./test sim --seeds N` runs more
 SIMULATED_SEEDS_SANITIZED = 100  # a run takes ten times as long
 # Variants of base/bugs.inc that fail within a few seeds; docs/broken-variants.md has all of them.
 BROKEN_VARIANTS = ["log_unsynced", "state_unsynced", "hard_state_dropped", "acknowledged_unsynced",
-                   "answered_before_commit", "reads_unconfirmed", "idempotency_records_ignored"]
+                   "answered_before_commit", "reads_unconfirmed", "idempotency_records_ignored",
+                   "cut_chain_forgotten"]
 BROKEN_SEEDS_MAX = 100
 NOTHING_COLLECTED = 5  # pytest's exit status if no test matches
 

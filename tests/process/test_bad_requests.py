@@ -43,6 +43,8 @@ class Prober:
         return path
 
     def body(self, operation):
+        if str(operation) == "PATCH /v1/carts/{id}/items/{line_id}":
+            return {"quantity": 1}  # each field is optional, but one is needed
         schema = operation.body
         return None if schema is None else sample_object(operation.document, schema)
 

@@ -67,7 +67,9 @@ node_hooks interposer::hooks() {
                            const node_actors_ports& ports) -> std::unique_ptr<node_actors> {
     exceptions_.erase(of.machine());
     end_after_commit_.erase(of.machine());
-    return std::make_unique<interposed_node>(*this, of, options, ports);
+    auto without_chains = options;  // a step of a chain is no message that a fault could hit
+    without_chains.limits.chain_steps_max = 0;
+    return std::make_unique<interposed_node>(*this, of, without_chains, ports);
   };
   out.before_turn = [this](process& of, caf::resumable& job) {
     acting_ = &of;
