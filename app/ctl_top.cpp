@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cmath>
 #include <limits>
 
 #include "app/console.hpp"
@@ -78,7 +79,7 @@ std::optional<std::int64_t> p99_us_between(const metrics_sample& before,
   for (const auto& [bound, count] : after.requests_by_latency) {
     if (increase(bound, count) * 100 < requests * 99) continue;
     if (bound == std::numeric_limits<double>::infinity()) return std::nullopt;
-    return static_cast<std::int64_t>(bound * 1e6 + 0.5);
+    return std::lround(bound * 1e6);
   }
   return std::nullopt;
 }

@@ -38,8 +38,8 @@ struct text {
   static constexpr text_form form = Form;
 
   text() = default;
-  text(std::string trusted) : value(std::move(trusted)) {}  // NOLINT
-  text(const char* trusted) : value(trusted) {}             // NOLINT
+  text(std::string trusted) : value(std::move(trusted)) {}
+  text(const char* trusted) : value(trusted) {}
   friend auto operator<=>(const text&, const text&) = default;
 };
 
@@ -52,7 +52,7 @@ struct bounded_integer {
   static constexpr std::int64_t high = High;
 
   bounded_integer() = default;
-  bounded_integer(std::int64_t trusted) : value(trusted) {}  // NOLINT
+  bounded_integer(std::int64_t trusted) : value(trusted) {}
   friend auto operator<=>(const bounded_integer&, const bounded_integer&) = default;
 };
 
@@ -60,7 +60,7 @@ struct bounded_integer {
 struct price {
   money value;
   price() = default;
-  price(money trusted) : value(trusted) {}  // NOLINT
+  price(money trusted) : value(trusted) {}
   friend auto operator<=>(const price&, const price&) = default;
 };
 

@@ -23,7 +23,7 @@ struct kind_prefix {
   std::uint32_t packed = 0;
 
   constexpr kind_prefix() = default;
-  constexpr kind_prefix(const char* text) {  // NOLINT: implicit, for literals
+  constexpr kind_prefix(const char* text) {  // an implicit conversion, for literals
     for (int i = 0; i < 4; ++i) {
       packed <<= 8;
       if (*text != '\0') packed |= static_cast<std::uint8_t>(*text++);
@@ -75,7 +75,7 @@ struct id {
 
   static bool has_same_kind(const entity_id& any) { return any.kind == kind; }
   bool is_none() const { return slot == 0 && unique == ulid{}; }
-  operator entity_id() const {  // NOLINT: implicit, every typed id is an entity id
+  operator entity_id() const {  // an implicit conversion, every typed id is an entity id
     return is_none() ? entity_id{} : entity_id{kind, slot, unique};
   }
   friend auto operator<=>(const id&, const id&) = default;

@@ -14,7 +14,7 @@
 namespace resalehub::packing {
 
 void put_nil(std::string& out);
-void put_bool(std::string& out, bool value);  // NOLINT: the bool is data, not a flag
+void put_bool(std::string& out, bool value);
 void put_signed(std::string& out, std::int64_t value);
 void put_unsigned(std::string& out, std::uint64_t value);
 void put_text(std::string& out, std::string_view value);

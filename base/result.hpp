@@ -21,8 +21,8 @@ class [[nodiscard]] result {
  public:
   using value_type = T;
 
-  result(T value) : content_(std::in_place_index<0>, std::move(value)) {}               // NOLINT
-  result(resalehub::problem why) : content_(std::in_place_index<1>, std::move(why)) {}  // NOLINT
+  result(T value) : content_(std::in_place_index<0>, std::move(value)) {}
+  result(resalehub::problem why) : content_(std::in_place_index<1>, std::move(why)) {}
 
   bool ok() const { return content_.index() == 0; }
   explicit operator bool() const { return ok(); }

@@ -41,3 +41,4 @@ if(TARGET resalehub)
 endif()
 # The benchmarks use the same file-local names, and are seldom built.
 set_target_properties(resalehub_bench PROPERTIES UNITY_BUILD OFF)
+target_compile_options(resalehub_bench PRIVATE -Wno-missing-field-initializers)

@@ -90,7 +90,7 @@ class option final : public any_option {
   /// Converts to the integer type of the setting that is initialised with this option.
   template <std::integral Number>
   requires(std::same_as<T, std::int64_t> && !std::same_as<Number, bool>) operator Number()
-      const {  // NOLINT: implicit, so that settings read like a table
+      const {  // an implicit conversion, so that settings read like a table
     return static_cast<Number>(value_);
   }
 

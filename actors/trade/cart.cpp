@@ -298,7 +298,7 @@ void reprice_line(sale_line& line, const listing::quote* now, std::vector<line_p
     problems.push_back({.line_id = std::to_string(line.number),
                         .code = which,
                         .detail = std::move(detail),
-                        .meta = std::move(meta)});
+                        .meta = meta});
   };
   auto& item = line.item;
   if (!now) {

@@ -246,7 +246,8 @@ void peer_router_actor::forward_to_partition(keys::partition_number partition, M
 
 // The next six messages are passed to the partition's actor, see partition_actor::raft_behavior.
 void peer_router_actor::handle_message(node_number, raft_message_batch& batch) {
-  forward_to_partition(batch.partition, std::move(batch));
+  const auto partition = batch.partition;
+  forward_to_partition(partition, std::move(batch));
 }
 void peer_router_actor::handle_message(node_number from, membership_query& query) {
   forward_to_partition(query.partition, peer_membership_query{.query = query, .by = from});
@@ -255,13 +256,15 @@ void peer_router_actor::handle_message(node_number, membership_ended& ended) {
   forward_to_partition(ended.partition, ended);
 }
 void peer_router_actor::handle_message(node_number, snapshot_part& part) {
-  forward_to_partition(part.chunk.partition, std::move(part));
+  const auto partition = part.chunk.partition;
+  forward_to_partition(partition, std::move(part));
 }
 void peer_router_actor::handle_message(node_number, snapshot_acknowledgement& acknowledgement) {
   forward_to_partition(acknowledgement.partition, acknowledgement);
 }
 void peer_router_actor::handle_message(node_number, replica_command& command) {
-  forward_to_partition(command.partition, std::move(command));
+  const auto partition = command.partition;
+  forward_to_partition(partition, std::move(command));
 }
 
 /// Handles a request from the request_forwarder of another node, which assumes that this node leads

@@ -39,7 +39,7 @@ void snapshot_receiver::receive(snapshot_part part, std::uint64_t reached) {
     if (known || part.number != 1)
       return send_outcome(sender_, part,
                           known ? snapshot_outcome::arrived : snapshot_outcome::failed);
-    current_.emplace();
+    current_.emplace(session{});
     current_->newest.session = part.session;
   }
   auto& one = *current_;

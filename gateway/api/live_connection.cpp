@@ -78,7 +78,7 @@ std::optional<listing_id> listing_of_channel(std::string_view channel) {
 
 live_connection::live_connection(loop_state& loop, session_claims claims)
     : loop_(loop),
-      claims_(std::move(claims)),
+      claims_(claims),
       name_(make_connection_name(loop.shared.ports.entropy)),
       trace_(make_traceparent({}, std::string_view{name_}.substr(name_prefix.size()))) {}
 

@@ -43,7 +43,7 @@ cached_session& session_cache::insert(std::string_view token, cached_session ses
   old_.erase(wanted);
   if (young_.size() >= generation_max_ && !young_.contains(wanted))
     old_ = std::exchange(young_, {});
-  return young_.insert_or_assign(wanted, std::move(session)).first->second;
+  return young_.insert_or_assign(wanted, session).first->second;
 }
 
 void session_cache::remove(std::string_view token) {

@@ -116,7 +116,7 @@ task<result<session_claims>> redeem_ticket(loop_state& loop, std::string_view ti
   use.body = packed(user::command{user::use_ticket{read->claims.session}});
   use.deadline = loop.shared.deadline();
   auto response = co_await loop.entities->send(std::move(use));
-  if (response) co_return std::move(read->claims);
+  if (response) co_return read->claims;
   if (response.problem().code == code::idempotency_key_reused)
     co_return problem{code::unauthenticated,
                       "This ticket has been used. Get a new one from POST /v1/ws/tickets."};

@@ -95,7 +95,7 @@ forwarding_chain read_x_forwarded(const http_request& request) {
 std::optional<ip::address> last_untrusted_address(const trusted_proxies& proxies,
                                                   const std::vector<std::string_view>& addresses) {
   for (auto at = addresses.rbegin(); at != addresses.rend(); ++at) {
-    const auto address = read_address(*at);
+    auto address = read_address(*at);
     if (!address) return std::nullopt;
     if (!proxies.contains(*address)) return address;
   }

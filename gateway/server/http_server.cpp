@@ -145,8 +145,8 @@ class connection_acceptor : public std::enable_shared_from_this<connection_accep
                                    .remote_address = display_address(peer.address()),
                                    .slot = *std::move(held_slot)};
     asio::post(loop->executor(), [allowed, loop, connection = std::move(connection)]() mutable {
-      allowed ? http_session::start(std::move(loop), std::move(connection))
-              : http_session::reject_as_overloaded(std::move(loop), std::move(connection));
+      allowed ? http_session::start(loop, std::move(connection))
+              : http_session::reject_as_overloaded(loop, std::move(connection));
     });
   }
 
