@@ -147,7 +147,7 @@ inline constexpr auto enum_values = []<class... D>(boost::mp11::mp_list<D...>) {
 template <class T>
 void read_integer(json_reader& from, std::uint32_t at, const path& where, T& value) {
   using limits = std::numeric_limits<T>;
-  json_reader::bounds within{-safe_integer_max, safe_integer_max};
+  json_reader::integer_range within{-safe_integer_max, safe_integer_max};
   if (std::cmp_greater(limits::min(), within.low)) within.low = limits::min();
   if (std::cmp_less(limits::max(), within.high))
     within.high = static_cast<std::int64_t>(limits::max());

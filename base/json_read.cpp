@@ -77,9 +77,10 @@ void json_reader::read(std::uint32_t at, const path& where, price& value) {
   read_money(at, where, {0, money_amount_max}, value.value);
 }
 
-void json_reader::read_money(std::uint32_t at, const path& where, bounds within, money& value) {
+void json_reader::read_money(std::uint32_t at, const path& where, integer_range within,
+                             money& value) {
   struct bounded_money {
-    bounds within;
+    integer_range within;
     money value;
   } found{within, {}};
   static constexpr std::array members{
@@ -122,7 +123,7 @@ std::optional<std::size_t> json_reader::read_enum_name(std::uint32_t at, const p
 }
 
 std::optional<std::int64_t> json_reader::read_number(std::uint32_t at, const path& where,
-                                                     bounds within) {
+                                                     integer_range within) {
   const auto number = from_.tokens[at].number;
   if (kind_at(at) == token_kind::integer && number >= within.low && number <= within.high)
     return number;

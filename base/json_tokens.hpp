@@ -88,13 +88,14 @@ class json_reader {
   /// it adds an error and returns nothing.
   std::optional<std::size_t> read_enum_name(std::uint32_t at, const path& where,
                                             std::span<const std::string_view> names);
-  struct bounds {
+  struct integer_range {
     std::int64_t low;
     std::int64_t high;
   };
   /// Reads an integer. If the value is no integer or out of bounds, adds an error and returns
   /// nothing.
-  std::optional<std::int64_t> read_number(std::uint32_t at, const path& where, bounds within);
+  std::optional<std::int64_t> read_number(std::uint32_t at, const path& where,
+                                          integer_range within);
   struct text_bounds {
     std::size_t min;
     std::size_t max;
@@ -123,7 +124,7 @@ class json_reader {
   std::optional<problem> combined_problem();
 
  private:
-  void read_money(std::uint32_t at, const path& where, bounds within, money& value);
+  void read_money(std::uint32_t at, const path& where, integer_range within, money& value);
   /// Goes through the members of a JSON object. Calls `found(n, value)` if the member is
   /// `members[n]`, where `value` is the index of its value's token. Adds an error for each unknown
   /// member.

@@ -270,8 +270,8 @@ void rocks_state_store::flush_if_due() {
   options.wait = false;
   options.allow_write_stall = true;
   const auto status = database_->Flush(options, database_.handles());
-  if (status.IsTryAgain())
-    return;  // too many flushes are pending: this write waits for them, a later one flushes
+  // Too many flushes are pending, so skip this flush. A later write tries it again.
+  if (status.IsTryAgain()) return;
   require_ok(status, "flushing the state");
   unflushed_bytes_ = 0;
 }

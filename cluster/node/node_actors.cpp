@@ -65,8 +65,8 @@ class join_response_sink final : public response_sink {
 
 }  // namespace
 
-/// Sends the pushes of this node's entities to clients that watch here, and to all other nodes for
-/// theirs.
+/// Sends the pushes of this node's entities to its subscribed clients and to all other nodes, which
+/// pass them to their own clients.
 class node_actors::cluster_push_sink final : public push_sink {
  public:
   explicit cluster_push_sink(const node_context& node) : node_(node) {}

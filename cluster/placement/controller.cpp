@@ -13,7 +13,7 @@ namespace resalehub::controller {
 
 namespace {
 
-using decided = result<decision<event>>;
+using decision_result = result<decision<event>>;
 
 // -- validation -----------------------------------------------------------------------------------
 
@@ -105,7 +105,7 @@ decision<event> decision_with_join_outcome(state s, node_number number, std::vec
 
 /// Decides a request to join the cluster. node_actors::on_join_request sends this command and
 /// returns the reply to the joiner (`join_cluster` in cluster/node/joining.cpp).
-decided on(const state& s, const join& c) {
+decision_result on(const state& s, const join& c) {
   if (auto refused = check_fields(c)) return *std::move(refused);
   if (const auto* known = find_node_if(s, [&](const node& one) { return one.key == c.key; })) {
     if (is_removed(*known)) return node_removed_problem();
@@ -136,7 +136,7 @@ decided on(const state& s, const join& c) {
   return decision_with_join_outcome(s, s.next_number, std::move(events));
 }
 
-decided on(const state& s, const announce& c) {
+decision_result on(const state& s, const announce& c) {
   if (auto refused = check_fields(c)) return *std::move(refused);
   const auto* known = find_node_by_number(s, c.number);
   if (known == nullptr) return unknown_node_problem();
@@ -148,7 +148,7 @@ decided on(const state& s, const announce& c) {
       {addresses_changed{c.number, c.region, c.address, c.http, c.admin}});
 }
 
-decided on(const state& s, const drain& c) {
+decision_result on(const state& s, const drain& c) {
   const auto* known = find_node_by_number(s, c.node);
   if (known == nullptr) return unknown_node_problem();
   if (is_removed(*known)) return node_removed_problem();
@@ -158,7 +158,7 @@ decided on(const state& s, const drain& c) {
   return decision_with_empty_reply({drain_begun{c.node}});
 }
 
-decided on(const state& s, const cancel_drain& c) {
+decision_result on(const state& s, const cancel_drain& c) {
   const auto* known = find_node_by_number(s, c.node);
   if (known == nullptr) return unknown_node_problem();
   if (is_removed(*known)) return node_removed_problem();
@@ -166,7 +166,7 @@ decided on(const state& s, const cancel_drain& c) {
   return decision_with_empty_reply({drain_cancelled{c.node}});
 }
 
-decided on(const state& s, const remove& c) {
+decision_result on(const state& s, const remove& c) {
   const auto* known = find_node_by_number(s, c.node);
   if (known == nullptr) return unknown_node_problem();
   if (is_removed(*known)) return decision_with_empty_reply({});
@@ -177,7 +177,7 @@ decided on(const state& s, const remove& c) {
   return decision_with_empty_reply({removed{c.node}});
 }
 
-decided on(const state& s, const remove_dead& c) {
+decision_result on(const state& s, const remove_dead& c) {
   const auto* known = find_node_by_number(s, c.node);
   if (known == nullptr) return unknown_node_problem();
   if (is_removed(*known)) return decision_with_empty_reply({});
@@ -205,7 +205,7 @@ const partition_members* recorded_members_of(const state& s,
   return found != s.partitions.end() && found->partition == partition ? &*found : nullptr;
 }
 
-decided on(const state& s, const record_members& c) {
+decision_result on(const state& s, const record_members& c) {
   if (c.changed.size() > recorded_partitions_max)
     return problem{code::limit_exceeded, "too many partitions at once"};
   for (const auto& one : c.changed) {

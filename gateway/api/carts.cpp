@@ -113,7 +113,7 @@ handler_result remove_item(request_context& context) {
 
 }  // namespace
 
-resource cart_routes() {
+api_resource cart_routes() {
   using enum http_method;
   return {
       .name = "Carts",

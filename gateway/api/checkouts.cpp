@@ -95,7 +95,7 @@ handler_result list_checkouts(request_context& context) {
 
 }  // namespace
 
-resource checkout_routes() {
+api_resource checkout_routes() {
   using enum http_method;
   using api = entity_routes<checkout_id, checkout::command, checkout::query, checkout::view>;
   return {

@@ -281,7 +281,7 @@ route admin_route(route row) {
 
 }  // namespace
 
-resource cluster_admin_routes() {
+api_resource cluster_admin_routes() {
   using enum http_method;
   return {
       .name = "Cluster",

@@ -55,7 +55,7 @@ handler_result read_openapi(request_context&) {
 
 }  // namespace
 
-resource documentation_routes() {
+api_resource documentation_routes() {
   using enum http_method;
   const success_response_spec openapi_response{
       .schema = [](schema_registry&) { return std::string{R"({"type":"object"})"}; },

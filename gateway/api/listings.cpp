@@ -200,7 +200,7 @@ parameter_specs listing_list_query_parameters(parameter_specs more) {
 
 }  // namespace
 
-resource listing_routes() {
+api_resource listing_routes() {
   using enum http_method;
   using api = entity_routes<listing_id, listing::command, listing::query, listing::view>;
   return {

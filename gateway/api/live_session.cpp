@@ -191,7 +191,7 @@ handler_result respond_upgrade_required(request_context& context) {
 
 }  // namespace
 
-resource live_channel_routes() {
+api_resource live_channel_routes() {
   using enum http_method;
   return {
       .name = "Live channel",

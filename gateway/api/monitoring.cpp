@@ -28,7 +28,7 @@ handler_result read_metrics(request_context& context) {
 
 }  // namespace
 
-resource monitoring_routes() {
+api_resource monitoring_routes() {
   using enum http_method;
   return {.name = "Monitoring",
           .description = "Health checks and metrics of one node.",

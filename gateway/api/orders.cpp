@@ -18,7 +18,7 @@ handler_result list_orders(request_context& context) {
 
 }  // namespace
 
-resource order_routes() {
+api_resource order_routes() {
   using enum http_method;
   using api = entity_routes<order_id, order::command, order::query, order::view>;
   return {.name = "Orders",

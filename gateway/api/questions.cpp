@@ -42,7 +42,7 @@ handler_result list_questions(request_context& context) {
 
 }  // namespace
 
-resource question_routes() {
+api_resource question_routes() {
   using enum http_method;
   using api = entity_routes<question_id, question::command, question::query, question::view>;
   return {.name = "Questions",

@@ -187,7 +187,7 @@ handler_result list_messages(request_context& context) {
 
 }  // namespace
 
-resource room_routes() {
+api_resource room_routes() {
   using enum http_method;
   using api = entity_routes<room_id, room::command, room::query, room::view>;
   const auto sequence = [](std::string_view name, std::string_view description) {

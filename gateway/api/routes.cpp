@@ -3,22 +3,22 @@
 namespace resalehub {
 
 // Each function is defined in the file of its resource, beside the handlers.
-#define ENTITY_KIND(kind, routes_function) resource routes_function();
+#define ENTITY_KIND(kind, routes_function) api_resource routes_function();
 #include "actors/entity_kinds.inc"
 #undef ENTITY_KIND
-resource session_routes();
-resource live_channel_routes();
-resource documentation_routes();
-resource monitoring_routes();
-resource cluster_admin_routes();
-resource sandbox_payment_routes();
+api_resource session_routes();
+api_resource live_channel_routes();
+api_resource documentation_routes();
+api_resource monitoring_routes();
+api_resource cluster_admin_routes();
+api_resource sandbox_payment_routes();
 
 /// entity_kinds.inc names this function for entity kinds that clients cannot reach.
-resource no_routes() { return {.name = {}, .description = {}}; }
+api_resource no_routes() { return {.name = {}, .description = {}}; }
 
-const std::vector<resource>& api_resources() {
-  static const std::vector<resource> all = [] {
-    std::vector<resource> out;
+const std::vector<api_resource>& api_resources() {
+  static const std::vector<api_resource> all = [] {
+    std::vector<api_resource> out;
     for (auto* const function : {session_routes,
 #define ENTITY_KIND(kind, routes_function) routes_function,
 #include "actors/entity_kinds.inc"

@@ -8,6 +8,6 @@
 
 namespace resalehub {
 
-const std::vector<resource>& api_resources();
+const std::vector<api_resource>& api_resources();
 
 }  // namespace resalehub

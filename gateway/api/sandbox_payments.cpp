@@ -30,7 +30,7 @@ handler_result list_captures(request_context& context) {
 
 }  // namespace
 
-resource sandbox_payment_routes() {
+api_resource sandbox_payment_routes() {
   return {.name = "Sandbox payments",
           .description = "The payment provider of the sandbox, which moves no money.",
           .routes = {{.method = http_method::get,

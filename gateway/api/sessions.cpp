@@ -300,7 +300,7 @@ handler_result read_key_set(request_context& context) {
 
 }  // namespace
 
-resource session_routes() {
+api_resource session_routes() {
   using enum http_method;
   return {
       .name = "Sessions",

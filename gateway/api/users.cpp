@@ -74,7 +74,7 @@ handler_result remove_address(request_context& context) {
 
 }  // namespace
 
-resource user_routes() {
+api_resource user_routes() {
   using enum http_method;
   using api = entity_routes<user_id, user::command, user::query, user::view>;
   return {

@@ -92,7 +92,7 @@ std::string schema_of(const parameter_spec& row) {
   return out + "}";
 }
 
-std::string path_parameter_of(std::string_view name, const resource& group) {
+std::string path_parameter_of(std::string_view name, const api_resource& group) {
   const auto& known = group.path_parameters;
   const auto found = std::find_if(known.begin(), known.end(),
                                   [&](const path_parameter& one) { return one.name == name; });
@@ -101,7 +101,7 @@ std::string path_parameter_of(std::string_view name, const resource& group) {
          R"(,"description":)" + quoted(found->description) + "}";
 }
 
-std::string parameters_of(const route& row, const resource& group) {
+std::string parameters_of(const route& row, const api_resource& group) {
   std::string out;
   std::string_view rest = row.pattern;
   for (auto open = rest.find('{'); open != std::string_view::npos; open = rest.find('{')) {
@@ -150,7 +150,7 @@ std::string_view default_status_description(int status) {
   fail("every status of a successful response has a description");
 }
 
-std::string responses_of(const route& row, const resource& group, schema_registry& schemas) {
+std::string responses_of(const route& row, const api_resource& group, schema_registry& schemas) {
   std::map<int, std::string> by_status;
   for (const auto& one : row.responses) {
     std::string text =
@@ -187,7 +187,7 @@ std::string responses_of(const route& row, const resource& group, schema_registr
   return out;
 }
 
-std::string openapi_operation_json(const route& row, const resource& group,
+std::string openapi_operation_json(const route& row, const api_resource& group,
                                    schema_registry& schemas) {
   std::string out = R"({"operationId":)" + quoted(operation_id(row)) + R"(,"tags":[)" +
                     quoted(group.name) + R"(],"summary":)" + quoted(row.summary);
@@ -282,7 +282,7 @@ std::string page_schema(const std::string& item_schema) {
          R"("next_cursor":{"type":["string","null"]},"has_more":{"type":"boolean"}}}}})";
 }
 
-std::string openapi_document(const std::vector<resource>& resources, listener served_on) {
+std::string openapi_document(const std::vector<api_resource>& resources, listener served_on) {
   schema_registry schemas;
   std::string tags;
   std::map<std::string_view, std::string> by_path;

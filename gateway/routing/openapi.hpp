@@ -10,7 +10,7 @@
 namespace resalehub {
 
 /// Describes the routes of one listener.
-std::string openapi_document(const std::vector<resource>& resources, listener served_on);
+std::string openapi_document(const std::vector<api_resource>& resources, listener served_on);
 
 /// Returns all problem codes that the route may return: those in `row.problems`, and those that
 /// follow from its access, body, parameters and idempotency key.

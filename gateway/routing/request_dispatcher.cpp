@@ -143,7 +143,7 @@ void add_route_headers(const request_context& context, const rate_limit_result& 
 }  // namespace
 
 request_dispatcher::request_dispatcher(gateway_services& shared, listener served_on,
-                                       const std::vector<resource>& resources,
+                                       const std::vector<api_resource>& resources,
                                        web_page_handler pages)
     : shared_(shared), listener_(served_on), matcher_(resources, served_on), pages_(pages) {}
 

@@ -19,7 +19,7 @@ class request_dispatcher final : public http_application {
  public:
   /// The references must outlive the dispatcher. `pages` may be null.
   request_dispatcher(gateway_services& shared, listener served_on,
-                     const std::vector<resource>& resources, web_page_handler pages);
+                     const std::vector<api_resource>& resources, web_page_handler pages);
 
   task<http_response> respond(http_request& request) override;
   void add_common_headers(const http_request& request, http_response& response) const override;

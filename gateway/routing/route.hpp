@@ -113,7 +113,7 @@ struct path_parameter {
 };
 
 /// The routes of one kind of resource and what they have in common in the API document.
-struct resource {
+struct api_resource {
   std::string_view name;  ///< heading of the routes in the API document, such as "Listings"
   std::string_view description;
   /// Describes each "{...}" placeholder in the path patterns of the routes.

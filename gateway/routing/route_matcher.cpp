@@ -33,7 +33,7 @@ bool pattern_matches_path(const std::vector<std::string_view>& pattern,
 
 }  // namespace
 
-route_matcher::route_matcher(const std::vector<resource>& resources, listener served_on) {
+route_matcher::route_matcher(const std::vector<api_resource>& resources, listener served_on) {
   for (const auto& group : resources)
     for (const auto& row : group.routes) {
       check(row.handler != nullptr, "every route has a handler");

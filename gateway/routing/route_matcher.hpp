@@ -20,7 +20,7 @@ struct matched_route {
 class route_matcher {
  public:
   /// Keeps pointers to the routes: `resources` must outlive the matcher.
-  route_matcher(const std::vector<resource>& resources, listener served_on);
+  route_matcher(const std::vector<api_resource>& resources, listener served_on);
 
   /// Returns the route of a request. Fails with not_found for an unknown path and malformed_request
   /// for a malformed escape. HEAD matches the routes of GET.
