@@ -1,10 +1,14 @@
 #include "base/ports.hpp"
 
+#include <cstring>
+
 namespace resalehub {
 
 request_id entropy_port::random_request_id() {
   request_id id;
-  fill_with_random_bytes(id.bytes.data(), id.bytes.size());
+  const std::uint64_t words[] = {next(), next()};  // next() needs no system call
+  static_assert(sizeof words == sizeof id.bytes);
+  std::memcpy(id.bytes.data(), words, sizeof words);
   return id;
 }
 

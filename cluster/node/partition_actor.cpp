@@ -170,6 +170,7 @@ void partition_actor::accept(scan request) {
 
 /// Processes the requests queued during a leadership change, or forwards them to the new leader.
 void partition_actor::process_queued_requests() {
+  if (held_requests_.empty() && held_scans_.empty()) return;  // even an empty deque allocates
   for (auto& request : std::exchange(held_requests_, {})) accept(std::move(request));
   for (auto& request : std::exchange(held_scans_, {})) accept(std::move(request));
 }
