@@ -14,7 +14,7 @@
 #include <thread>
 
 #include "base/json_write.hpp"
-#include "base/thread_name.hpp"
+#include "base/this_thread.hpp"
 #include "base/utf8.hpp"
 
 namespace resalehub {

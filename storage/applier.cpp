@@ -1,6 +1,6 @@
 #include "storage/applier.hpp"
 
-#include "base/thread_name.hpp"
+#include "base/this_thread.hpp"
 
 #include <map>
 #include <thread>
@@ -129,7 +129,10 @@ class applier_thread final : public applier {
     thread_.join();
   }
 
-  void submit(committed_entries entries) override { queue_.add(std::move(entries)); }
+  void submit(committed_entries entries) override {
+    const bool is_urgent = entries.is_urgent;
+    queue_.add(std::move(entries), is_urgent);
+  }
   void submit(snapshot_chunk chunk) override { queue_.add(std::move(chunk)); }
   void drop_partition(keys::partition_number partition) override {
     queue_.add(drop_request{partition});

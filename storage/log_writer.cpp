@@ -1,6 +1,6 @@
 #include "storage/log_writer.hpp"
 
-#include "base/thread_name.hpp"
+#include "base/this_thread.hpp"
 
 #include <thread>
 
@@ -63,6 +63,7 @@ class log_writer_thread final : public threaded_log_writer {
  private:
   void run() {
     name_thread("log writer");
+    use_batch_scheduling();
     std::vector<log_append> taken;
     while (queue_.take(taken)) round_.run(taken);
   }

@@ -2,6 +2,7 @@
 /// A queue from many producing threads to one consumer, which takes everything queued at once. Used
 /// by the log writer and the applier. Actors only add to it, because `take` blocks.
 
+#include <chrono>
 #include <condition_variable>
 #include <mutex>
 #include <utility>
@@ -12,12 +13,16 @@ namespace resalehub {
 template <class Work>
 class work_queue {
  public:
-  void add(Work work) {
+  /// Work that is not urgent waits this long for more work, so that the consumer wakes less often.
+  static constexpr std::chrono::milliseconds delay_max{10};
+
+  void add(Work work, bool is_urgent = true) {
     bool must_wake = false;
     {
       std::lock_guard lock(mutex_);
+      must_wake = queue_.empty() || (is_urgent && !has_urgent_work_);
+      has_urgent_work_ = has_urgent_work_ || is_urgent;
       queue_.push_back(std::move(work));
-      must_wake = std::exchange(consumer_waits_, false);
     }
     if (must_wake) wake_.notify_one();
   }
@@ -27,7 +32,6 @@ class work_queue {
     {
       std::lock_guard lock(mutex_);
       closed_ = true;
-      consumer_waits_ = false;
     }
     wake_.notify_one();
   }
@@ -37,10 +41,9 @@ class work_queue {
   bool take(std::vector<Work>& taken) {
     taken.clear();
     std::unique_lock lock(mutex_);
-    while (queue_.empty() && !closed_) {
-      consumer_waits_ = true;
-      wake_.wait(lock);
-    }
+    wake_.wait(lock, [this] { return !queue_.empty() || closed_; });
+    wake_.wait_for(lock, delay_max, [this] { return has_urgent_work_ || closed_; });
+    has_urgent_work_ = false;
     std::swap(taken, queue_);
     return !taken.empty();
   }
@@ -49,7 +52,7 @@ class work_queue {
   std::mutex mutex_;
   std::condition_variable wake_;
   std::vector<Work> queue_;
-  bool consumer_waits_ = false;  ///< `add` wakes the consumer only if this is true
+  bool has_urgent_work_ = false;
   bool closed_ = false;
 };
 

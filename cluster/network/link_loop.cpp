@@ -5,7 +5,7 @@
 
 #include "base/log.hpp"
 #include "base/message_pack.hpp"
-#include "base/thread_name.hpp"
+#include "base/this_thread.hpp"
 #include "cluster/network/link_frames.hpp"
 
 namespace resalehub {
@@ -63,6 +63,7 @@ void link_loop::start(link_listener& listener) {
   });
   thread_ = std::thread([this] {
     name_thread("links");
+    use_batch_scheduling();
     io_.run();
   });
 }

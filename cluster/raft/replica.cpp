@@ -427,7 +427,8 @@ void replica::apply_committed(raft_ready& ready) {
                             .index = ready.committed.back().index,
                             .term = ready.committed.back().term,
                             .lists = {},
-                            .members = {}};
+                            .members = {},
+                            .is_urgent = is_leader()};
   for (auto& entry : ready.committed)
     if (carries_writes(entry)) entries.lists.push_back(std::move(entry.data));
   committed_ = entries.index;

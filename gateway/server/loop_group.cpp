@@ -1,6 +1,6 @@
 #include "gateway/server/loop_group.hpp"
 
-#include "base/thread_name.hpp"
+#include "base/this_thread.hpp"
 
 namespace resalehub {
 

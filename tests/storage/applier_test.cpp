@@ -1,6 +1,7 @@
 #include "storage/applier.hpp"
 
 #include <catch2/catch.hpp>
+#include <future>
 #include <mutex>
 
 #include "tests/storage/store_samples.hpp"
@@ -159,6 +160,20 @@ TEST_CASE("a dropped partition is reported as empty before later submissions", "
   CHECK(calls == std::vector<std::string>{"1:3/0x0 ", "1:0/0x0+ ", "1:2/0x0 "});
   const auto next_disk = disk->after_crash(1);
   CHECK(open_state(*next_disk)->applied(1).index != 3);
+}
+
+TEST_CASE("a threaded applier applies a follower's entries without further work", "[applier]") {
+  const auto disk = crash_test_env::make();
+  const auto store = open_state(*disk);
+  std::promise<void> applied;
+  const auto applier = make_applier(*store, 1u << 20, [&](const auto& notices) {
+    if (!notices.front().state_synced) applied.set_value();
+  });
+  auto entries = step(1, 3);
+  entries.is_urgent = false;
+  applier->submit(std::move(entries));
+  REQUIRE(applied.get_future().wait_for(std::chrono::seconds{30}) == std::future_status::ready);
+  CHECK(store->applied(1).index == 3);
 }
 
 TEST_CASE("a threaded applier keeps the order of chunks and drops", "[applier]") {
