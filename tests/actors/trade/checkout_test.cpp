@@ -194,7 +194,7 @@ TEST_CASE("every command in every phase of a checkout is accepted or refused by 
         "reservation_expired -\n"
         "expire_reservation: not_found - ok ok ok - - - - - -\n"
         "retry_step: not_found - - - ok - - - - - -\n"
-        "receive_answer: not_found ok ok - - - - - ok ok ok\n");
+        "receive_answer: not_found ok ok - - - - - - ok ok\n");
 }
 
 TEST_CASE("any accepted sequence keeps a checkout's amounts consistent") {
