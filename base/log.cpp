@@ -162,9 +162,7 @@ void append_line(std::string& out, std::string_view event, log_fields fields) {
   out += "\"event\":";
   append_escaped(out, event);
   for (const auto& field : fields) {
-    out += ',';
-    append_escaped(out, field.name);
-    out += ':';
+    out.append(",\"").append(field.name).append("\":");  // names are literals of the program
     if (const auto* number = std::get_if<std::int64_t>(&field.value))
       json_text::write_signed(out, *number);
     else append_escaped(out, std::get<std::string_view>(field.value));

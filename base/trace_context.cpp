@@ -13,9 +13,10 @@ constexpr std::size_t span_digits = 16;
 constexpr std::size_t flags_at = 53;
 constexpr std::size_t whole_size = 55;
 
-bool is_hexadecimal(std::string_view text) {
-  return std::all_of(text.begin(), text.end(),
-                     [](char c) { return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f'); });
+bool is_lowercase_hex(std::string_view text) {
+  bool all = true;  // no branches: the processor cannot predict random digits
+  for (const char c : text) all &= ((c >= '0') & (c <= '9')) | ((c >= 'a') & (c <= 'f'));
+  return all;
 }
 
 bool is_all_zeros(std::string_view text) {
@@ -31,9 +32,9 @@ bool is_traceparent(std::string_view text) {
   const auto span = text.substr(span_at, span_digits);
   const bool ends = text.size() == whole_size || (version != "00" && text[whole_size] == '-');
   return ends && text[2] == '-' && text[span_at - 1] == '-' && text[flags_at - 1] == '-' &&
-         is_hexadecimal(version) && version != "ff" && is_hexadecimal(trace) &&
-         !is_all_zeros(trace) && is_hexadecimal(span) && !is_all_zeros(span) &&
-         is_hexadecimal(text.substr(flags_at, 2));
+         is_lowercase_hex(version) && version != "ff" && is_lowercase_hex(trace) &&
+         !is_all_zeros(trace) && is_lowercase_hex(span) && !is_all_zeros(span) &&
+         is_lowercase_hex(text.substr(flags_at, 2));
 }
 
 std::string make_traceparent(std::string_view sent, std::string_view request_id) {

@@ -86,6 +86,8 @@ std::optional<problem> check_parameter(const parameter_spec& row, std::string_vi
 }  // namespace
 
 std::optional<std::string> percent_decode(std::string_view text, url_part where) {
+  const auto is_plain = [](unsigned char c) { return c != '%' && c != '+' && c < 0x80; };
+  if (std::all_of(text.begin(), text.end(), is_plain)) return std::string{text};
   std::string out;
   out.reserve(text.size());
   for (std::size_t i = 0; i < text.size(); ++i) {

@@ -81,6 +81,7 @@ void use_json_version_as_etag(request_context& context, answer& response) {
 http_response json_response(int status, std::string body) {
   http_response out;
   out.status = status;
+  out.fields.reserve(8);  // the dispatcher adds about six headers
   out.body = std::move(body);
   return out;
 }

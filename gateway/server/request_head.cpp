@@ -217,8 +217,10 @@ void head_reader::scan_header_value(std::string_view bytes) {
     phase_ = phase::value;
   }
   unsigned char seen = 0;
-  while (position_ < end && is_in_byte_class(bytes[position_], in_value))
-    seen |= static_cast<unsigned char>(bytes[position_++]);
+  auto at = position_;  // a member would be written to memory for each byte
+  while (at < end && is_in_byte_class(bytes[at], in_value))
+    seen |= static_cast<unsigned char>(bytes[at++]);
+  position_ = at;
   has_non_ascii_ = has_non_ascii_ || seen >= 0x80;
   if (position_ == end) return;
   if (bytes[position_] != '\r')
