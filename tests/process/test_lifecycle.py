@@ -34,7 +34,8 @@ def test_help_needs_no_running_node():
 
 def test_each_option_is_explained_with_its_value_and_its_source(tmp_path):
     file = tmp_path / "shop.toml"
-    file.write_text("[limits]\nsignup_per_min = 7\nlogin_per_min = 8\n[checkout]\nreservation_ms = 1500\n")
+    file.write_text(
+        "[limits]\nsignup_per_min = 7\nlogin_per_min = 8\n[checkout]\nreservation_ms = 1500\n")
     status, printed, _ = run_program(
         "config", "explain", "--json", "--config", file, "--checkout.reservation_ms=2000",
         environment={"RESALEHUB_LIMITS_LOGIN_PER_MIN": "9"})
@@ -72,7 +73,8 @@ def test_an_invalid_option_is_refused_with_a_message(tmp_path):
     broken.write_text("[limits\n")
     for words, environment in (
             (["--limits.surprise=1"], {}), (["--surprise"], {}), (["surprise"], {}),
-            (["--http.port=70000"], {}), (["--http.port=x"], {}), (["--checkout.reservation_ms=-1"], {}),
+            (["--http.port=70000"], {}), (["--http.port=x"], {}),
+            (["--checkout.reservation_ms=-1"], {}),
             (["--log.level=loud"], {}), (["--http", "here"], {}),
             (["--config", unknown], {}), (["--config", broken], {}),
             (["--config", tmp_path / "absent.toml"], {}),
