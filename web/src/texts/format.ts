@@ -13,10 +13,9 @@ const digitsOf = (currency: string) => currencyFormat(currency).resolvedOptions(
 
 /** "€45.00"; for price stickers "€45". */
 export function formatMoney({ amount, currency }: Money, form: 'full' | 'short' = 'full'): string {
-  const trailingZeroDisplay = form === 'short' ? 'stripIfInteger' : 'auto';
-  return currencyFormat(currency, { trailingZeroDisplay } as Intl.NumberFormatOptions).format(
-    amount / 10 ** digitsOf(currency),
-  );
+  const value = amount / 10 ** digitsOf(currency);
+  const isWhole = form === 'short' && Number.isInteger(value);
+  return currencyFormat(currency, isWhole ? { minimumFractionDigits: 0 } : {}).format(value);
 }
 
 /** Reads an amount as people type it: "12.50", "12,50", "1.250,00", "1250 €". Returns undefined if it is none. */
