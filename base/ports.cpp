@@ -6,7 +6,7 @@ namespace resalehub {
 
 request_id entropy_port::random_request_id() {
   request_id id;
-  const std::uint64_t words[] = {next(), next()};  // next() needs no system call
+  const std::uint64_t words[] = {next(), next()};  // next() seldom needs a system call
   static_assert(sizeof words == sizeof id.bytes);
   std::memcpy(id.bytes.data(), words, sizeof words);
   return id;

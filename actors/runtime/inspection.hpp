@@ -42,7 +42,7 @@ struct inspected {
   std::string kind;
   std::uint64_t version = 0;
   std::uint32_t partition = 0;
-  raw_json shown;  ///< the entity as JSON, as a caller who is not signed in sees it
+  raw_json shown;  ///< the entity as JSON, in the form that the API returns to clients
   raw_json state;  ///< the entity's stored state, as JSON
   std::vector<stored_timer> timers;
   std::vector<inspected_event> events;

@@ -159,7 +159,7 @@ node_actors::queue_lengths node_actors::partition_queue_lengths() const {
 
 /// Every request to an entity starts here. It goes directly to its partition's actor if this node
 /// leads the partition (continues in partition_actor::accept), otherwise to the peer router
-/// (peer_router_actor::route), which forwards it to the leader's node.
+/// (peer_router_actor.cpp), which forwards it to the leader's node.
 void node_actors::send(request_envelope request) {
   const auto partition = partition_of(request.to.slot, context_.options.partitions);
   if (context_.leads[partition].load(std::memory_order_relaxed))
@@ -195,7 +195,7 @@ void node_actors::on_disconnected(node_number from) {
 }
 
 /// Passes a message of another node to the peer router, which handles it in
-/// peer_router_actor::receive.
+/// peer_router_actor.cpp.
 void node_actors::on_message(node_number from, std::uint64_t, std::string message) {
   caf::anon_send(context_.peer_router, peer_message{.node = from, .bytes = std::move(message)});
 }

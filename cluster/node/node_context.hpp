@@ -63,7 +63,7 @@ struct node_context {
   /// Sends a request to its partition's actor, which handles it in partition_actor::accept.
   void send_to_partition(request_envelope request);
   void send_to_partition(scan request);
-  /// Sends a request for a partition that this node does not lead. peer_router_actor::route handles
+  /// Sends a request for a partition that this node does not lead. The peer_router_actor forwards
   /// it.
   void send_to_peer_router(request_envelope request);
   void send_to_peer_router(scan request);

@@ -170,7 +170,7 @@ void partition_actor::accept(scan request) {
 
 /// Processes the requests queued during a leadership change, or forwards them to the new leader.
 void partition_actor::process_queued_requests() {
-  if (held_requests_.empty() && held_scans_.empty()) return;  // even an empty deque allocates
+  if (held_requests_.empty() && held_scans_.empty()) return;  // a new deque would allocate
   for (auto& request : std::exchange(held_requests_, {})) accept(std::move(request));
   for (auto& request : std::exchange(held_scans_, {})) accept(std::move(request));
 }
@@ -210,8 +210,8 @@ void partition_actor::flush() {
 /// being synced, the host gathers more decisions: the log writer could not start on a second entry
 /// anyway, and each entry has a fixed cost. A chain of decisions also gets the time to finish.
 ///
-/// The replica syncs and replicates the entry (replica::persist). When the entry is committed,
-/// replica::apply calls entity_host::on_committed, which answers requests and starts deliveries.
+/// The replica syncs and replicates the entry (replica::persist_log_changes). After the commit,
+/// entity_host::on_committed answers requests and starts deliveries.
 void partition_actor::propose() {
   const bool must_wait = (replica_.has_pending_appends() || host_.has_running_chain()) &&
                          host_.batch_bytes() < node_.limits.batch_bytes_max;

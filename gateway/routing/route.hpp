@@ -89,7 +89,7 @@ struct route {
 
   std::vector<success_response_spec> responses{};
   std::vector<code> problems{};  ///< further problem codes; problem_codes_of() adds the common ones
-  /// A JSON object with values for the examples of this route; see `resource::example_values`.
+  /// A JSON object with values for this route's examples; see `api_resource::example_values`.
   std::string_view example_values{};
 
   /// Respond with 304 if If-None-Match has the current ETag. Set this only if every change of the
