@@ -34,7 +34,7 @@ them.
 
 **Money** is in minor units: the amount 4500 in EUR is 45.00 euros. **Times** are in UTC.)";
 
-std::string quoted(std::string_view text) { return to_json(std::string{text}); }
+std::string to_json_string(std::string_view text) { return to_json(std::string{text}); }
 
 /// Appends `item` to the members of a JSON array or object.
 void append_comma_separated(std::string& list, std::string_view item) {
@@ -71,7 +71,7 @@ std::string schema_of(const parameter_spec& row) {
       std::string_view rest = row.choices;
       while (true) {
         const auto bar = rest.find('|');
-        append_comma_separated(names, quoted(rest.substr(0, bar)));
+        append_comma_separated(names, to_json_string(rest.substr(0, bar)));
         if (bar == std::string_view::npos) break;
         rest.remove_prefix(bar + 1);
       }
@@ -87,8 +87,9 @@ std::string schema_of(const parameter_spec& row) {
       break;
   }
   if (!row.default_value.empty())
-    out += R"(,"default":)" + (row.kind == parameter_kind::integer ? std::string{row.default_value}
-                                                                   : quoted(row.default_value));
+    out += R"(,"default":)" + (row.kind == parameter_kind::integer
+                                   ? std::string{row.default_value}
+                                   : to_json_string(row.default_value));
   return out + "}";
 }
 
@@ -97,8 +98,8 @@ std::string path_parameter_of(std::string_view name, const api_resource& group) 
   const auto found = std::find_if(known.begin(), known.end(),
                                   [&](const path_parameter& one) { return one.name == name; });
   check(found != known.end(), "a resource describes every path parameter of its routes");
-  return R"({"in":"path","required":true,"schema":{"type":"string"},"name":)" + quoted(name) +
-         R"(,"description":)" + quoted(found->description) + "}";
+  return R"({"in":"path","required":true,"schema":{"type":"string"},"name":)" +
+         to_json_string(name) + R"(,"description":)" + to_json_string(found->description) + "}";
 }
 
 std::string parameters_of(const route& row, const api_resource& group) {
@@ -110,8 +111,8 @@ std::string parameters_of(const route& row, const api_resource& group) {
     rest.remove_prefix(end);
   }
   for (const auto& one : row.parameters)
-    append_comma_separated(out, R"({"in":"query","name":)" + quoted(one.name) +
-                                    R"(,"description":)" + quoted(one.description) +
+    append_comma_separated(out, R"({"in":"query","name":)" + to_json_string(one.name) +
+                                    R"(,"description":)" + to_json_string(one.description) +
                                     R"(,"schema":)" + schema_of(one) + "}");
   if (row.key == idempotency_key_rule::required)
     append_comma_separated(
@@ -136,7 +137,8 @@ std::string parameters_of(const route& row, const api_resource& group) {
 /// Returns {"application/json":{"schema":...,"example":...}}
 std::string media_type_content_json(std::string_view media_type, const std::string& schema,
                                     const std::string& example) {
-  return "{" + quoted(media_type) + R"(:{"schema":)" + schema + R"(,"example":)" + example + "}}";
+  return "{" + to_json_string(media_type) + R"(:{"schema":)" + schema + R"(,"example":)" + example +
+         "}}";
 }
 
 std::string_view default_status_description(int status) {
@@ -154,8 +156,9 @@ std::string responses_of(const route& row, const api_resource& group, schema_reg
   std::map<int, std::string> by_status;
   for (const auto& one : row.responses) {
     std::string text =
-        R"({"description":)" +
-        quoted(one.description.empty() ? default_status_description(one.status) : one.description);
+        R"({"description":)" + to_json_string(one.description.empty()
+                                                  ? default_status_description(one.status)
+                                                  : one.description);
     if (one.schema != nullptr) {
       const auto schema = one.schema(schemas);
       const bool is_json = one.media_type == "application/json";
@@ -163,7 +166,7 @@ std::string responses_of(const route& row, const api_resource& group, schema_reg
           one.example.empty()
               ? example_for(schema, schemas, {row.example_values, group.example_values})
           : is_json ? std::string{one.example}
-                    : quoted(one.example);
+                    : to_json_string(one.example);
       text += R"(,"content":)" + media_type_content_json(one.media_type, schema, example);
     }
     by_status[one.status] = text + "}";
@@ -178,7 +181,7 @@ std::string responses_of(const route& row, const api_resource& group, schema_reg
     codes += known.name;
   }
   for (const auto& [status, codes] : codes_by_status)
-    by_status[status] = R"({"description":)" + quoted(codes) +
+    by_status[status] = R"({"description":)" + to_json_string(codes) +
                         R"(,"content":{"application/problem+json":{"schema":)"
                         R"({"$ref":"#/components/schemas/problem"}}}})";
   std::string out;
@@ -189,9 +192,9 @@ std::string responses_of(const route& row, const api_resource& group, schema_reg
 
 std::string openapi_operation_json(const route& row, const api_resource& group,
                                    schema_registry& schemas) {
-  std::string out = R"({"operationId":)" + quoted(operation_id(row)) + R"(,"tags":[)" +
-                    quoted(group.name) + R"(],"summary":)" + quoted(row.summary);
-  if (!row.description.empty()) out += R"(,"description":)" + quoted(row.description);
+  std::string out = R"({"operationId":)" + to_json_string(operation_id(row)) + R"(,"tags":[)" +
+                    to_json_string(group.name) + R"(],"summary":)" + to_json_string(row.summary);
+  if (!row.description.empty()) out += R"(,"description":)" + to_json_string(row.description);
   out += R"(,"parameters":[)" + parameters_of(row, group) + "]";
   if (row.body != nullptr) {
     const auto schema = row.body->schema(schemas);
@@ -296,19 +299,20 @@ std::string openapi_document(const std::vector<api_resource>& resources, listene
                                  "\":" + openapi_operation_json(row, group, schemas));
     }
     if (has_routes)
-      append_comma_separated(tags, R"({"name":)" + quoted(group.name) + R"(,"description":)" +
-                                       quoted(group.description) + "}");
+      append_comma_separated(tags, R"({"name":)" + to_json_string(group.name) +
+                                       R"(,"description":)" + to_json_string(group.description) +
+                                       "}");
   }
   std::string paths;
   for (const auto& [pattern, operations] : by_path)
-    append_comma_separated(paths, quoted(pattern) + ":{" + operations + "}");
+    append_comma_separated(paths, to_json_string(pattern) + ":{" + operations + "}");
   std::string components = R"("problem":)" + std::string{problem_schema};
   for (const auto& [name, schema] : schemas.components())
-    append_comma_separated(components, quoted(name) + ":" + schema);
+    append_comma_separated(components, to_json_string(name) + ":" + schema);
   const std::string title =
       served_on == listener::admin ? "Resale Hub: admin listener" : "Resale Hub";
-  return R"({"openapi":"3.1.0","info":{"version":"1","title":)" + quoted(title) +
-         R"(,"description":)" + quoted(introduction) +
+  return R"({"openapi":"3.1.0","info":{"version":"1","title":)" + to_json_string(title) +
+         R"(,"description":)" + to_json_string(introduction) +
          R"(,"license":{"name":"Proprietary","identifier":"LicenseRef-proprietary"}},)"
          R"("servers":[{"url":"/"}],"tags":[)" +
          tags + R"(],"paths":{)" + paths +
