@@ -100,6 +100,12 @@ RESALEHUB_CODE(limit_exceeded, 422, false, "A limit is reached",
     "The detail names the limit. Remove something first, or use less.")
 RESALEHUB_CODE(idempotency_key_reused, 422, false, "The Idempotency-Key was already used for another request",
     "Use a new key for each new request.")
+RESALEHUB_CODE(refund_exceeds_captured, 422, false, "The refund is larger than what is left of the payment",
+    "Refund less. The member meta says how much can still be refunded.")
+RESALEHUB_CODE(wrong_pickup_code, 422, false, "The pick-up code is wrong",
+    "Ask the buyer for the code. If no tries are left, the buyer has to confirm the receipt instead.")
+RESALEHUB_CODE(order_in_dispute, 423, false, "A dispute or a chargeback about this order is open",
+    "Propose the refund in the dispute, or wait until the case is decided.")
 RESALEHUB_CODE(upgrade_required, 426, false, "This address only accepts WebSocket connections",
     "Connect with a WebSocket client, version 13, and the subprotocol that the API document names.")
 RESALEHUB_CODE(rate_limited, 429, true, "Too many requests",

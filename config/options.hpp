@@ -439,6 +439,56 @@ struct options {
       "Words that a public question about a listing must not contain. A question with one of them "
       "is rejected; capital letters make no difference."};
 
+  option<std::int64_t> orders_commission_bp{
+      all,
+      "orders.commission_bp",
+      1000,
+      {0, 10'000},
+      "The marketplace's share of the price of the items, in hundredths of a percent. Like the "
+      "deadlines, it is fixed for each order at the sale."};
+  option<milliseconds> orders_ship_ms{
+      all,
+      "orders.ship_ms",
+      1'209'600'000,
+      {100, 31'536'000'000},
+      "How long a seller has to ship or hand over an order. Afterwards it is cancelled."};
+  option<milliseconds> orders_receive_ms{
+      all,
+      "orders.receive_ms",
+      1'209'600'000,
+      {100, 31'536'000'000},
+      "How long after its delivery an order counts as received, unless the buyer objects."};
+  option<milliseconds> orders_return_ms{
+      all,
+      "orders.return_ms",
+      1'209'600'000,
+      {100, 31'536'000'000},
+      "How long after its receipt a buyer can ask to return an order."};
+  option<milliseconds> disputes_response_ms{
+      all,
+      "disputes.response_ms",
+      259'200'000,
+      {100, 31'536'000'000},
+      "How long each side of a dispute has to respond. Afterwards an operator decides."};
+  option<milliseconds> disputes_review_ms{
+      all,
+      "disputes.review_ms",
+      432'000'000,
+      {100, 31'536'000'000},
+      "How long an operator should take to decide a dispute. Afterwards it is shown as overdue."};
+  option<milliseconds> disputes_appeal_ms{
+      all,
+      "disputes.appeal_ms",
+      604'800'000,
+      {100, 31'536'000'000},
+      "How long the losing side can appeal the decision of a dispute."};
+  option<milliseconds> disputes_limit_ms{
+      all,
+      "disputes.limit_ms",
+      5'184'000'000,
+      {100, 31'536'000'000},
+      "How long after its opening an undecided dispute ends with a full refund."};
+
   option<std::string> catalog_categories{
       all, "catalog.categories", "",
       "JSON file with the tree of categories, in the format of config/categories.json. Empty: the "

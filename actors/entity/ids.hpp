@@ -18,6 +18,7 @@ using cart_id = id<kind_prefix{"crt"}.packed>;
 using checkout_id = id<kind_prefix{"chk"}.packed>;
 using order_group_id = id<kind_prefix{"grp"}.packed>;
 using order_id = id<kind_prefix{"ord"}.packed>;
+using dispute_id = id<kind_prefix{"dsp"}.packed>;
 using room_id = id<kind_prefix{"room"}.packed>;
 using message_id = id<kind_prefix{"msg"}.packed>;
 using charge_id = id<kind_prefix{"pay"}.packed>;

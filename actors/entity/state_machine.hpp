@@ -22,10 +22,11 @@ enum class role {
   seller,
   buyer,
   member,
+  staff,   ///< an operator of the marketplace
   saga,    ///< the caller is another entity that carries out a step of a saga
   system,  ///< the entity acts by itself: on a timer, on an answer, or because of its state
 };
-BOOST_DESCRIBE_ENUM(role, anyone, owner, seller, buyer, member, saga, system)
+BOOST_DESCRIBE_ENUM(role, anyone, owner, seller, buyer, member, staff, saga, system)
 
 /// The name of an action in a transition table. T is a command. If the entity changes its phase by
 /// itself, T is the event that records the change.

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "actors/trade/order_terms.hpp"
 #include "base/money.hpp"
 #include "gateway/auth/access_token.hpp"
 #include "gateway/auth/password_hasher.hpp"
@@ -26,6 +27,8 @@ struct gateway_options {
 
   std::int64_t request_deadline_ms;
   std::int64_t reservation_ms;  ///< how long a checkout reserves its items
+  order::terms order_terms;
+  order::dispute_terms dispute_terms;
   std::int64_t cursor_lifetime_ms = 24 * 3600 * 1000;
   /// Limit for the rows read to fill one page of a filtered list.
   std::size_t list_rows_max = 20'000;

@@ -1,15 +1,15 @@
 #pragma once
 /// Checks the rules of an entity against its transition table. The test names some states and the
-/// commands to try; `check_transitions` tries each command in each of these states and in the states
-/// that follow, and fails
+/// commands to try; `check_transitions` tries each command in each of these states and in the
+/// states that follow, and fails
 ///
 /// - for each row of the table that no command has taken,
 /// - if the phase changes without a row, and
 /// - if a command without a row is not refused with invalid_transition, `from` and `allowed`.
 ///
-/// A command without a row may be accepted without events if it is a repetition: its action leads to
-/// the current phase. Commands of timers and other entities arrive late or twice, so they only must
-/// not change the phase.
+/// A command without a row may be accepted without events if it is a repetition: its action leads
+/// to the current phase. Commands of timers and other entities arrive late or twice, so they only
+/// must not change the phase.
 
 #include <algorithm>
 #include <catch2/catch.hpp>
@@ -56,7 +56,8 @@ class transition_coverage {
     for (const auto& [name, after] : events) {
       bool has_row = before == after;
       for (const auto& row : rows_) {
-        if (row.to != after || (&row != own && (row.from != before || row.action != name))) continue;
+        if (row.to != after || (&row != own && (row.from != before || row.action != name)))
+          continue;
         taken_.insert(&row);
         has_row = true;
       }
@@ -122,8 +123,8 @@ class transition_coverage {
 
 /// `commands_for(state)` returns a `std::vector<tried_command<command>>`. The search continues from
 /// a new state if its last two commands and phases are new; add states that it misses to `starts`.
-/// `exceptions` names, as "phase action", the forbidden commands for which the API documents another
-/// answer.
+/// `exceptions` names, as "phase action", the forbidden commands for which the API documents
+/// another answer.
 template <class Given, class CommandsFor>
 void check_transitions(const std::vector<Given>& starts, CommandsFor commands_for,
                        std::set<std::string> exceptions = {}) {
