@@ -599,6 +599,8 @@ struct options {
                                                  256 * mib,
                                                  {mib, no_limit},
                                                  "Cache for reading the state database."};
+  option<std::int64_t> storage_reader_threads{
+      all, "storage.reader_threads", 4, {1, 256}, "Threads that read the state from the disk."};
   option<std::int64_t> storage_state_write_buffer_bytes{
       all,
       "storage.state_write_buffer_bytes",
