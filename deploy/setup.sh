@@ -17,7 +17,7 @@ CARGO_MINOR_MIN=85
 NODE_PACKAGES="nodejs npm"
 NODE_MAJOR_MIN=18
 # Only needed for tests/browser/.
-BROWSER_PACKAGES="chromium fonts-noto-color-emoji python3-venv"
+BROWSER_PACKAGES="chromium fonts-noto-color-emoji"
 
 print_step() { printf '== %s\n' "$*" >&2; }
 
@@ -67,16 +67,19 @@ install_missing() {
   fi
 }
 
-# Installs Chromium and Playwright, which controls it, for tests/browser/.
-set_up_browser() {
-  local stamp=build/browser/requirements.txt
-  cmp -s tests/browser/requirements.txt $stamp && return
-  install_missing $BROWSER_PACKAGES
-  print_step "installing Playwright"
-  { /usr/bin/python3 -m venv --clear --system-site-packages build/browser &&
-    build/browser/bin/pip install --quiet --requirement tests/browser/requirements.txt; } \
-    >build/browser.log 2>&1 || { tail -n 20 build/browser.log >&2; fail "see build/browser.log"; }
-  cp tests/browser/requirements.txt $stamp
+# Installs the packages of tests/requirements.txt (PyPI) and tests/package.json (npm). All Python
+# tests run in build/python/, which also sees Debian's packages.
+install_test_packages() {
+  local stamp=build/python/packages.stamp log=build/test-packages.log
+  local lists=(tests/requirements.txt tests/package-lock.json)
+  [ -d tests/node_modules ] && cat "${lists[@]}" | cmp -s - $stamp && return
+  install_missing python3-venv
+  print_step "installing the packages of the tests"
+  { /usr/bin/python3 -m venv --clear --system-site-packages build/python &&
+    build/python/bin/pip install --quiet --requirement tests/requirements.txt &&
+    npm --prefix tests ci --ignore-scripts; } >$log 2>&1 ||
+    { tail -n 20 $log >&2; fail "see $log"; }
+  cat "${lists[@]}" >$stamp
 }
 
 # configure FOLDER: runs CMake the first time. Afterwards ninja runs it when a CMake file changes.

@@ -28,8 +28,7 @@ import time
 import xml.etree.ElementTree as tree
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
-PYTHON = "/usr/bin/python3"
-BROWSER_PYTHON = str(ROOT / "build" / "browser" / "bin" / "python")  # has Playwright
+PYTHON = str(ROOT / "build" / "python" / "bin" / "python")  # has tests/requirements.txt
 JOB_SECONDS_MAX = 1200
 SIMULATED_SEEDS = 200  # on two cores: two to four minutes; `./test sim --seeds N` runs more
 SIMULATED_SEEDS_SANITIZED = 100  # a run takes ten times as long
@@ -156,8 +155,7 @@ def pytest_jobs(sanitizer, name, output):
         files += sorted(ROOT.glob("tests/*_test.py")) + sorted(ROOT.glob("tests/browser/test_*.py"))
     for file in files:
         results = output / f"{file.stem}.xml"
-        python = BROWSER_PYTHON if file.parent.name == "browser" else PYTHON
-        command = [python, "-m", "pytest", "-q", "--tb=short", "-p", "no:cacheprovider"]
+        command = [PYTHON, "-m", "pytest", "-q", "--tb=short", "-p", "no:cacheprovider"]
         command += [f"--rootdir={ROOT}", f"--junitxml={results}", str(file)]
         words = re.findall(r"\w+", name)
         if words and name not in (file.stem, file.parent.name, f"tests/{file.parent.name}"):
