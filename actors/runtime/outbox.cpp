@@ -68,7 +68,8 @@ void outbox::enqueue(std::string key, queued_effect effect) {
 }
 
 outbox::delivery_queue& outbox::queue_for(const queued_effect& effect) {
-  return std::holds_alternative<queued_call>(effect) ? calls_ : sends_;
+  const auto* call = std::get_if<queued_call>(&effect);
+  return call != nullptr ? calls_[call->port] : sends_;
 }
 
 void outbox::start_deliveries(steady_instant now) {
@@ -77,7 +78,7 @@ void outbox::start_deliveries(steady_instant now) {
     retries_.erase(retries_.begin());
   }
   start_ready_deliveries(sends_, now);
-  start_ready_deliveries(calls_, now);
+  for (auto& [port, calls] : calls_) start_ready_deliveries(calls, now);
 }
 
 void outbox::mark_ready_to_send(const std::string& key) {
@@ -156,7 +157,8 @@ void outbox::remove(const std::string& key) { items_.erase(key); }
 
 void outbox::clear() {
   items_.clear();
-  sends_ = calls_ = {};
+  sends_ = {};
+  calls_.clear();
   retries_.clear();
   in_flight_.clear();
 }

@@ -83,9 +83,9 @@ class outbox {
   std::shared_ptr<response_sink> sink_;
   /// All unfinished deliveries, by the key of the row that stores each.
   std::unordered_map<std::string, pending_delivery> items_;
-  /// Two queues, so that slow external services do not delay deliveries between entities.
   delivery_queue sends_;
-  delivery_queue calls_;
+  /// One queue for each port, so that a slow external service delays only its own calls.
+  std::map<std::string, delivery_queue> calls_;
   std::multimap<steady_instant, std::string> retries_;
   /// The deliveries that wait for a response, by the ticket of their request or call.
   std::unordered_map<std::uint64_t, in_flight_delivery> in_flight_;
