@@ -83,5 +83,10 @@ target_link_libraries(resalehub_gateway
 target_compile_options(resalehub_gateway PRIVATE -Wno-mismatched-new-delete)
 
 # Clients of other servers.
-add_library(resalehub_providers STATIC providers/http_client.cpp)
+add_library(resalehub_providers STATIC
+  providers/async_client.cpp
+  providers/curl_exchange.cpp
+  providers/http_client.cpp
+  providers/public_address.cpp
+)
 target_link_libraries(resalehub_providers PUBLIC resalehub_base PRIVATE curl)

@@ -1,32 +1,14 @@
 #pragma once
-/// Sends HTTP requests to other servers: to nodes for `resalehub ctl` and `resalehub up`, and to
-/// payment, mail and SMS providers. `send` blocks. A client keeps its connections open for the next
-/// request, so create one for each thread and reuse it.
+/// Sends HTTP requests and waits for their responses, for `resalehub ctl` and `resalehub up`. A
+/// client keeps its connections open for the next request, so create one for each thread and reuse
+/// it. A running node must not block, and uses async_client.hpp.
 
-#include <cstddef>
 #include <memory>
-#include <string>
-#include <vector>
 
 #include "base/result.hpp"
-#include "base/time.hpp"
+#include "gateway/providers/client_request.hpp"
 
 namespace resalehub {
-
-struct client_request {
-  std::string method;               ///< HTTP method, such as "GET"
-  std::string url;                  ///< URL with the scheme http or https
-  std::vector<std::string> fields;  ///< header fields, such as "Content-Type: application/json"
-  std::string body;
-  /// Time limit for the whole request, from the name lookup to the last byte.
-  milliseconds timeout;
-  std::size_t response_bytes_max;  ///< the request fails if the response body is larger
-};
-
-struct client_response {
-  int status;  ///< the HTTP status; redirects are returned, not followed
-  std::string body;
-};
 
 class http_client {
  public:

@@ -1,0 +1,55 @@
+#pragma once
+/// One request and its response on a libcurl handle: sets the options and collects what arrives.
+/// The blocking and the asynchronous client both use it, on the thread that drives the handle.
+
+#include <curl/curl.h>
+
+#include <memory>
+#include <string_view>
+
+#include "base/result.hpp"
+#include "gateway/providers/client_request.hpp"
+#include "gateway/providers/public_address.hpp"
+
+namespace resalehub {
+
+/// Owns a CURL or a CURLM, which libcurl both declares as void.
+using curl_handle = std::unique_ptr<void, void (*)(void*)>;
+curl_handle make_curl_handle();
+curl_handle make_curl_multi_handle();
+
+class curl_exchange {
+ public:
+  /// Prepares `curl`, which refers to this object until the request has ended.
+  curl_exchange(CURL* curl, client_request request, address_policy addresses);
+  curl_exchange(const curl_exchange&) = delete;
+  curl_exchange& operator=(const curl_exchange&) = delete;
+
+  /// Returns the outcome of the request, which libcurl has ended with `error`.
+  result<client_response> finish(CURLcode error);
+
+ private:
+  void set_http_options();
+  void set_smtp_options();
+  void add_to_list(const std::string& line);
+  std::string failure_reason(CURLcode error) const;
+
+  // Callbacks of libcurl. A receiving one ends the request by returning less than `count`.
+  static curl_socket_t open_public_socket(void* exchange, curlsocktype, curl_sockaddr* address);
+  static std::size_t send_mail_text(char* into, std::size_t, std::size_t count, void* exchange);
+  static std::size_t receive_field(char* bytes, std::size_t, std::size_t count, void* exchange);
+  static std::size_t receive_body(char* bytes, std::size_t, std::size_t count, void* exchange);
+
+  CURL* curl_;
+  const client_request request_;
+  /// The HTTP header fields, or the recipient of an e-mail.
+  std::unique_ptr<curl_slist, void (*)(curl_slist*)> list_{nullptr, &curl_slist_free_all};
+  std::string_view unsent_mail_text_;
+  client_response response_{.status = 0, .body = {}};
+  std::size_t header_bytes_ = 0;
+  bool is_body_too_large_ = false;
+  bool has_refused_address_ = false;
+  bool has_allowed_address_ = false;
+};
+
+}  // namespace resalehub
