@@ -11,7 +11,7 @@ add_library(resalehub_commands STATIC
 target_link_libraries(resalehub_commands
   PUBLIC resalehub_config resalehub_network resalehub_providers)
 
-add_executable(resalehub main.cpp serve.cpp up_command.cpp)
+add_executable(resalehub external_services.cpp main.cpp serve.cpp up_command.cpp)
 set_target_properties(resalehub PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 target_link_libraries(resalehub PRIVATE resalehub_commands resalehub_gateway)
 if(NOT RESALEHUB_SANITIZE)  # sanitizers have an allocator of their own

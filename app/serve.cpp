@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "actors/entity_kinds.hpp"
-#include "actors/runtime/sandbox_payment_port.hpp"
 #include "app/console.hpp"
+#include "app/external_services.hpp"
 #include "app/system_ports.hpp"
 #include "base/log.hpp"
 #include "cluster/node/node.hpp"
@@ -60,25 +60,6 @@ class push_forwarder final : public push_sink {
   std::atomic<push_sink*> target{nullptr};
 };
 
-/// Passes payments from the node to the payment sandbox. The sandbox starts after the node, because
-/// it sends requests to it. A payment before that fails, and the node repeats it.
-class payment_forwarder final : public external_port {
- public:
-  void perform(const std::string& key, const std::string& request, steady_instant deadline,
-               callback done) override {
-    auto* to = target.load();
-    if (to == nullptr)
-      return done(problem{code::provider_error, "the payment provider is not available yet"});
-    to->perform(key, request, deadline, std::move(done));
-  }
-  std::optional<request_envelope> as_entity_request(const std::string& key,
-                                                    const std::string& request) override {
-    auto* to = target.load();
-    return to ? to->as_entity_request(key, request) : std::nullopt;
-  }
-  std::atomic<external_port*> target{nullptr};
-};
-
 /// All components of a node. `start` and `stop` show in which order they start and stop. If `start`
 /// fails, the destructor stops the components that are already running.
 class server {
@@ -87,6 +68,7 @@ class server {
       : options_(set), signals_(signals), removal_(removal) {}
   /// Stops the node first: it must not push to a gateway that has been destroyed.
   ~server() {
+    services_.stop();
     if (node_) node_->stop();
   }
 
@@ -98,8 +80,8 @@ class server {
  private:
   result<done> check_options() const;
   result<done> start_node();
-  void start_payment_sandbox();
-  result<done> start_gateway();
+  result<secret_key> load_cluster_secret();
+  void start_gateway(const secret_key& key);
   result<done> open_public_listener();
   result<done> open_admin_listener();
   void close_listeners();
@@ -112,10 +94,9 @@ class server {
   real_clock clock_;
   real_entropy entropy_;
   push_forwarder pushes_;
-  payment_forwarder payment_;
+  external_services services_{options_, clock_, entropy_};
   node_monitor monitor_;
   std::unique_ptr<node> node_;
-  std::unique_ptr<external_port> payment_sandbox_;
   std::unique_ptr<loop_group> loops_;
   std::unique_ptr<gateway> gateway_;
   std::unique_ptr<http_server> public_server_;
@@ -127,8 +108,10 @@ class server {
 result<done> server::start() {
   if (auto valid = check_options(); !valid) return valid;
   if (auto started = start_node(); !started) return started;
-  start_payment_sandbox();
-  if (auto started = start_gateway(); !started) return started;
+  const auto secret = load_cluster_secret();
+  if (!secret) return secret.problem();
+  if (auto started = services_.start(node_->entities(), *secret); !started) return started;
+  start_gateway(*secret);
   if (auto opened = open_public_listener(); !opened) return opened;
   if (auto opened = open_admin_listener(); !opened) return opened;
   loops_->start();  // from here on, requests are answered
@@ -141,6 +124,7 @@ void server::stop() {
   close_listeners();              // waits for running HTTP requests to finish
   pushes_.target = nullptr;
   gateway_->stop();
+  services_.stop();
   node_->stop();
   loops_->stop();
 }
@@ -163,7 +147,7 @@ result<done> server::start_node() {
        .entropy = &entropy_,
        .pushes = &pushes_,
        .kinds = find_entity_kind,
-       .external_ports = {{"payment", &payment_}},
+       .external_ports = services_.ports(),
        .pause = [this](milliseconds time) { return signals_.pause(time); },
        .notify_operator = [](const std::string& sentence) { print("resalehub " + sentence); },
        .on_removed = [this](const std::string& reason) { removal_.set_reason(reason); }});
@@ -173,20 +157,18 @@ result<done> server::start_node() {
   return done{};
 }
 
-void server::start_payment_sandbox() {
-  payment_sandbox_ = make_sandbox_payment_port(node_->entities());
-  payment_.target = payment_sandbox_.get();
-}
-
-/// Creates the gateway (routes, sign-in and live channel) and its event loops, which do not run
-/// yet.
-result<done> server::start_gateway() {
+result<secret_key> server::load_cluster_secret() {
   // All nodes of the cluster have the same secret; the node got it when it joined.
   const auto secret = node_->directory().load_or_create_secret("cluster", std::string(32, '\0'));
   if (!secret) return secret.problem();
   secret_key key;
   std::copy(secret->begin(), secret->end(), key.begin());
+  return key;
+}
 
+/// Creates the gateway (routes, sign-in and live channel) and its event loops, which do not run
+/// yet.
+void server::start_gateway(const secret_key& key) {
   loops_ = std::make_unique<loop_group>(static_cast<std::size_t>(*options_.http_threads));
   std::vector<loop_executor> executors;
   for (std::size_t i = 0; i < loops_->size(); ++i) executors.push_back(loops_->executor(i));
@@ -198,7 +180,6 @@ result<done> server::start_gateway() {
   gateway_ = std::make_unique<gateway>(gateway_options_of(options_), ports, key, executors);
   pushes_.target = &gateway_->pushes();
   gateway_->start();
-  return done{};
 }
 
 result<done> server::open_public_listener() {

@@ -588,11 +588,17 @@ struct options {
 
   // -- external services and webhooks -------------------------------------------------------------
   option<std::int64_t> providers_connections{
-      all, "providers.connections", 256, {1, 10'000},
+      all,
+      "providers.connections",
+      256,
+      {1, 10'000},
       "Most connections of this node to one kind of external service, such as mail or webhooks. "
       "Further calls wait."};
   option<std::int64_t> providers_queue{
-      all, "providers.queue", 4096, {1, 1'000'000},
+      all,
+      "providers.queue",
+      4096,
+      {1, 1'000'000},
       "Calls that may wait for a connection to one kind of external service. Further ones are "
       "repeated later."};
   option<bool> providers_allow_private_addresses{
@@ -600,10 +606,16 @@ struct options {
       "Let webhooks and web push reach this machine and private networks. Only for development: "
       "every user can then send requests to the admin listener."};
   option<milliseconds> webhooks_timeout_ms{
-      all, "webhooks.timeout_ms", 15'000, {10, 60'000},
+      all,
+      "webhooks.timeout_ms",
+      15'000,
+      {10, 60'000},
       "How long the receiver of a webhook may take to respond."};
   option<milliseconds> webhooks_first_retry_ms{
-      all, "webhooks.first_retry_ms", 5000, {0, 60'000},
+      all,
+      "webhooks.first_retry_ms",
+      5000,
+      {0, 60'000},
       "Pause before the first retry of a webhook. The later pauses are multiples of it; with the "
       "default, the last retry is after three days."};
 

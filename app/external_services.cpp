@@ -1,0 +1,79 @@
+#include "app/external_services.hpp"
+
+#include <atomic>
+#include <utility>
+
+#include "actors/ports/payment.hpp"
+#include "actors/runtime/sandbox_payment_port.hpp"
+
+namespace resalehub {
+namespace {
+
+/// `start` attaches a driver to each of these.
+constexpr std::string_view external_port_names[] = {
+    payment::port,
+};
+
+}  // namespace
+
+result<done> external_services::start(entity_router& entities, const secret_key& cluster_secret) {
+  attach(payment::port, make_sandbox_payment_port(entities));
+  return done{};
+}
+
+/// Passes calls from the node's actors to a driver that is attached while they already run.
+class external_services::port_forwarder final : public external_port {
+ public:
+  void attach(std::unique_ptr<external_port> driver) {
+    driver_ = std::move(driver);
+    is_attached_ = true;
+  }
+  void perform(const std::string& key, const std::string& request, steady_instant deadline,
+               callback done) override {
+    if (is_attached_) driver_->perform(key, request, deadline, std::move(done));
+    else done(problem{code::provider_error, "the external service is not available yet"});
+  }
+  std::optional<request_envelope> as_entity_request(const std::string& key,
+                                                    const std::string& request) override {
+    return is_attached_ ? driver_->as_entity_request(key, request) : std::nullopt;
+  }
+
+ private:
+  std::unique_ptr<external_port> driver_;
+  std::atomic<bool> is_attached_{false};
+};
+
+external_services::external_services(const options& set, clock_port& clock, entropy_port& entropy)
+    : options_(set), clock_(clock), entropy_(entropy) {
+  for (const auto name : external_port_names) ports_[name] = std::make_unique<port_forwarder>();
+}
+
+external_services::~external_services() { stop(); }
+
+std::map<std::string, external_port*> external_services::ports() const {
+  std::map<std::string, external_port*> all;
+  for (const auto& [name, port] : ports_) all.emplace(name, port.get());
+  return all;
+}
+
+void external_services::stop() {
+  for (const auto& client : clients_) client->stop();
+}
+
+void external_services::attach(std::string_view port, std::unique_ptr<external_port> driver) {
+  ports_.at(port)->attach(std::move(driver));
+}
+
+async_client& external_services::add_client(address_policy addresses) {
+  const async_client_options limits{.connections_max = options_.providers_connections,
+                                    .queued_max = options_.providers_queue,
+                                    .addresses = addresses};
+  return *clients_.emplace_back(std::make_unique<async_client>(limits, clock_));
+}
+
+async_client& external_services::add_client_for_customers() {
+  return add_client(*options_.providers_allow_private_addresses ? address_policy::any
+                                                                : address_policy::public_only);
+}
+
+}  // namespace resalehub

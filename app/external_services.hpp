@@ -1,0 +1,48 @@
+#pragma once
+/// Puts together the external ports of a node: for each one the sandbox or the real driver, as the
+/// options say. The node needs its ports when it starts, but a sandbox needs the running node, and
+/// some drivers need the cluster's secret. So a call before `start` fails, and the outbox repeats
+/// it. Only main's thread calls these functions.
+
+#include <map>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "actors/runtime/request.hpp"
+#include "config/options.hpp"
+#include "gateway/auth/secrets.hpp"
+#include "gateway/providers/async_client.hpp"
+
+namespace resalehub {
+
+class external_services {
+ public:
+  external_services(const options& set, clock_port& clock, entropy_port& entropy);
+  ~external_services();
+
+  /// Returns all ports by name, for the node.
+  std::map<std::string, external_port*> ports() const;
+  /// Creates the drivers. The detail of an error is a sentence for the operator.
+  result<done> start(entity_router& entities, const secret_key& cluster_secret);
+  /// Ends the running calls. Call this before the node stops, because they report to its actors.
+  void stop();
+
+ private:
+  class port_forwarder;
+
+  void attach(std::string_view port, std::unique_ptr<external_port> driver);
+  /// Returns a new client for a service whose address the operator has configured.
+  async_client& add_client(address_policy addresses = address_policy::any);
+  /// Returns a new client for addresses that customers give us.
+  async_client& add_client_for_customers();
+
+  const options& options_;
+  clock_port& clock_;
+  entropy_port& entropy_;
+  std::vector<std::unique_ptr<async_client>> clients_;
+  std::map<std::string_view, std::unique_ptr<port_forwarder>> ports_;
+};
+
+}  // namespace resalehub
