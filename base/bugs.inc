@@ -45,3 +45,6 @@ RESALEHUB_BUG(timer_twice, "a timer that is being delivered fires again")
 
 // -- the market -----------------------------------------------------------------------------------
 RESALEHUB_BUG(reservation_released_twice, "a released reservation can be released again")
+RESALEHUB_BUG(refund_counted_twice, "a refund that the provider has started counts each time it is reported")
+RESALEHUB_BUG(late_success_ignored, "money that arrives for a failed or voided payment is ignored")
+RESALEHUB_BUG(webhook_lost, "a webhook of the payment provider is stored but not passed on")

@@ -28,6 +28,8 @@ RESALEHUB_CODE(missing_host, 400, false, "The Host header is missing",
     "Send exactly one Host header.")
 RESALEHUB_CODE(unexpected_body, 400, false, "This request must not have a body",
     "Send the request without a body.")
+RESALEHUB_CODE(invalid_signature, 400, false, "The signature of the webhook is wrong or too old",
+    "Sign the unchanged body with the current secret, and check the clocks of both sides.")
 RESALEHUB_CODE(unauthenticated, 401, false, "You are not signed in",
     "Sign in and send the access token in the header Authorization: Bearer.")
 RESALEHUB_CODE(token_expired, 401, false, "The access token has expired",

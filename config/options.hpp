@@ -422,7 +422,7 @@ struct options {
   option<std::int64_t> outbox_chain_steps{
       all,
       "outbox.chain_steps",
-      1024,
+      2048,
       {0, 1'000'000},
       "Messages between entities of one partition that are decided within one log entry. Further "
       "ones are sent after its commit."};
@@ -432,6 +432,9 @@ struct options {
       900'000,
       {100, 86'400'000},
       "How long a checkout reserves its items. Afterwards they are for sale again."};
+  option<std::string> payments_sandbox_webhook_secret{
+      all, "payments.sandbox_webhook_secret", "",
+      "Key with which requests to /v1/hooks/psp/sandbox are signed. Empty: all are refused."};
   option<std::vector<std::string>> questions_blocked_words{
       all,
       "questions.blocked_words",

@@ -21,6 +21,9 @@ using order_id = id<kind_prefix{"ord"}.packed>;
 using dispute_id = id<kind_prefix{"dsp"}.packed>;
 using room_id = id<kind_prefix{"room"}.packed>;
 using message_id = id<kind_prefix{"msg"}.packed>;
+using payment_id = id<kind_prefix{"pay"}.packed>;
+using refund_id = id<kind_prefix{"rfd"}.packed>;
+using provider_event_id = id<kind_prefix{"pev"}.packed>;
 using charge_id = id<kind_prefix{"pay"}.packed>;
 
 /// The text of an id in a request body. It accepts any text, so that a malformed id is refused by

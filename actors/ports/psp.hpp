@@ -1,0 +1,157 @@
+#pragma once
+/// The contract with a payment service provider (PSP). A payment calls the port "payment" with a
+/// packed `request` and its own id as the key. Every call is answered with a packed `report`: all
+/// that the provider knows about the payment now. Values, any thread. An implementation must:
+/// - carry out a repeated request only once, and move no money before `capture`;
+/// - answer a request that is impossible by now, such as a late `cancel`, with the report;
+/// - fail with a problem if the outcome is unknown. The request is then repeated. Only a report can
+///   say that a payment or a refund has failed.
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "actors/entity/ids.hpp"
+#include "base/described.hpp"
+#include "base/money.hpp"
+
+namespace resalehub::psp {
+
+inline constexpr std::string_view port = "payment";
+
+/// Returns nothing if the payment method is a token of a provider: "pm_" and letters, digits and
+/// underscores. Other methods are refused with validation_failed, so that no card number is ever
+/// stored.
+std::optional<problem> check_payment_method(std::string_view method);
+
+// -- requests: `reference` is the provider's id of the payment ------------------------------------
+
+struct authorize {
+  money amount;
+  std::string method;
+  resalehub::checkout_id checkout_id;  ///< the buyer returns to this checkout after a second step
+};
+/// The buyer claims to have finished the second step.
+struct confirm {
+  std::string reference;
+};
+struct capture {
+  std::string reference;
+};
+/// The reference is empty while `authorize` is unanswered. The provider may then report `cancelled`
+/// without doing anything: the request is sent again when the reference is known.
+struct cancel {
+  std::string reference;
+};
+/// The key of this call may be the reference instead of the payment's id. Fails with not_found if
+/// the provider has no such payment of this marketplace.
+struct look_up {
+  std::string reference;
+};
+/// The report must list the refund under its key; as `failed` if the provider refuses it.
+struct refund {
+  std::string reference;
+  std::string key;  ///< idempotency key of this refund
+  money amount;
+};
+using request = std::variant<authorize, confirm, capture, cancel, look_up, refund>;
+RESALEHUB_DESCRIBE_GROUP(authorize, amount, method, checkout_id)
+RESALEHUB_DESCRIBE(confirm, reference)
+RESALEHUB_DESCRIBE(capture, reference)
+RESALEHUB_DESCRIBE(cancel, reference)
+RESALEHUB_DESCRIBE(look_up, reference)
+RESALEHUB_DESCRIBE(refund, reference, key, amount)
+
+// -- reports: amounts are minor units of the payment's currency -----------------------------------
+
+enum class payment_status { processing, requires_action, authorized, captured, failed, cancelled };
+BOOST_DESCRIBE_ENUM(payment_status, processing, requires_action, authorized, captured, failed,
+                    cancelled)
+
+/// A refund may fail after it has succeeded: the buyer's bank has sent the money back.
+enum class refund_status { pending, succeeded, failed };
+BOOST_DESCRIBE_ENUM(refund_status, pending, succeeded, failed)
+
+/// A chargeback only moves down this list, and the last three are final. A warning is an inquiry of
+/// the bank, which moves no money. `lost` means that the buyer has got the money back.
+enum class chargeback_status {
+  warning_needs_response,
+  warning_under_review,
+  warning_closed,
+  needs_response,
+  under_review,
+  won,
+  lost,
+  prevented,
+};
+BOOST_DESCRIBE_ENUM(chargeback_status, warning_needs_response, warning_under_review, warning_closed,
+                    needs_response, under_review, won, lost, prevented)
+
+constexpr bool can_follow(chargeback_status before, chargeback_status after) {
+  return before < chargeback_status::won && before < after;
+}
+
+struct refund_report {
+  std::string reference;  ///< the provider's id of the refund; empty if it has refused to make one
+  std::string key;        ///< empty if the refund was started at the provider
+  std::int64_t amount;
+  refund_status status;
+};
+struct chargeback_report {
+  std::string reference;  ///< the provider's id of the chargeback
+  std::int64_t amount;
+  chargeback_status status;
+};
+/// Reports may arrive late, repeatedly and in any order. A refund or chargeback that a report does
+/// not list stays as it is; only the answer to `look_up` must list all of them.
+struct report {
+  resalehub::payment_id payment_id;
+  std::string reference;  ///< may be empty if the status is failed or cancelled
+  payment_status status;
+  std::int64_t captured = 0;  ///< refunds and chargebacks do not lower it
+  std::string decline_code = {};
+  /// The page of the second step. If it is empty, `confirm` itself is the second step.
+  std::string action_url = {};
+  std::vector<refund_report> refunds = {};
+  std::vector<chargeback_report> chargebacks = {};
+};
+RESALEHUB_DESCRIBE(refund_report, reference, key, amount, status)
+RESALEHUB_DESCRIBE(chargeback_report, reference, amount, status)
+RESALEHUB_DESCRIBE(report, payment_id, reference, status, captured, decline_code, action_url,
+                   refunds, chargebacks)
+
+// -- webhooks -------------------------------------------------------------------------------------
+
+/// A webhook only says which object has changed. The object's state is then read from the provider,
+/// so the order of webhooks does not matter. An event that names no object is ignored.
+struct webhook {
+  std::string id;    ///< the provider's id of the event
+  std::string type;  ///< the provider's name of the event, for operators
+  /// Names the payment, if the event concerns a payment, a refund or a chargeback.
+  std::string payment_reference = {};
+  /// Otherwise this entity, such as a payout, gets the command `refresh`.
+  std::optional<entity_id> entity = {};
+};
+/// Asks an entity to read its object from the provider. It is repeated later if it is refused.
+struct refresh {};
+RESALEHUB_DESCRIBE(webhook, id, type, payment_reference, entity)
+RESALEHUB_DESCRIBE(refresh)
+
+/// Returns the entity that stores this event (actors/money/provider_event.hpp).
+inline provider_event_id inbox_id_of(std::string_view provider, const webhook& event) {
+  return {derive_slot(provider, event.id), derive_ulid(provider, event.id)};
+}
+
+/// Describes how the gateway reads the requests to /v1/hooks/psp/{provider}.
+struct webhook_reader {
+  std::string provider;
+  std::string signature_header;  ///< in lower case
+  /// Checks the signature of the raw body and its age, then parses the body. Any thread calls it.
+  std::function<result<webhook>(std::string_view signature, std::string_view body, instant now)>
+      read;
+};
+
+}  // namespace resalehub::psp
