@@ -1,9 +1,11 @@
 # How an entity is written, and the interfaces to the outside with their sandboxes.
 add_library(resalehub_entity STATIC
   entity/entity.cpp
+  entity/feed.cpp
   entity/row_key.cpp
   entity/state_machine.cpp
   entity/typed_entity.cpp
+  ports/event_rows.cpp
   ports/payment.cpp
   ports/sandbox_payment.cpp
 )
@@ -16,9 +18,11 @@ add_library(resalehub_runtime STATIC
   runtime/entity_actor.cpp
   runtime/entity_cache.cpp
   runtime/entity_host.cpp
+  runtime/event_scan.cpp
   runtime/idempotency_days.cpp
   runtime/inspection.cpp
   runtime/outbox.cpp
+  runtime/partition_feed.cpp
   runtime/request_table.cpp
   runtime/sandbox_payment_port.cpp
   runtime/scan_queue.cpp
@@ -51,6 +55,8 @@ add_library(resalehub_actors STATIC
   community/room_list.cpp
   ${CMAKE_CURRENT_BINARY_DIR}/built_in_categories.cpp
   entity_kinds.cpp
+  event_view.cpp
+  feed/event_log.cpp
   trade/cart.cpp
   trade/checkout.cpp
   trade/checkout_saga.cpp

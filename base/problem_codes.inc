@@ -62,6 +62,8 @@ RESALEHUB_CODE(already_exists, 409, false, "It already exists",
     "Use the existing one, or choose another name or id.")
 RESALEHUB_CODE(invalid_transition, 409, false, "This is not possible in the current state",
     "Read the current state. It may have changed since you last saw it.")
+RESALEHUB_CODE(lease_lost, 409, false, "The lease has ended",
+    "Pull again. Events that were not acknowledged are delivered again.")
 RESALEHUB_CODE(reservation_expired, 409, false, "The reservation has expired",
     "Start a new checkout. The items are for sale again.")
 RESALEHUB_CODE(idempotency_in_progress, 409, true, "The first request with this Idempotency-Key is still running",

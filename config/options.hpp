@@ -412,6 +412,13 @@ struct options {
       {mib, no_limit},
       "Memory for loaded entities. Beyond that the least recently used are evicted and read "
       "from disk again when needed."};
+  option<milliseconds> feed_fan_out_interval_ms{
+      all,
+      "feed.fan_out_interval_ms",
+      250,
+      {0, 60'000},
+      "How long a busy partition collects public events before it passes them to the accounts. "
+      "A longer time saves log entries, and delays notifications, webhooks and event streams."};
   option<std::int64_t> outbox_in_flight{
       all,
       "outbox.in_flight",

@@ -14,6 +14,7 @@
 ///   std::string push_body_json(const state&);  // optional: the body of pushes that have none
 ///   void rebuild_lookups(state&);  // optional: sets the members that a snapshot leaves out
 ///   void add_index_rows(const state&, std::vector<index_row>&);    // optional: rows in indexes
+///   void add_feed_events(const state&, const event&, feed_writer&);  // optional: see feed.hpp
 ///
 /// and `const entity_kind& kind()` in its source (entity_kind.hpp, actors/entity_kinds.inc).
 

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "actors/entity/entity.hpp"
+#include "actors/entity/feed.hpp"
 #include "actors/entity/state_machine.hpp"
 
 namespace resalehub {
@@ -28,6 +29,7 @@ struct packed_decision {
   std::vector<deferred_reply> deferred_replies = {};
   std::vector<index_row> rows_put = {};
   std::vector<index_row> rows_erased = {};
+  std::vector<feed_event> feed_events = {};  ///< the public events, still without positions
 };
 
 /// One entity in memory. Used by one actor only, so it needs no lock.
@@ -51,6 +53,7 @@ struct entity_kind {
   std::string_view name;  ///< the kind's name in metrics and documentation, such as "listing"
   std::unique_ptr<loaded_entity> (*make_entity)();  ///< makes an entity that has no events yet
   transition_descriptions transitions = {};
+  std::vector<event_type> event_types = {};  ///< the public events that this kind owns
   /// Secret members of state and events, which operators do not see.
   std::vector<std::string_view> hidden = {};
   bool writes_on_full_disk = false;  ///< commands are accepted even if the disk is nearly full

@@ -88,7 +88,7 @@ class typed_entity final : public loaded_entity {
     packed_decision out{.reply = std::move(decided->reply),
                         .effects = std::move(decided->effects),
                         .deferred_replies = std::move(decided->deferred_replies)};
-    apply_events(decided->events, out);
+    apply_events(decided->events, ctx, out);
     typed_entity_detail::render_replies(*this, ctx.caller, out);
     if constexpr (requires(const State& state) { push_body_json(state); }) {
       for (auto& one : out.effects)
@@ -124,13 +124,17 @@ class typed_entity final : public loaded_entity {
   }
 
  private:
-  void apply_events(const std::vector<Event>& events, packed_decision& out) {
+  void apply_events(const std::vector<Event>& events, const context& ctx, packed_decision& out) {
     const bool rows_may_change = std::any_of(events.begin(), events.end(), may_change_index_rows);
     std::vector<index_row> before;
     if (rows_may_change) before = collect_index_rows(std::as_const(state_));
     for (const auto& event : events) {
       call_apply(state_, event);
       out.events.push_back(packed(event));
+      if constexpr (requires(feed_writer & feed) { add_feed_events(state_, event, feed); }) {
+        feed_writer feed{ctx.self, ctx.version + out.events.size(), ctx.now, out.feed_events};
+        add_feed_events(std::as_const(state_), event, feed);
+      }
     }
     if (rows_may_change)
       typed_entity_detail::find_changed_rows(std::move(before),

@@ -256,7 +256,7 @@ void entity_host::on_decision(entity_response& response, pending_request& entry)
 
 void entity_host::add_to_batch(entity_response& response, pending_request& entry,
                                std::optional<answer> reply) {
-  const auto& decision = std::get<packed_decision>(response.content);
+  auto& decision = std::get<packed_decision>(response.content);
   auto& slot = *entities_.find(response.entity);
   slot.version = response.version;
   slot.last_batch = open_batch_.number;
@@ -286,6 +286,7 @@ void entity_host::add_to_batch(entity_response& response, pending_request& entry
        .fired_timer =
            keys::is_timer(trigger) ? std::string(keys::parse_timer(trigger).name) : std::string{}},
       response, slot, open_batch_.rows, open_batch_.effects);
+  feed_.append(std::move(decision.feed_events), open_batch_.rows);
   count(ports_.metrics, &runtime_metrics::commits);
   for (auto& delivery : deliveries) start_delivery(std::move(delivery));
 }
@@ -375,6 +376,7 @@ void entity_host::respond_after_leadership_proof(std::uint64_t number, pending_r
 std::string entity_host::take_batch() {
   move_chains_to_outbox();
   erase_finished_deliveries();
+  feed_.write_rows(open_batch_.rows);
   const auto next = open_batch_.number + 1;
   auto bytes = open_batch_.rows.take();
   count(ports_.metrics, &runtime_metrics::batches);
@@ -620,6 +622,7 @@ void entity_host::tick() {
   outbox_.start_deliveries(ports_.clock->steady_now());
   erase_finished_deliveries();
   erase_old_idempotency_records(now);
+  feed_.fan_out();
 }
 
 void entity_host::fire_timer(std::string key, std::string command) {
@@ -704,6 +707,7 @@ void entity_host::start_leading() {
   leading_ = true;
   timers_.clear();
   idempotency_days_.load(*ports_.store, number_);
+  feed_.start_at(read_feed_positions(*ports_.store, number_));
   if (!has_bug(bug::outbox_not_loaded)) outbox_.load(number_);
   outbox_.start_deliveries(ports_.clock->steady_now());
 }

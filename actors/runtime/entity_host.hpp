@@ -49,6 +49,7 @@
 #include "actors/runtime/entity_actor.hpp"
 #include "actors/runtime/entity_cache.hpp"
 #include "actors/runtime/outbox.hpp"
+#include "actors/runtime/partition_feed.hpp"
 #include "actors/runtime/request_table.hpp"
 #include "actors/runtime/scan_queue.hpp"
 #include "actors/runtime/timers.hpp"
@@ -164,6 +165,7 @@ class entity_host {
   scan_queue scans_;
   outbox outbox_;
   timers timers_;
+  partition_feed feed_{number_, ports_, limits_};
   idempotency_days idempotency_days_;
   bool leading_ = false;
   bool draining_ = false;

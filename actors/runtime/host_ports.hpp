@@ -26,8 +26,9 @@ struct host_limits {
   /// Limit on concurrent deliveries to entities; the same limit holds for concurrent calls of
   /// each external service.
   std::size_t outbox_in_flight;
-  std::size_t chain_steps_max;   ///< deliveries and answers that one log entry decides at once
-  milliseconds retry_join_wait;  ///< a retry waits this long for the running first attempt
+  std::size_t chain_steps_max;    ///< deliveries and answers that one log entry decides at once
+  milliseconds retry_join_wait;   ///< a retry waits this long for the running first attempt
+  milliseconds fan_out_interval;  ///< between two rounds of the fan-out (partition_feed.hpp)
   std::size_t batch_bytes_max = 1u << 20;  ///< size limit for one log entry
   /// One log entry erases at most this many expired idempotency records.
   std::size_t idempotency_records_erased_max = 512;

@@ -34,6 +34,9 @@ struct runtime_metrics {
   counter retries{all, "resalehub_delivery_retries_total",
                   "Failed attempts to deliver one; it is sent again."};
   counter timers_fired{all, "resalehub_timers_fired_total", "Timers of entities that fired."};
+  counter feed_events{all, "resalehub_feed_events_total", "Public events added to the feed."};
+  counter fan_out_retries{all, "resalehub_feed_fan_out_retries_total",
+                          "Repeated attempts to pass events to the event logs of accounts."};
 
   // -- cluster ------------------------------------------------------------------------------------
   gauge leaderships{all, "resalehub_leaderships", "Partitions that this node leads."};

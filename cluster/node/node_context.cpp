@@ -38,6 +38,7 @@ node_context::node_context(const node_actors_options& given_options,
     : options(given_options),
       ports(given_ports),
       sender(*ports.node_links, counters),
+      account_events(entities),
       host{.clock = ports.clock,
            .entropy = ports.entropy,
            .store = ports.state,
@@ -53,6 +54,7 @@ node_context::node_context(const node_actors_options& given_options,
       partition_queues(options.partitions),
       leads(options.partitions),
       readable(options.partitions) {
+  host.external_ports.emplace(events_port, &account_events);
   limits.memory_bytes = options.entities_memory_bytes / options.partitions;
 }
 

@@ -14,6 +14,7 @@
 #include <string>
 #include <vector>
 
+#include "actors/runtime/event_scan.hpp"
 #include "actors/runtime/host_ports.hpp"
 #include "actors/runtime/runtime_metrics.hpp"
 #include "cluster/network/links.hpp"
@@ -75,6 +76,7 @@ struct node_context {
   runtime_metrics counters;
   const message_sender sender;
   std::atomic<disk_space_level> disk_space{disk_space_level::enough};
+  account_events_port account_events;
   host_ports host;     ///< the ports that the entity hosts of all partitions share
   host_limits limits;  ///< the limits for one partition
 

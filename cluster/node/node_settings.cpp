@@ -11,7 +11,8 @@ host_limits host_limits_of(const options& set) {
           .pending_requests_max = set.limits_requests_per_partition,
           .outbox_in_flight = set.outbox_in_flight,
           .chain_steps_max = set.outbox_chain_steps,
-          .retry_join_wait = *set.limits_idempotency_wait_ms};
+          .retry_join_wait = *set.limits_idempotency_wait_ms,
+          .fan_out_interval = *set.feed_fan_out_interval_ms};
 }
 
 node_actors_options actors_options_of(const options& set) {

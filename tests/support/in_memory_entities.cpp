@@ -4,6 +4,7 @@
 
 #include "actors/entity_kinds.hpp"
 #include "actors/ports/sandbox_payment.hpp"
+#include "actors/runtime/event_scan.hpp"
 #include "base/check.hpp"
 
 namespace resalehub::testing {
@@ -67,6 +68,7 @@ result<answer> in_memory_entities::outcome_of(const resalehub::request_envelope&
   for (auto& row : made->rows_erased) rows_.erase({row.index, row.key});
   for (auto& row : made->rows_put)
     rows_[{row.index, row.key}] = {request.to.slot, row.key, row.value};
+  append_to_feed(std::move(made->feed_events));
   carry_out(request.to, made->effects, request.id);
   if (std::holds_alternative<resalehub::reply_deferred>(made->reply.content)) {
     deferred = true;
@@ -92,6 +94,8 @@ void in_memory_entities::carry_out(const entity_id& self, std::vector<effect>& e
         to_text(self), std::to_string(++number));
     if (auto* what = std::get_if<resalehub::send>(&one)) {
       outbox_.push_back({self, std::move(*what), request});
+    } else if (auto* read = std::get_if<call_port>(&one); read && read->port == events_port) {
+      read_events(self, *read);
     } else if (auto* call = std::get_if<call_port>(&one)) {
       outbox_.push_back(
           {self, {sandbox_charge::derive_id(call->key), call->request, call->tag}, request});
@@ -106,6 +110,25 @@ void in_memory_entities::carry_out(const entity_id& self, std::vector<effect>& e
     }
   }
   if (pushes != nullptr && !pushed.empty()) pushes->publish(std::move(pushed));
+}
+
+/// All entities share the feed of partition 0.
+void in_memory_entities::append_to_feed(std::vector<feed_event> events) {
+  for (auto& event : events) event.position = event.seq = ++feed_position_;
+  for (const auto& row : make_event_rows(feed_index, events))
+    rows_[{row.index, row.key}] = {0, row.key, row.value};
+  for (auto& event : events)
+    for (const auto& account : std::exchange(event.accounts, {}))
+      outbox_.push_back(
+          {{},
+           send_to<std::variant<append_events>>(event_log_of(account), append_events{0, {event}}),
+           derive_request_id("feed", std::to_string(++counter_))});
+}
+
+void in_memory_entities::read_events(const entity_id& sender, const call_port& call) {
+  account_events_port{*this}.perform(call.key, call.request, {}, [&](result<std::string> events) {
+    send_reply(sender, call.tag, answer{.bytes = *events});
+  });
 }
 
 void in_memory_entities::complete_deferred(std::vector<deferred_reply>& deferred_replies,

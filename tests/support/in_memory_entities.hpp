@@ -56,6 +56,8 @@ class in_memory_entities final : public entity_router {
   result<answer> outcome_of(const resalehub::request_envelope& request, bool& deferred);
   void carry_out(const entity_id& self, std::vector<effect>& effects, const request_id& cause);
   void complete_deferred(std::vector<deferred_reply>& deferred_replies, std::uint64_t version);
+  void append_to_feed(std::vector<feed_event> events);
+  void read_events(const entity_id& sender, const call_port& call);
   void deliver_all();
   void deliver(delivery next);
   void send_reply(const entity_id& sender, const std::string& tag, result<answer> outcome);
@@ -69,6 +71,7 @@ class in_memory_entities final : public entity_router {
   std::map<row_place, listed_row> rows_;
   std::map<std::pair<entity_id, std::string>, set_timer> timers_;
   std::deque<delivery> outbox_;
+  std::uint64_t feed_position_ = 0;
   std::uint64_t counter_ = 1;
 };
 

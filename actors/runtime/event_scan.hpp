@@ -1,0 +1,34 @@
+#pragma once
+/// Reads public events with scans (actors/ports/event_rows.hpp has the rows). Used by the fan-out,
+/// by the gateway and, through a port, by rules. Any thread.
+
+#include "actors/ports/event_rows.hpp"
+#include "actors/runtime/request.hpp"
+
+namespace resalehub {
+
+/// The first `limit` events of an index whose `seq` is greater than `after`.
+struct event_range {
+  std::string index;
+  slot_number slot;  ///< any slot of the partition
+  std::uint64_t after;
+  std::size_t limit;
+};
+
+/// Returns the scan for a range, without deadline and sink.
+scan make_event_scan(const event_range& range);
+std::vector<feed_event> events_in_rows(const event_range& range,
+                                       const std::vector<listed_row>& rows);
+
+/// Carries out the effect `read_account_events`.
+class account_events_port final : public external_port {
+ public:
+  explicit account_events_port(entity_router& entities) : entities_(entities) {}
+  void perform(const std::string& key, const std::string& request, steady_instant deadline,
+               callback done) override;
+
+ private:
+  entity_router& entities_;
+};
+
+}  // namespace resalehub

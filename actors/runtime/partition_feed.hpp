@@ -1,0 +1,55 @@
+#pragma once
+/// The feed of one partition. It numbers the public events of decisions, adds them to their log
+/// entry, and later sends them to the event logs of the accounts that they concern: the fan-out.
+/// Part of the entity host, on the partition's actor.
+///
+/// The fan-out works in rounds. A round reads committed events, sends one command to each account,
+/// and repeats it until it is accepted; only then the next round starts. An event log ignores
+/// positions that it has seen. So a new leader may start from an outdated position, and the fan-out
+/// needs no outbox rows, idempotency records or log entries in this partition.
+
+#include <memory>
+#include <vector>
+
+#include "actors/runtime/host_ports.hpp"
+#include "storage/write_list.hpp"
+
+namespace resalehub {
+
+struct feed_positions {
+  std::uint64_t last = 0;
+  std::uint64_t fanned_out = 0;  ///< the event logs have all events up to this position
+  slot_number slot = 0;          ///< any slot of the partition, if the feed has events
+};
+/// Reads the state store, which may block.
+feed_positions read_feed_positions(const state_store& store, keys::partition_number partition);
+
+class fan_out_round;
+
+class partition_feed {
+ public:
+  partition_feed(keys::partition_number partition, const host_ports& ports,
+                 const host_limits& limits)
+      : partition_(partition), ports_(ports), limits_(limits) {}
+
+  /// Call this when this node starts to lead. It discards what an earlier leadership has left.
+  void start_at(const feed_positions& stored);
+  /// Adds the events of a decision of the open batch, whose rows are `rows`.
+  void append(std::vector<feed_event> events, write_list& rows);
+  /// Writes what `append` has held back. Call this before the batch is closed.
+  void write_rows(write_list& rows);
+  /// Continues the fan-out. Call this on every tick while this node leads.
+  void fan_out();
+
+ private:
+  keys::partition_number partition_;
+  const host_ports& ports_;
+  const host_limits& limits_;
+  feed_positions positions_;
+  std::uint64_t stored_fanned_out_ = 0;
+  std::vector<feed_event> unwritten_;
+  std::shared_ptr<fan_out_round> round_;
+  steady_instant next_attempt_;
+};
+
+}  // namespace resalehub
