@@ -74,6 +74,8 @@ RESALEHUB_CODE(checkout_completed, 409, false, "The purchase is already complete
     "Nothing is left to do: the orders exist. Start a new cart to buy more.")
 RESALEHUB_CODE(currency_mismatch, 409, false, "The prices are in different currencies",
     "Buy items with different currencies in separate carts.")
+RESALEHUB_CODE(coupon_unavailable, 409, false, "The coupon cannot be used",
+    "The member meta names the coupon and the reason. Buy without this coupon.")
 RESALEHUB_CODE(cursor_expired, 410, false, "The cursor has expired",
     "Request the list from its first page.")
 RESALEHUB_CODE(gone, 410, false, "This no longer exists",

@@ -442,6 +442,17 @@ struct options {
   option<std::string> payments_sandbox_webhook_secret{
       all, "payments.sandbox_webhook_secret", "",
       "Key with which requests to /v1/hooks/psp/sandbox are signed. Empty: all are refused."};
+  option<milliseconds> offers_response_ms{all,
+                                          "offers.response_ms",
+                                          172'800'000,
+                                          {100, 2'592'000'000},
+                                          "How long an offer or a counter-offer can be accepted."};
+  option<milliseconds> offers_reservation_ms{
+      all,
+      "offers.reservation_ms",
+      86'400'000,
+      {100, 2'592'000'000},
+      "How long an accepted offer keeps its price and reserves its items."};
   option<std::vector<std::string>> questions_blocked_words{
       all,
       "questions.blocked_words",

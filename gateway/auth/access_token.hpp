@@ -32,6 +32,8 @@ struct session_claims {
   instant issued_at;
   instant expires_at;
 
+  /// A guest has an id, but neither an account nor a session.
+  bool is_guest() const { return session == 0; }
   friend bool operator==(const session_claims&, const session_claims&) = default;
 };
 

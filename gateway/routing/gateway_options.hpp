@@ -26,6 +26,8 @@ struct gateway_options {
   password_hashing_options passwords;
 
   std::int64_t request_deadline_ms;
+  milliseconds offer_response_ms;
+  milliseconds offer_reservation_ms;
   std::int64_t reservation_ms;  ///< how long a checkout reserves its items
   order::terms order_terms;
   order::dispute_terms dispute_terms;

@@ -59,6 +59,8 @@ gateway_options gateway_options_of(const options& set) {
                     .threads = set.auth_argon2_threads,
                     .queue_max = set.auth_argon2_queue},
       .request_deadline_ms = set.limits_request_deadline_ms->count(),
+      .offer_response_ms = *set.offers_response_ms,
+      .offer_reservation_ms = *set.offers_reservation_ms,
       .reservation_ms = set.checkout_reservation_ms->count(),
       .order_terms = {.commission_bp = *set.orders_commission_bp,
                       .ship_ms = *set.orders_ship_ms,

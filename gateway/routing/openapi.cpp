@@ -206,6 +206,7 @@ std::string openapi_operation_json(const route& row, const api_resource& group,
   switch (row.caller) {
     case access::anonymous: out += R"(,"security":[])"; break;
     case access::optional_sign_in: out += R"(,"security":[{},{"bearer":[]}])"; break;
+    case access::signed_in_or_guest:
     case access::signed_in: out += R"(,"security":[{"bearer":[]}])"; break;
   }
   return out + R"(,"responses":{)" + responses_of(row, group, schemas) + "}}";

@@ -28,6 +28,7 @@ enum class access : std::uint8_t {
   anonymous,         ///< Authorization is ignored: a client may send its expired token at sign-in
   optional_sign_in,  ///< a token is checked if there is one
   signed_in,
+  signed_in_or_guest,  ///< a guest token is accepted, too
 };
 /// Which of the node's two HTTP servers serves the route.
 enum class listener : std::uint8_t { public_api, admin, both };
