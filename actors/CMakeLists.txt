@@ -7,6 +7,8 @@ add_library(resalehub_entity STATIC
   entity/typed_entity.cpp
   ports/event_rows.cpp
   ports/payment.cpp
+  ports/payout.cpp
+  ports/sandbox_payout.cpp
   ports/sandbox_payment.cpp
 )
 target_link_libraries(resalehub_entity PUBLIC resalehub_base)
@@ -57,6 +59,11 @@ add_library(resalehub_actors STATIC
   entity_kinds.cpp
   event_view.cpp
   feed/event_log.cpp
+  money/balance.cpp
+  money/earning.cpp
+  money/ledger.cpp
+  money/payout.cpp
+  money/payout_account.cpp
   trade/cart.cpp
   trade/checkout.cpp
   trade/checkout_saga.cpp

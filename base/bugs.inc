@@ -50,3 +50,4 @@ RESALEHUB_BUG(reservation_released_twice, "a released reservation can be release
 RESALEHUB_BUG(refund_counted_twice, "a refund that the provider has started counts each time it is reported")
 RESALEHUB_BUG(late_success_ignored, "money that arrives for a failed or voided payment is ignored")
 RESALEHUB_BUG(webhook_lost, "a webhook of the payment provider is stored but not passed on")
+RESALEHUB_BUG(earning_claimed_twice, "a payout leaves the earnings that it claims in the balance")

@@ -510,6 +510,25 @@ struct options {
       {100, 31'536'000'000},
       "How long after its opening an undecided dispute ends with a full refund."};
 
+  option<milliseconds> payouts_interval_ms{
+      all,
+      "payouts.interval_ms",
+      86'400'000,
+      {100, 7'776'000'000},
+      "Time between a seller's payouts. A seller keeps the value of their latest onboarding."};
+  option<std::int64_t> payouts_amount_min{
+      all,
+      "payouts.amount_min",
+      100,
+      {1, 1'000'000'000},
+      "Smallest payout in minor units. A seller keeps the value of their latest onboarding."};
+  option<std::int64_t> verify_read_bytes{
+      all,
+      "verify.read_bytes",
+      512 * mib,
+      {1, no_limit},
+      "Most data that `resalehub verify` may collect in the memory of the node that it asks."};
+
   option<std::string> catalog_categories{
       all, "catalog.categories", "",
       "JSON file with the tree of categories, in the format of config/categories.json. Empty: the "

@@ -36,6 +36,9 @@ struct gateway_options {
   std::size_t list_rows_max = 20'000;
   std::shared_ptr<const category_tree> categories;
   currency main_currency;  ///< currency for price filters of requests that name no currency
+  std::int64_t payout_interval_ms;
+  std::int64_t payout_amount_min;
+  std::size_t verify_read_bytes;
 
   rate_rules rates;
   std::size_t rate_buckets_max;

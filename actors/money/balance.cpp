@@ -1,0 +1,200 @@
+#include "actors/money/balance.hpp"
+
+#include <algorithm>
+
+#include "actors/entity/refusals.hpp"
+#include "actors/entity/row_key.hpp"
+#include "actors/entity/typed_entity.hpp"
+#include "actors/money/ledger.hpp"
+#include "actors/money/payout.hpp"
+#include "base/bug.hpp"
+#include "base/json.hpp"
+
+namespace resalehub::balance {
+
+payout_id next_payout_id(const entity_id& balance, const currency_balance& one) {
+  return {balance.slot,
+          derive_ulid(to_text(balance), one.currency.text(), std::to_string(one.payouts))};
+}
+
+// -- apply ----------------------------------------------------------------------------------------
+
+namespace {
+
+currency_balance& find_or_add(state& s, currency unit) {
+  for (auto& one : s.currencies)
+    if (one.currency == unit) return one;
+  return s.currencies.emplace_back(currency_balance{.currency = unit});
+}
+
+void apply_event(state& s, const booked& e) {
+  auto& sums = find_or_add(s, e.currency).sums;
+  sums.pending += e.change.pending;
+  sums.frozen += e.change.frozen;
+  sums.available += e.change.available;
+}
+void apply_event(state& s, const claimed& e) {
+  auto& one = find_or_add(s, e.amount.currency);
+  ++one.payouts;
+  if (has_bug(bug::earning_claimed_twice) && one.payouts == 1) return;
+  one.sums.available -= e.amount.amount;
+}
+void apply_event(state& s, const destination_set& e) {
+  s.id = e.id;
+  s.destination = e.destination;
+}
+void apply_event(state& s, const scheduled& e) {
+  s.phase = phase::payable;
+  s.next_payout_at = e.at;
+}
+void apply_event(state& s, const unscheduled&) {
+  s.phase = phase::collecting;
+  s.next_payout_at.reset();
+}
+
+}  // namespace
+
+void apply(state& s, const event& e) {
+  std::visit([&](const auto& one) { apply_event(s, one); }, e);
+  ++s.version;
+}
+
+// -- decide ---------------------------------------------------------------------------------------
+
+namespace {
+
+constexpr auto table = make_state_machine<phase>({
+    {phase::collecting, action<scheduled>, role::system, phase::payable},
+    {phase::payable, action<claimed>, role::system, phase::payable},
+    {phase::payable, action<unscheduled>, role::system, phase::collecting},
+});
+
+bool is_payable(const state& s, const currency_balance& one) {
+  return !s.destination.account_ref.empty() && one.sums.available > 0 &&
+         one.sums.available >= s.destination.schedule.amount_min;
+}
+
+/// Each seller has a fixed moment in the interval, so that the provider does not get all payouts at
+/// once.
+instant next_payout_time(const payout_schedule& schedule, const context& ctx) {
+  const auto interval = schedule.interval_ms.count();
+  const auto offset = interval * ctx.self.slot / slots_max;
+  return ctx.now + milliseconds{interval - (ctx.now.unix_ms + interval - offset) % interval};
+}
+
+/// Completes a decision, so that the timer runs exactly while something can be paid out.
+decision<event> with_schedule(state s, decision<event> d, const context& ctx) {
+  for (const auto& e : d.events) balance::apply(s, e);
+  const bool has_payable = std::any_of(s.currencies.begin(), s.currencies.end(),
+                                       [&](const auto& one) { return is_payable(s, one); });
+  if (has_payable && s.phase == phase::collecting) {
+    const auto at = next_payout_time(s.destination.schedule, ctx);
+    d.events.emplace_back(scheduled{at});
+    d.effects.emplace_back(set_timer_at<command>("payout", at, pay_out{}));
+  } else if (!has_payable && s.phase == phase::payable) {
+    d.events.emplace_back(unscheduled{});
+    d.effects.emplace_back(cancel_timer{"payout"});
+  }
+  return d;
+}
+
+decision<event> add_to_next_payout(state s, const entity_id& source, const booked& e,
+                                   const context& ctx) {
+  const payout_item item{.payout_id = next_payout_id(ctx.self, find_or_add(s, e.currency)),
+                         .source_id = source,
+                         .amount = {e.change.available, e.currency},
+                         .created_at = ctx.now};
+  return with_schedule(
+      std::move(s),
+      {.events = {e},
+       .reply = {.content = reply_bytes{packed(item.payout_id)}},
+       .effects = {store_row{.index = std::string{items_index},
+                             .key = to_text(item.payout_id) + row_key::ascending(ctx.version),
+                             .value = packed(item)}}},
+      ctx);
+}
+
+result<decision<event>> handle(const state& s, const book& c, const context& ctx) {
+  if (!earning_id::has_same_kind(ctx.caller)) return entity_not_found();
+  const booked e{.currency = c.currency, .change = c.change};
+  if (c.change.available == 0) return decision<event>{.events = {e}, .reply = empty_reply()};
+  return add_to_next_payout(s, c.order, e, ctx);
+}
+
+result<decision<event>> handle(const state& s, const reopen& c, const context& ctx) {
+  if (!payout_id::has_same_kind(ctx.caller)) return entity_not_found();
+  const booked e{.currency = c.amount.currency, .change = {.available = c.amount.amount}};
+  auto d = add_to_next_payout(s, ctx.caller, e, ctx);
+  ledger::post_payout(d.effects, ctx, ledger::reason::release, ctx.caller, seller_of(ctx.self),
+                      c.amount);
+  return d;
+}
+
+result<decision<event>> handle(const state& s, const set_destination& c, const context& ctx) {
+  if (!payout_account_id::has_same_kind(ctx.caller)) return entity_not_found();
+  decision<event> d{.reply = empty_reply()};
+  if (c.destination.account_version <= s.destination.account_version) return d;
+  d.events = {destination_set{.id = balance_id{ctx.self}, .destination = c.destination}};
+  return with_schedule(s, std::move(d), ctx);
+}
+
+result<decision<event>> handle(const state& s, const pay_out&, const context& ctx) {
+  if (ctx.caller != ctx.self && !ctx.caller.is_none()) return entity_not_found();
+  const auto seller = seller_of(ctx.self);
+  decision<event> d;
+  std::vector<payout_id> made;
+  for (const auto& one : s.currencies) {
+    if (!is_payable(s, one)) continue;
+    const auto id = made.emplace_back(next_payout_id(ctx.self, one));
+    const money amount{one.sums.available, one.currency};
+    d.events.emplace_back(claimed{.payout = id, .amount = amount});
+    ledger::post_payout(d.effects, ctx, ledger::reason::claim, id, seller, amount);
+    d.effects.emplace_back(send_to<payout::command>(
+        id, payout::create{
+                .details = {.id = id, .seller_id = seller, .amount = amount, .created_at = ctx.now},
+                .account_ref = s.destination.account_ref}));
+  }
+  d.reply.content = reply_bytes{packed(made)};
+  return with_schedule(s, std::move(d), ctx);
+}
+
+}  // namespace
+
+result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
+}
+
+// -- ask, show, index -----------------------------------------------------------------------------
+
+std::string view_json(const state& s, const entity_id&) {
+  view shown{.balances = {}, .next_payout_at = s.next_payout_at, .version = s.version};
+  for (const auto& one : s.currencies) {
+    const money minimum{s.destination.schedule.amount_min, one.currency};
+    shown.balances.push_back(
+        {.pending = {one.sums.pending, one.currency},
+         .frozen = {one.sums.frozen, one.currency},
+         .available = {one.sums.available, one.currency},
+         .minimum_payout = s.id.is_none() ? std::nullopt : std::optional{minimum}});
+  }
+  return to_json(shown);
+}
+
+result<answer> ask(const state& s, const query&, const context& ctx) {
+  if (ctx.caller != seller_of(ctx.self)) return entity_not_found();
+  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+}
+
+void add_index_rows(const state& s, std::vector<index_row>& rows) {
+  if (s.phase != phase::payable) return;
+  rows.push_back({.index = std::string{payable_index}, .key = to_text(s.id), .value = {}});
+}
+
+const entity_kind& kind() {
+  static const entity_kind made{.prefix = balance_id::kind,
+                                .name = "balance",
+                                .make_entity = make_entity<state, command, event, query>,
+                                .transitions = table.describe()};
+  return made;
+}
+
+}  // namespace resalehub::balance

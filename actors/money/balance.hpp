@@ -1,0 +1,149 @@
+#pragma once
+/// A seller's balance: the sums of their earnings in each currency, less their payouts. Every
+/// change of the available amount is stored as an item of the next payout, whose id is known in
+/// advance. So one event claims all of them, no item can belong to two payouts, and the state does
+/// not grow with the sales. A negative amount stays until later earnings have made up for it.
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "actors/entity/entity.hpp"
+#include "actors/entity/ids.hpp"
+#include "base/money.hpp"
+
+namespace resalehub::balance {
+
+inline balance_id derive_id(const user_id& seller) { return {seller.slot, seller.unique}; }
+/// Returns the seller who owns a balance or a payout account.
+inline user_id seller_of(const entity_id& owned) { return {owned.slot, owned.unique}; }
+
+/// The index of the balances that can be paid out now. A key is the text of an id.
+inline constexpr std::string_view payable_index = "payable";
+
+/// The index of the items of all payouts. Keys start with the text of the payout's id.
+inline constexpr std::string_view items_index = "payout_items";
+struct payout_item {
+  resalehub::payout_id payout_id;
+  /// The order whose earning has changed, or an earlier payout whose money came back.
+  entity_id source_id;
+  money amount;  ///< negative if an available earning was frozen or reduced
+  instant created_at;
+};
+RESALEHUB_DESCRIBE(payout_item, payout_id, source_id, amount, created_at)
+
+struct amounts {  ///< In minor units.
+  std::int64_t pending = 0;
+  std::int64_t frozen = 0;
+  std::int64_t available = 0;
+};
+RESALEHUB_DESCRIBE(amounts, pending, frozen, available)
+
+struct payout_schedule {
+  milliseconds interval_ms = {};
+  std::int64_t amount_min = 0;  ///< in minor units; a smaller amount waits
+};
+RESALEHUB_DESCRIBE(payout_schedule, interval_ms, amount_min)
+
+/// Where and when the balance is paid out.
+struct destination {
+  std::uint64_t account_version = 0;  ///< the report with the highest version counts
+  std::string account_ref;            ///< empty unless the payout account is active
+  payout_schedule schedule;
+};
+RESALEHUB_DESCRIBE(destination, account_version, account_ref, schedule)
+
+// -- state ----------------------------------------------------------------------------------------
+
+enum class phase { collecting, payable };
+BOOST_DESCRIBE_ENUM(phase, collecting, payable)
+
+struct currency_balance {
+  resalehub::currency currency;
+  amounts sums = {};
+  std::uint64_t payouts = 0;  ///< number of payouts so far
+};
+struct state {
+  balance_id id;  ///< none until there is a payout account
+  balance::phase phase = phase::collecting;
+  std::vector<currency_balance> currencies;
+  balance::destination destination;
+  std::optional<instant> next_payout_at;
+  std::uint64_t version = 0;
+};
+RESALEHUB_DESCRIBE(currency_balance, currency, sums, payouts)
+RESALEHUB_DESCRIBE(state, id, phase, currencies, destination, next_payout_at, version)
+
+payout_id next_payout_id(const entity_id& balance, const currency_balance& one);
+
+// -- commands -------------------------------------------------------------------------------------
+
+/// Sent by an earning. If the available amount changes, the reply is the packed id of the payout
+/// that will claim the change.
+struct book {
+  order_id order;
+  resalehub::currency currency;
+  amounts change;
+};
+/// Sent by a payout whose money came back. The reply is the same as for `book`.
+struct reopen {
+  money amount;
+};
+struct set_destination {  ///< Sent by the payout account. The reply is empty.
+  balance::destination destination;
+};
+/// Sent by the timer or an operator. The reply is the packed vector of the new payouts' ids.
+struct pay_out {};
+using command = std::variant<book, reopen, set_destination, pay_out>;
+RESALEHUB_DESCRIBE(book, order, currency, change)
+RESALEHUB_DESCRIBE(reopen, amount)
+RESALEHUB_DESCRIBE(set_destination, destination)
+RESALEHUB_DESCRIBE(pay_out)
+
+// -- events ---------------------------------------------------------------------------------------
+
+struct booked {
+  resalehub::currency currency;
+  amounts change;
+};
+struct claimed {
+  payout_id payout;
+  money amount;
+};
+struct destination_set {
+  balance_id id;
+  balance::destination destination;
+};
+struct scheduled {
+  instant at;
+};
+struct unscheduled {};
+using event = std::variant<booked, claimed, destination_set, scheduled, unscheduled>;
+RESALEHUB_DESCRIBE(booked, currency, change)
+RESALEHUB_DESCRIBE(claimed, payout, amount)
+RESALEHUB_DESCRIBE(destination_set, id, destination)
+RESALEHUB_DESCRIBE(scheduled, at)
+RESALEHUB_DESCRIBE(unscheduled)
+
+// -- queries --------------------------------------------------------------------------------------
+
+struct read {};  ///< Sent by the seller. The reply is the `view`.
+using query = std::variant<read>;
+
+struct currency_view {
+  money pending;
+  money frozen;
+  money available;
+  std::optional<money> minimum_payout;
+};
+struct view {
+  std::vector<currency_view> balances;
+  std::optional<instant> next_payout_at;
+  std::uint64_t version;
+};
+RESALEHUB_DESCRIBE(currency_view, pending, frozen, available, minimum_payout)
+RESALEHUB_DESCRIBE(view, balances, next_payout_at, version)
+
+}  // namespace resalehub::balance

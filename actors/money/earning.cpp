@@ -1,0 +1,187 @@
+#include "actors/money/earning.hpp"
+
+#include "actors/entity/refusals.hpp"
+#include "actors/entity/row_key.hpp"
+#include "actors/entity/typed_entity.hpp"
+
+namespace resalehub::earning {
+
+std::string sales_index(const user_id& seller) { return "sales/" + to_text(seller); }
+
+send report_from_order(const context& ctx, const ledger::sale& sold, order_stage stage,
+                       instant placed_at, milliseconds hold) {
+  const auto shares = ledger::shares_of(sold);
+  return send_to<command>(derive_id(sold.seller, order_id{ctx.self}),
+                          report{.order_version = ctx.version + 1,
+                                 .seller = sold.seller,
+                                 .amount = {shares.earning, sold.paid.currency},
+                                 .commission = shares.commission,
+                                 .stage = stage,
+                                 .placed_at = placed_at,
+                                 .hold_ms = hold});
+}
+
+// -- apply ----------------------------------------------------------------------------------------
+
+namespace {
+
+void enter(state& s, phase to, const balance::amounts& booked) {
+  if (booked.available != s.booked.available) s.booking = s.version;
+  s.booked = booked;
+  s.phase = to;
+}
+
+void apply_event(state& s, const reported& e) {
+  s.order = e.order;
+  s.latest = e.latest;
+  s.available_at = e.available_at;
+}
+void apply_event(state& s, const held&) {
+  enter(s, phase::pending, {.pending = s.latest.amount.amount});
+}
+void apply_event(state& s, const frozen&) {
+  enter(s, phase::frozen, {.frozen = s.latest.amount.amount});
+}
+void apply_event(state& s, const released&) {
+  enter(s, phase::available, {.available = s.latest.amount.amount});
+}
+void apply_event(state& s, const reversed&) { enter(s, phase::reversed, {}); }
+void apply_event(state& s, const booking_confirmed& e) {
+  s.booking.reset();
+  if (!s.payout) s.payout = e.payout;
+  // The earning was withdrawn before its payout was made, so a later one will claim it.
+  else if (s.payout == e.payout && s.booked.available == 0) s.payout.reset();
+}
+
+}  // namespace
+
+void apply(state& s, const event& e) {
+  std::visit([&](const auto& one) { apply_event(s, one); }, e);
+  ++s.version;
+}
+
+// -- decide ---------------------------------------------------------------------------------------
+
+namespace {
+
+// Reports can overtake each other, and a provider can take a refund back, so every phase can
+// follow every other.
+constexpr auto table = make_state_machine<phase>({
+    {phase::absent, action<held>, role::system, phase::pending},
+    {phase::absent, action<frozen>, role::system, phase::frozen},
+    {phase::absent, action<released>, role::system, phase::available},
+    {phase::absent, action<reversed>, role::system, phase::reversed},
+    {phase::pending, action<frozen>, role::system, phase::frozen},
+    {phase::pending, action<released>, role::system, phase::available},
+    {phase::pending, action<reversed>, role::system, phase::reversed},
+    {phase::frozen, action<held>, role::system, phase::pending},
+    {phase::frozen, action<released>, role::system, phase::available},
+    {phase::frozen, action<reversed>, role::system, phase::reversed},
+    {phase::available, action<held>, role::system, phase::pending},
+    {phase::available, action<frozen>, role::system, phase::frozen},
+    {phase::available, action<reversed>, role::system, phase::reversed},
+    {phase::reversed, action<held>, role::system, phase::pending},
+    {phase::reversed, action<frozen>, role::system, phase::frozen},
+    {phase::reversed, action<released>, role::system, phase::available},
+});
+
+event next_booking(const state& s, instant now) {
+  if (s.latest.amount.amount == 0) return reversed{};
+  if (s.latest.stage == order_stage::contested) return frozen{};
+  if (s.latest.stage == order_stage::received && s.available_at <= now) return released{};
+  return held{};
+}
+
+/// Returns a decision with these events that also books what the balance does not have yet.
+decision<event> book_after(state s, std::vector<event> events, const context& ctx) {
+  for (const auto& e : events) earning::apply(s, e);
+  decision<event> d{.events = std::move(events), .reply = empty_reply()};
+  if (s.booking || s.order.is_none()) return d;
+  const auto before = s;
+  const auto next = next_booking(s, ctx.now);
+  earning::apply(s, next);
+  if (s.phase == phase::pending && s.latest.stage == order_stage::received)
+    d.effects.emplace_back(set_timer_at<command>("hold", *s.available_at, end_hold{}));
+  if (s.phase == before.phase && s.booked == before.booked) return d;
+  d.events.push_back(next);
+  if (s.booked == before.booked) return d;
+  d.effects.emplace_back(send_to<balance::command>(
+      balance::derive_id(s.latest.seller),
+      balance::book{.order = s.order,
+                    .currency = s.latest.amount.currency,
+                    .change = {.pending = s.booked.pending - before.booked.pending,
+                               .frozen = s.booked.frozen - before.booked.frozen,
+                               .available = s.booked.available - before.booked.available}},
+      s.booking ? std::to_string(*s.booking) : ""));
+  return d;
+}
+
+result<decision<event>> handle(const state& s, const report& c, const context& ctx) {
+  if (!order_id::has_same_kind(ctx.caller)) return entity_not_found();
+  if (c.order_version <= s.latest.order_version) return decision<event>{.reply = empty_reply()};
+  reported e{.order = order_id{ctx.caller}, .latest = c, .available_at = s.available_at};
+  if (c.stage == order_stage::received && !e.available_at) e.available_at = ctx.now + c.hold_ms;
+  return book_after(s, {e}, ctx);
+}
+
+result<decision<event>> handle(const state& s, const end_hold&, const context& ctx) {
+  if (ctx.caller != ctx.self) return entity_not_found();
+  return book_after(s, {}, ctx);
+}
+
+result<decision<event>> handle(const state& s, const receive_answer& c, const context& ctx) {
+  if (ctx.caller != ctx.self) return entity_not_found();
+  booking_confirmed e;
+  if (!s.booking || c.tag != std::to_string(*s.booking) || !unpack(c.value, e.payout))
+    return decision<event>{.reply = empty_reply()};
+  return book_after(s, {e}, ctx);
+}
+
+}  // namespace
+
+result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
+}
+
+// -- ask, index, feed -----------------------------------------------------------------------------
+
+result<answer> ask(const state& s, const query&, const context& ctx) {
+  if (s.phase == phase::absent || ctx.caller != s.latest.seller) return entity_not_found();
+  return answer{.bytes = packed(view{.id = earning_id{ctx.self},
+                                     .order_id = s.order,
+                                     .status = s.phase,
+                                     .amount = s.latest.amount,
+                                     .commission = {s.latest.commission, s.latest.amount.currency},
+                                     .payout_id = s.payout,
+                                     .created_at = s.latest.placed_at,
+                                     .available_at = s.available_at})};
+}
+
+void add_index_rows(const state& s, std::vector<index_row>& rows) {
+  if (s.phase == phase::absent) return;
+  rows.push_back({.index = sales_index(s.latest.seller),
+                  .key = row_key::newest_first(s.latest.placed_at, s.order),
+                  .value = {}});
+}
+
+constexpr auto earning_events = make_event_types<event_data>({
+    {"earning.available", "The earning of an order can be paid out. `amount` is all of it."},
+});
+
+void add_feed_events(const state& s, const event& e, feed_writer& feed) {
+  if (!std::holds_alternative<released>(e)) return;
+  feed.add(earning_events["earning.available"],
+           {.order_id = s.order, .seller_id = s.latest.seller, .amount = s.latest.amount},
+           {s.latest.seller});
+}
+
+const entity_kind& kind() {
+  static const entity_kind made{.prefix = earning_id::kind,
+                                .name = "earning",
+                                .make_entity = make_entity<state, command, event, query>,
+                                .transitions = table.describe(),
+                                .event_types = describe_events(earning_events)};
+  return made;
+}
+
+}  // namespace resalehub::earning

@@ -1,0 +1,120 @@
+#pragma once
+/// What a seller earns with one order. The order reports its whole sale after every change, and the
+/// report with the highest version counts, so reports may arrive in any order. The earning books
+/// the difference to the seller's balance. It sends one change of the available amount at a time,
+/// so the balance never holds more of it than was available at some moment.
+
+#include <optional>
+#include <string>
+#include <variant>
+
+#include "actors/money/balance.hpp"
+#include "actors/money/ledger.hpp"
+
+namespace resalehub::earning {
+
+/// An earning lives in the partition of its seller.
+inline earning_id derive_id(const user_id& seller, const order_id& order) {
+  return {seller.slot, order.unique};
+}
+
+/// Returns the name of the index that lists a seller's sales, newest first. The keys end with the
+/// id of the order; the rows have no value.
+std::string sales_index(const user_id& seller);
+
+enum class order_stage {
+  open,       ///< the buyer has not received the items yet
+  contested,  ///< money may go back: a dispute, return, refund or chargeback is in progress
+  received,
+};
+BOOST_DESCRIBE_ENUM(order_stage, open, contested, received)
+
+// -- commands: the reply is empty -----------------------------------------------------------------
+
+struct report {  ///< Sent by the order.
+  std::uint64_t order_version = 0;
+  user_id seller;
+  money amount;  ///< after refunds and chargebacks, like `commission`
+  std::int64_t commission = 0;
+  order_stage stage = order_stage::open;
+  instant placed_at;
+  milliseconds hold_ms = {};  ///< time from the receipt until the earning is available
+};
+struct end_hold {};  ///< Sent by a timer.
+using command = std::variant<report, end_hold, receive_answer>;
+RESALEHUB_DESCRIBE_GROUP(report, order_version, seller, amount, commission, stage, placed_at,
+                         hold_ms)
+RESALEHUB_DESCRIBE(end_hold)
+
+/// Makes the report of the order `ctx.self`, whose decision must have an event.
+send report_from_order(const context& ctx, const ledger::sale& sold, order_stage stage,
+                       instant placed_at, milliseconds hold);
+
+// -- state ----------------------------------------------------------------------------------------
+
+/// `claimed` and `settled` are never stored: the gateway derives them from the payout, so
+/// that a payout claims any number of earnings with one event.
+enum class phase { absent, pending, frozen, available, claimed, settled, reversed };
+BOOST_DESCRIBE_ENUM(phase, absent, pending, frozen, available, claimed, settled, reversed)
+
+struct state {
+  order_id order;
+  report latest;
+  earning::phase phase = phase::absent;
+  std::optional<instant> available_at;
+  balance::amounts booked;  ///< the sum of all changes that were sent to the balance
+  /// The version at which the available amount changed, until the balance has confirmed that.
+  std::optional<std::uint64_t> booking;
+  std::optional<payout_id> payout;  ///< has claimed the earning, or will; may not exist yet
+  std::uint64_t version = 0;
+};
+RESALEHUB_DESCRIBE(state, order, latest, phase, available_at, booked, booking, payout, version)
+
+// -- events ---------------------------------------------------------------------------------------
+
+struct reported {
+  order_id order;
+  report latest;
+  std::optional<instant> available_at;
+};
+// The next four events give the earning its phase, and book its latest amount in that phase.
+struct held {};
+struct frozen {};
+struct released {};
+struct reversed {};
+struct booking_confirmed {
+  payout_id payout;
+};
+using event = std::variant<reported, held, frozen, released, reversed, booking_confirmed>;
+RESALEHUB_DESCRIBE(reported, order, latest, available_at)
+RESALEHUB_DESCRIBE(held)
+RESALEHUB_DESCRIBE(frozen)
+RESALEHUB_DESCRIBE(released)
+RESALEHUB_DESCRIBE(reversed)
+RESALEHUB_DESCRIBE(booking_confirmed, payout)
+
+// -- queries --------------------------------------------------------------------------------------
+
+struct read {};  ///< Sent by the seller. The reply is the packed `view`.
+using query = std::variant<read>;
+
+struct view {
+  earning_id id;
+  resalehub::order_id order_id;
+  phase status;
+  money amount;
+  money commission;
+  std::optional<resalehub::payout_id> payout_id;
+  instant created_at;
+  std::optional<instant> available_at;
+};
+struct event_data {
+  resalehub::order_id order_id;
+  user_id seller_id;
+  money amount;
+};
+RESALEHUB_DESCRIBE(view, id, order_id, status, amount, commission, payout_id, created_at,
+                   available_at)
+RESALEHUB_DESCRIBE(event_data, order_id, seller_id, amount)
+
+}  // namespace resalehub::earning

@@ -1,0 +1,116 @@
+#include "actors/money/ledger.hpp"
+
+#include <algorithm>
+#include <numeric>
+
+#include "actors/entity/row_key.hpp"
+
+namespace resalehub::ledger {
+
+std::string key_prefix(const entity_id& source) { return to_text(source); }
+
+// -- shares ---------------------------------------------------------------------------------------
+
+std::vector<std::int64_t> split(std::int64_t amount, const std::vector<std::int64_t>& weights) {
+  __extension__ using wide = __int128;
+  if (weights.empty()) return {};
+  const wide total = std::accumulate(weights.begin(), weights.end(), wide{0});
+  if (total == 0) return split(amount, std::vector<std::int64_t>(weights.size(), 1));
+  std::vector<std::int64_t> parts;
+  for (const auto weight : weights)
+    parts.push_back(static_cast<std::int64_t>(wide{amount} * weight / total));
+  std::vector<std::size_t> by_remainder(weights.size());
+  std::iota(by_remainder.begin(), by_remainder.end(), 0);
+  std::stable_sort(by_remainder.begin(), by_remainder.end(), [&](std::size_t a, std::size_t b) {
+    return wide{amount} * weights[a] % total > wide{amount} * weights[b] % total;
+  });
+  auto left = amount - std::accumulate(parts.begin(), parts.end(), std::int64_t{0});
+  for (const auto index : by_remainder)
+    if (left-- > 0) ++parts[index];
+  return parts;
+}
+
+std::int64_t commission_on(std::int64_t amount, std::int64_t basis_points) {
+  return split(amount, {10'000 - basis_points, basis_points})[1];
+}
+
+sale_shares shares_of(const sale& sold) {
+  const auto paid = sold.paid.amount;
+  const auto earning = paid + sold.marketplace_discount - sold.commission;
+  const auto returned = std::min(sold.returned, paid);
+  if (paid == 0 && sold.is_undone) return {};
+  if (returned == 0)
+    return {.paid = paid,
+            .marketplace_discount = sold.marketplace_discount,
+            .earning = earning,
+            .commission = sold.commission};
+  // The shares follow from the total of all refunds, so rounding errors do not add up.
+  const auto kept = paid - returned;
+  const auto discount = split(sold.marketplace_discount, {kept, returned})[0];
+  const auto parts = split(kept + discount, {earning, sold.commission});
+  return {.paid = kept,
+          .marketplace_discount = discount,
+          .earning = parts[0],
+          .commission = parts[1]};
+}
+
+// -- posting --------------------------------------------------------------------------------------
+
+namespace {
+
+void post(std::vector<effect>& effects, const context& ctx, reason why, currency unit,
+          std::vector<ledger_entry> entries) {
+  std::erase_if(entries, [](const ledger_entry& entry) { return entry.amount == 0; });
+  if (entries.empty()) return;
+  // The currency is part of the key because a balance claims all its currencies in one decision.
+  auto key = key_prefix(ctx.self) + row_key::ascending(ctx.version);
+  key.append(name_of(why)).append(unit.text());
+  effects.emplace_back(store_row{.index = std::string{transactions_index},
+                                 .key = std::move(key),
+                                 .value = packed(transaction{.source = ctx.self,
+                                                             .reason = why,
+                                                             .at = ctx.now,
+                                                             .currency = unit,
+                                                             .entries = std::move(entries)})});
+}
+
+}  // namespace
+
+std::int64_t payment_totals::loss() const {
+  return std::max<std::int64_t>(refunded + charged_back - captured, 0);
+}
+
+void post_payment(std::vector<effect>& effects, const context& ctx, currency unit,
+                  const payment_totals& before, const payment_totals& after) {
+  const auto credit_payment = [&](reason why, account_kind from, std::int64_t amount) {
+    post(effects, ctx, why, unit, {{from, {}, -amount}, {account_kind::payment, ctx.self, amount}});
+  };
+  credit_payment(reason::capture, account_kind::provider, after.captured - before.captured);
+  credit_payment(reason::refund, account_kind::provider, before.refunded - after.refunded);
+  credit_payment(reason::chargeback, account_kind::provider,
+                 before.charged_back - after.charged_back);
+  credit_payment(reason::loss, account_kind::commission, after.loss() - before.loss());
+}
+
+void post_sale(std::vector<effect>& effects, const context& ctx, const sale& before,
+               const sale& after) {
+  const auto from = shares_of(before);
+  const auto to = shares_of(after);
+  post(effects, ctx, before == sale{} ? reason::sale : reason::sale_adjustment, after.paid.currency,
+       {{account_kind::payment, after.payment, from.paid - to.paid},
+        {account_kind::commission, {}, from.marketplace_discount - to.marketplace_discount},
+        {account_kind::seller, after.seller, to.earning - from.earning},
+        {account_kind::commission, {}, to.commission - from.commission}});
+}
+
+void post_payout(std::vector<effect>& effects, const context& ctx, reason step,
+                 const entity_id& payout, const user_id& seller, const money& amount) {
+  const auto credit =
+      step == reason::claim || step == reason::bank_return ? amount.amount : -amount.amount;
+  const auto other = step == reason::claim || step == reason::release
+                         ? ledger_entry{account_kind::seller, seller, -credit}
+                         : ledger_entry{account_kind::provider, {}, -credit};
+  post(effects, ctx, step, amount.currency, {other, {account_kind::payout, payout, credit}});
+}
+
+}  // namespace resalehub::ledger

@@ -1,0 +1,122 @@
+#pragma once
+/// The double-entry ledger (docs/money.md). A transaction is a row whose entries add up to zero.
+/// The entity that decides a movement of money stores the row in the same commit as its event, so
+/// the ledger is no entity and nothing waits for it. Rows never change: a correction is a new
+/// transaction. Pure functions, any thread.
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "actors/entity/entity.hpp"
+#include "actors/entity/ids.hpp"
+#include "base/money.hpp"
+
+namespace resalehub::ledger {
+
+/// The index of all transactions. Keys start with `key_prefix` of the entity that has posted them.
+inline constexpr std::string_view transactions_index = "ledger";
+std::string key_prefix(const entity_id& source);
+
+enum class account_kind {
+  provider,    ///< the marketplace's money at the payment provider
+  payment,     ///< a buyer's money that belongs to no order; one for each payment
+  seller,      ///< owed to a seller; one for each seller
+  payout,      ///< on its way to a seller's bank; one for each payout
+  commission,  ///< the marketplace's income, less its coupons and losses
+};
+BOOST_DESCRIBE_ENUM(account_kind, provider, payment, seller, payout, commission)
+
+enum class reason {
+  capture,
+  refund,
+  chargeback,
+  loss,
+  sale,
+  sale_adjustment,
+  claim,
+  payout,
+  bank_return,
+  release,
+};
+BOOST_DESCRIBE_ENUM(reason, capture, refund, chargeback, loss, sale, sale_adjustment, claim, payout,
+                    bank_return, release)
+
+struct ledger_entry {
+  account_kind account;
+  entity_id owner;      ///< none for `provider` and `commission`
+  std::int64_t amount;  ///< in minor units; a credit is positive, a debit negative
+};
+struct transaction {
+  entity_id source;  ///< the entity that has posted it
+  ledger::reason reason;
+  instant at;
+  resalehub::currency currency;
+  std::vector<ledger_entry> entries;
+};
+RESALEHUB_DESCRIBE(ledger_entry, account, owner, amount)
+RESALEHUB_DESCRIBE(transaction, source, reason, at, currency, entries)
+
+// -- shares ---------------------------------------------------------------------------------------
+
+/// Splits an amount in proportion to the weights by the largest remainder method, so the parts add
+/// up to the amount. Of equal remainders the earlier wins. No number may be negative. If all
+/// weights are 0, they count as equal.
+std::vector<std::int64_t> split(std::int64_t amount, const std::vector<std::int64_t>& weights);
+
+/// Returns the commission on an amount, rounded to the nearest minor unit; half goes to the seller.
+std::int64_t commission_on(std::int64_t amount, std::int64_t basis_points);
+
+/// The money of one order. Only the last two members change after the sale.
+struct sale {
+  entity_id payment;  ///< none if the purchase was free
+  user_id seller;
+  money paid;                             ///< by the buyer: items and delivery, less all coupons
+  std::int64_t marketplace_discount = 0;  ///< the part of the price that the marketplace pays
+  std::int64_t commission = 0;            ///< at most `paid` + `marketplace_discount`
+  std::int64_t returned = 0;  ///< all settled refunds and chargebacks so far; at most `paid`
+  /// The order was cancelled or refunded in full. Matters only if `paid` is 0, because `returned`
+  /// cannot express it then.
+  bool is_undone = false;
+};
+RESALEHUB_DESCRIBE(sale, payment, seller, paid, marketplace_discount, commission, returned,
+                   is_undone)
+
+/// The parts of a sale that remain after its refunds and chargebacks, which reduce all parts in
+/// proportion. `paid` + `marketplace_discount` = `earning` + `commission`.
+struct sale_shares {
+  std::int64_t paid = 0;
+  std::int64_t marketplace_discount = 0;
+  std::int64_t earning = 0;
+  std::int64_t commission = 0;
+};
+sale_shares shares_of(const sale& sold);
+
+// -- posting --------------------------------------------------------------------------------------
+// Each function adds a `store_row` to the effects, or nothing if no money moves. The row's key is
+// the entity, its version and the reason: the decision must have an event, and may call each
+// function only once.
+
+/// The amounts of a payment so far, in minor units. Any of them may also decrease.
+struct payment_totals {
+  std::int64_t captured = 0;
+  std::int64_t refunded = 0;
+  std::int64_t charged_back = 0;
+  /// The part of `refunded` + `charged_back` that the marketplace bears, because it exceeds
+  /// `captured`.
+  std::int64_t loss() const;
+};
+/// Posts the change of the totals of the payment `ctx.self`.
+void post_payment(std::vector<effect>& effects, const context& ctx, currency unit,
+                  const payment_totals& before, const payment_totals& after);
+
+/// Posts the change of the sale of the order `ctx.self`. `before` is `sale{}` for a new order.
+void post_sale(std::vector<effect>& effects, const context& ctx, const sale& before,
+               const sale& after);
+
+/// Posts one step of a payout. `step` is claim, payout, bank_return or release.
+void post_payout(std::vector<effect>& effects, const context& ctx, reason step,
+                 const entity_id& payout, const user_id& seller, const money& amount);
+
+}  // namespace resalehub::ledger

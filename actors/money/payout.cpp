@@ -1,0 +1,284 @@
+#include "actors/money/payout.hpp"
+
+#include "actors/entity/channels.hpp"
+#include "actors/entity/refusals.hpp"
+#include "actors/entity/row_key.hpp"
+#include "actors/entity/typed_entity.hpp"
+#include "actors/money/balance.hpp"
+#include "actors/money/ledger.hpp"
+#include "actors/money/payout_account.hpp"
+#include "base/json.hpp"
+
+namespace resalehub::payout {
+
+std::string seller_payouts_index(const user_id& seller) { return "payouts/" + to_text(seller); }
+
+// -- apply ----------------------------------------------------------------------------------------
+
+namespace {
+
+void record_failure(state& s, phase to, const std::string& failure_code) {
+  s.phase = to;
+  s.failure = failure_code;
+  s.payout_ref.clear();
+  s.arrival_date.reset();
+  ++s.failures;
+}
+
+void apply_event(state& s, const created& e) {
+  s.details = e.details;
+  s.account_ref = e.account_ref;
+  s.phase = phase::pending;
+}
+void apply_event(state& s, const transferred& e) {
+  s.transfer_ref = e.transfer_ref;
+  s.phase = phase::processing;
+}
+void apply_event(state& s, const submitted& e) {
+  s.payout_ref = e.payout_ref;
+  s.arrival_date = e.arrival_date;
+}
+void apply_event(state& s, const paid&) {
+  s.phase = phase::paid;
+  s.failure.reset();
+}
+void apply_event(state& s, const failed& e) { record_failure(s, phase::failed, e.failure_code); }
+void apply_event(state& s, const retried&) {
+  s.phase = phase::processing;
+  s.failure.reset();
+}
+void apply_event(state& s, const cancelled&) { s.phase = phase::cancelled; }
+void apply_event(state& s, const returned& e) {
+  record_failure(s, phase::returned, e.failure_code);
+}
+void apply_event(state& s, const reversal_refused& e) {
+  record_failure(s, s.phase, e.failure_code);
+  s.is_reversal_refused = true;
+}
+void apply_event(state& s, const transfer_reversed&) {
+  s.transfer_ref.clear();
+  s.is_reversal_refused = false;
+}
+void apply_event(state& s, const carried& e) { s.carried_to = e.to; }
+
+}  // namespace
+
+void apply(state& s, const event& e) {
+  std::visit([&](const auto& one) { apply_event(s, one); }, e);
+  ++s.version;
+}
+
+// -- decide ---------------------------------------------------------------------------------------
+
+namespace {
+
+constexpr auto table = make_state_machine<phase>({
+    {phase::absent, action<create>, role::saga, phase::pending},
+    {phase::pending, action<transferred>, role::system, phase::processing},
+    {phase::pending, action<failed>, role::system, phase::failed},
+    {phase::processing, action<paid>, role::system, phase::paid},
+    {phase::processing, action<failed>, role::system, phase::failed},
+    {phase::failed, action<retry>, role::staff, phase::processing},
+    {phase::failed, action<mark_paid>, role::staff, phase::paid},
+    {phase::failed, action<cancel>, role::staff, phase::cancelled},
+    {phase::paid, action<returned>, role::system, phase::returned},
+});
+
+// The payout also asks the provider by itself, in case a webhook is lost.
+constexpr milliseconds poll_interval = std::chrono::hours{6};
+/// Banks return a payout within five working days.
+constexpr milliseconds return_period = std::chrono::days{10};
+
+constexpr std::string_view reopen_tag = "reopen";
+
+bool is_undone(const state& s) { return s.phase == phase::cancelled || s.phase == phase::returned; }
+
+/// Returns the call that the payout needs next, if any. Answers to all other calls are outdated.
+std::optional<call_port> current_call(const state& s) {
+  const auto call = [&](const char* step, const payout_port::request& wanted) {
+    return payout_port::make_call(s.details.id, step + std::to_string(s.failures), wanted);
+  };
+  if (is_undone(s) && !s.transfer_ref.empty())
+    return call("reverse/", payout_port::reverse_transfer{s.account_ref, s.transfer_ref});
+  if (!s.payout_ref.empty())
+    return call("read/", payout_port::read_payout{s.account_ref, s.payout_ref});
+  if (s.phase != phase::pending && s.phase != phase::processing) return std::nullopt;
+  if (s.transfer_ref.empty())
+    return call("transfer/",
+                payout_port::create_transfer{s.account_ref, s.details.id, s.details.amount});
+  return call("payout/", payout_port::create_payout{s.account_ref, s.details.id, s.details.amount});
+}
+
+set_timer refresh_at(instant at) {
+  return set_timer_at<command>("refresh", at, payout_port::refresh{});
+}
+
+/// Decides one event, with its ledger transaction and the step that follows it.
+decision<event> advance(state s, const event& e, const context& ctx) {
+  const auto from = s.phase;
+  payout::apply(s, e);
+  const auto& seller = s.details.seller_id;
+  const auto& amount = s.details.amount;
+  decision<event> d{.events = {e}, .reply = empty_reply()};
+  if (s.phase != from)
+    d.effects.emplace_back(
+        push{.channel = user_channel(seller), .type = "payout.updated", .body = {}});
+  if (std::holds_alternative<returned>(e))
+    ledger::post_payout(d.effects, ctx, ledger::reason::bank_return, ctx.self, seller, amount);
+  // The provider may have restricted the account; then no further payout should be made.
+  if (std::holds_alternative<returned>(e) || std::holds_alternative<failed>(e))
+    d.effects.emplace_back(send_to<payout_account::command>(payout_account::derive_id(seller),
+                                                            payout_port::refresh{}));
+
+  if (std::holds_alternative<paid>(e)) {
+    ledger::post_payout(d.effects, ctx, ledger::reason::payout, ctx.self, seller, amount);
+    d.effects.emplace_back(refresh_at(ctx.now + return_period));
+  } else if (std::holds_alternative<reversal_refused>(e)) {
+    d.effects.emplace_back(refresh_at(ctx.now + poll_interval));
+  } else if (auto call = current_call(s)) {
+    d.effects.emplace_back(*std::move(call));
+  } else if (is_undone(s) && !s.carried_to) {
+    d.effects.emplace_back(send_to<balance::command>(
+        balance::derive_id(seller), balance::reopen{amount}, std::string{reopen_tag}));
+  }
+  return d;
+}
+
+/// Returns the event that the outcome of the current call means, if any.
+std::optional<event> event_of(const state& s, const payout_port::outcome& outcome) {
+  if (const auto* transfer = std::get_if<payout_port::transfer_report>(&outcome))
+    return is_undone(s) ? event{transfer_reversed{}} : event{transferred{transfer->transfer_ref}};
+  if (const auto* refusal = std::get_if<payout_port::refused>(&outcome)) {
+    if (is_undone(s)) return reversal_refused{refusal->failure_code};
+    // A refused read says nothing about the money.
+    if (s.payout_ref.empty()) return failed{refusal->failure_code};
+  }
+  const auto* bank = std::get_if<payout_port::payout_report>(&outcome);
+  if (bank == nullptr) return std::nullopt;
+  // The status in the answer to a repeated call may be old, so a read follows this event.
+  if (s.payout_ref.empty()) return submitted{bank->payout_ref, bank->arrival_date};
+  if (bank->status == payout_port::bank_status::paid && s.phase != phase::paid) return paid{};
+  if (bank->status != payout_port::bank_status::failed) return std::nullopt;
+  if (s.phase == phase::paid) return returned{bank->failure_code};
+  return failed{bank->failure_code};
+}
+
+result<decision<event>> handle(const state& s, const create& c, const context& ctx) {
+  if (!balance_id::has_same_kind(ctx.caller)) return entity_not_found();
+  if (!table.next(s.phase, c, role::saga)) return decision<event>{.reply = empty_reply()};
+  return advance(s, created{.details = c.details, .account_ref = c.account_ref}, ctx);
+}
+
+result<decision<event>> handle(const state& s, const receive_answer& c, const context& ctx) {
+  if (ctx.caller != ctx.self) return entity_not_found();
+  if (carried e; c.tag == reopen_tag && !s.carried_to && unpack(c.value, e.to))
+    return advance(s, e, ctx);
+  decision<event> d{.reply = empty_reply()};
+  if (const auto call = current_call(s); !call || call->tag != c.tag) return d;
+  const auto outcome = payout_port::outcome_of(c);
+  if (const auto e = event_of(s, outcome)) return advance(s, *e, ctx);
+  if (s.phase != phase::paid || std::holds_alternative<payout_port::refused>(outcome))
+    d.effects = {refresh_at(ctx.now + poll_interval)};
+  return d;
+}
+
+result<decision<event>> handle(const state& s, const payout_port::refresh&, const context& ctx) {
+  if (s.phase == phase::absent || user_id::has_same_kind(ctx.caller)) return entity_not_found();
+  decision<event> d{.reply = empty_reply()};
+  // In other states the current call is in the outbox already.
+  if (!s.payout_ref.empty() || s.is_reversal_refused) d.effects = {*current_call(s)};
+  return d;
+}
+
+template <class Command>
+result<decision<event>> decide_for_operator(const state& s, const Command& c, const event& e,
+                                            const context& ctx) {
+  if (s.phase == phase::absent || !ctx.caller.is_none()) return entity_not_found();
+  if (auto to = table.next(s.phase, c, role::staff); !to) return to.problem();
+  auto d = advance(s, e, ctx);
+  d.reply.content = reply_view{};
+  return d;
+}
+result<decision<event>> handle(const state& s, const retry& c, const context& ctx) {
+  return decide_for_operator(s, c, retried{}, ctx);
+}
+result<decision<event>> handle(const state& s, const mark_paid& c, const context& ctx) {
+  return decide_for_operator(s, c, paid{}, ctx);
+}
+result<decision<event>> handle(const state& s, const cancel& c, const context& ctx) {
+  return decide_for_operator(s, c, cancelled{}, ctx);
+}
+
+event_data event_data_of(const state& s) {
+  return {.payout_id = s.details.id,
+          .seller_id = s.details.seller_id,
+          .status = s.phase,
+          .amount = s.details.amount,
+          .failure = s.failure};
+}
+
+}  // namespace
+
+result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
+}
+
+// -- ask, show, index, feed -----------------------------------------------------------------------
+
+std::string view_json(const state& s, const entity_id& viewer) {
+  const auto viewer_role = viewer.is_none() ? role::staff : role::seller;
+  return to_json(view{.details = s.details,
+                      .currency = s.details.amount.currency,
+                      .status = s.phase,
+                      .arrival_date = s.arrival_date,
+                      .failure = s.failure,
+                      .carried_to = s.carried_to,
+                      .version = s.version,
+                      .allowed_actions = table.allowed_actions(s.phase, viewer_role)});
+}
+
+std::string push_body_json(const state& s) { return to_json(event_data_of(s)); }
+
+result<answer> ask(const state& s, const query&, const context& ctx) {
+  const bool may_see = ctx.caller.is_none() || ctx.caller == s.details.seller_id;
+  if (s.phase == phase::absent || !may_see) return entity_not_found();
+  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+}
+
+void add_index_rows(const state& s, std::vector<index_row>& rows) {
+  if (s.phase == phase::absent) return;
+  const auto key = row_key::newest_first(s.details.created_at, s.details.id);
+  rows.push_back({.index = seller_payouts_index(s.details.seller_id), .key = key, .value = {}});
+  if (s.phase == phase::failed || s.is_reversal_refused)
+    rows.push_back({.index = std::string{stuck_index}, .key = key, .value = {}});
+}
+
+constexpr auto payout_events = make_event_types<event_data>(
+    {{"payout.created", "A payout has claimed the available balance of a seller."},
+     {"payout.paid", "A payout has arrived at the seller's bank."},
+     {"payout.failed", "A payout has failed and waits for an operator."},
+     {"payout.cancelled", "An operator cancelled a payout. The amount goes back to the balance."},
+     {"payout.returned", "The bank returned a payout. The amount goes back to the balance."}},
+    R"({"status": "paid", "failure": null})");
+
+void add_feed_events(const state& s, const event& e, feed_writer& feed) {
+  const auto add = [&](event_name<event_data> type) {
+    feed.add(type, event_data_of(s), {s.details.seller_id});
+  };
+  if (std::holds_alternative<created>(e)) add(payout_events["payout.created"]);
+  if (std::holds_alternative<paid>(e)) add(payout_events["payout.paid"]);
+  if (std::holds_alternative<failed>(e)) add(payout_events["payout.failed"]);
+  if (std::holds_alternative<cancelled>(e)) add(payout_events["payout.cancelled"]);
+  if (std::holds_alternative<returned>(e)) add(payout_events["payout.returned"]);
+}
+
+const entity_kind& kind() {
+  static const entity_kind made{.prefix = payout_id::kind,
+                                .name = "payout",
+                                .make_entity = make_entity<state, command, event, query>,
+                                .transitions = table.describe(),
+                                .event_types = describe_events(payout_events)};
+  return made;
+}
+
+}  // namespace resalehub::payout

@@ -1,0 +1,140 @@
+#pragma once
+/// A payout sends an amount that a balance has claimed to the seller's bank, in two steps at the
+/// provider: a transfer to the seller's connected account, then a payout from there. A step gets a
+/// new key only after the provider has refused it or reported its failure, so money never moves
+/// twice. If the payout is cancelled or the bank returns it, the transfer is reversed first, and
+/// only then does the amount go back to the balance.
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "actors/ports/payout.hpp"
+
+namespace resalehub::payout {
+
+/// Returns the name of the index that lists a seller's payouts, newest first.
+std::string seller_payouts_index(const user_id& seller);
+/// The index of the payouts that need an operator: failed ones, and those whose transfer the
+/// provider refuses to reverse. The rows of both indexes have no value.
+inline constexpr std::string_view stuck_index = "stuck_payouts";
+
+struct details {
+  payout_id id;
+  user_id seller_id;
+  money amount;
+  instant created_at;
+};
+RESALEHUB_DESCRIBE_GROUP(details, id, seller_id, amount, created_at)
+
+// -- state ----------------------------------------------------------------------------------------
+
+enum class phase { absent, pending, processing, paid, failed, cancelled, returned };
+BOOST_DESCRIBE_ENUM(phase, absent, pending, processing, paid, failed, cancelled, returned)
+
+struct state {
+  payout::details details;
+  payout::phase phase = phase::absent;
+  std::string account_ref;
+  std::string transfer_ref;    ///< empty before the transfer and after its reversal
+  std::string payout_ref;      ///< empty before the provider's payout and after its failure
+  std::uint64_t failures = 0;  ///< part of the key of each step
+  bool is_reversal_refused = false;
+  std::optional<instant> arrival_date;
+  std::optional<std::string> failure;
+  std::optional<payout_id> carried_to;  ///< claims the amount again; may not exist yet
+  std::uint64_t version = 0;
+};
+RESALEHUB_DESCRIBE(state, details, phase, account_ref, transfer_ref, payout_ref, failures,
+                   is_reversal_refused, arrival_date, failure, carried_to, version)
+
+// -- commands -------------------------------------------------------------------------------------
+
+struct create {  ///< Sent by the balance. The reply is empty.
+  payout::details details;
+  std::string account_ref;
+};
+// An operator sends these three to a failed payout. The reply is the view.
+struct retry {};
+struct mark_paid {};  ///< The operator has paid the seller by hand at the provider.
+struct cancel {};
+using command =
+    std::variant<create, retry, mark_paid, cancel, payout_port::refresh, receive_answer>;
+RESALEHUB_DESCRIBE(create, details, account_ref)
+RESALEHUB_DESCRIBE(retry)
+RESALEHUB_DESCRIBE(mark_paid)
+RESALEHUB_DESCRIBE(cancel)
+
+// -- events ---------------------------------------------------------------------------------------
+
+struct created {
+  payout::details details;
+  std::string account_ref;
+};
+struct transferred {
+  std::string transfer_ref;
+};
+struct submitted {
+  std::string payout_ref;
+  std::optional<instant> arrival_date;
+};
+struct paid {};
+struct failed {
+  std::string failure_code;
+};
+struct retried {};
+struct cancelled {};
+struct returned {
+  std::string failure_code;
+};
+struct reversal_refused {
+  std::string failure_code;
+};
+struct transfer_reversed {};
+struct carried {
+  payout_id to;
+};
+using event = std::variant<created, transferred, submitted, paid, failed, retried, cancelled,
+                           returned, reversal_refused, transfer_reversed, carried>;
+RESALEHUB_DESCRIBE(created, details, account_ref)
+RESALEHUB_DESCRIBE(transferred, transfer_ref)
+RESALEHUB_DESCRIBE(submitted, payout_ref, arrival_date)
+RESALEHUB_DESCRIBE(paid)
+RESALEHUB_DESCRIBE(failed, failure_code)
+RESALEHUB_DESCRIBE(retried)
+RESALEHUB_DESCRIBE(cancelled)
+RESALEHUB_DESCRIBE(returned, failure_code)
+RESALEHUB_DESCRIBE(reversal_refused, failure_code)
+RESALEHUB_DESCRIBE(transfer_reversed)
+RESALEHUB_DESCRIBE(carried, to)
+
+// -- queries --------------------------------------------------------------------------------------
+
+struct read {};  ///< Sent by the seller or an operator. The reply is the `view`.
+using query = std::variant<read>;
+
+struct view {
+  payout::details details;
+  resalehub::currency currency;
+  phase status;
+  std::optional<instant> arrival_date;
+  std::optional<std::string> failure;
+  std::optional<payout_id> carried_to;
+  std::uint64_t version;
+  std::vector<std::string> allowed_actions;
+};
+/// Data of the public events, and body of the live message "payout.updated".
+struct event_data {
+  resalehub::payout_id payout_id;
+  user_id seller_id;
+  phase status;
+  money amount;
+  std::optional<std::string> failure;
+};
+RESALEHUB_DESCRIBE_GROUP(view, details, currency, status, arrival_date, failure, carried_to,
+                         version, allowed_actions)
+RESALEHUB_DESCRIBE(event_data, payout_id, seller_id, status, amount, failure)
+
+}  // namespace resalehub::payout

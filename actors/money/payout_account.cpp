@@ -1,0 +1,214 @@
+#include "actors/money/payout_account.hpp"
+
+#include <algorithm>
+
+#include "actors/entity/refusals.hpp"
+#include "actors/entity/typed_entity.hpp"
+#include "base/json.hpp"
+
+namespace resalehub::payout_account {
+
+// -- apply ----------------------------------------------------------------------------------------
+
+namespace {
+
+void apply_event(state& s, const link_requested& e) {
+  s.seller = e.seller;
+  s.schedule = e.schedule;
+  s.waiting.push_back(e.request);
+  if (s.phase == phase::absent) s.phase = phase::pending;
+}
+void apply_event(state& s, const link_answered&) {
+  s.waiting.clear();
+  ++s.onboardings;
+}
+void apply_event(state& s, const connected& e) { s.account_ref = e.account_ref; }
+void apply_event(state& s, const read_requested&) { ++s.reads; }
+void apply_event(state& s, const requirements_changed& e) { s.requirements = e.requirements; }
+void apply_event(state& s, const activated&) { s.phase = phase::active; }
+void apply_event(state& s, const restricted&) { s.phase = phase::restricted; }
+void apply_event(state& s, const rejected&) { s.phase = phase::rejected; }
+
+}  // namespace
+
+void apply(state& s, const event& e) {
+  std::visit([&](const auto& one) { apply_event(s, one); }, e);
+  ++s.version;
+}
+
+// -- decide ---------------------------------------------------------------------------------------
+
+namespace {
+
+constexpr auto table = make_state_machine<phase>({
+    {phase::absent, action<onboard>, role::seller, phase::pending},
+    {phase::pending, action<onboard>, role::seller, phase::pending},
+    {phase::pending, action<activated>, role::system, phase::active},
+    {phase::pending, action<rejected>, role::system, phase::rejected},
+    {phase::active, action<onboard>, role::seller, phase::active},
+    {phase::active, action<restricted>, role::system, phase::restricted},
+    {phase::active, action<rejected>, role::system, phase::rejected},
+    {phase::restricted, action<onboard>, role::seller, phase::restricted},
+    {phase::restricted, action<activated>, role::system, phase::active},
+    {phase::restricted, action<rejected>, role::system, phase::rejected},
+});
+
+constexpr std::size_t waiting_requests_max = 16;
+/// The account is read this long after each onboarding link, in case the webhook is lost.
+constexpr milliseconds onboarding_time = std::chrono::hours{1};
+
+view view_of(const state& s) {
+  return {.status = s.phase,
+          .requirements = s.requirements,
+          .version = s.version,
+          .allowed_actions = table.allowed_actions(s.phase, role::seller)};
+}
+
+std::string onboarding_step(const state& s) {
+  return (s.account_ref.empty() ? "create/" : "link/") + std::to_string(s.onboardings);
+}
+std::string read_step(const state& s) { return "read/" + std::to_string(s.reads); }
+
+void record(state& s, decision<event>& d, const event& e) {
+  payout_account::apply(s, e);
+  d.events.push_back(e);
+}
+
+void request_link(const state& s, decision<event>& d, const context& ctx) {
+  d.effects.emplace_back(payout_port::make_call(ctx.self, onboarding_step(s),
+                                                payout_port::create_link{s.account_ref}));
+}
+
+void request_read(state& s, decision<event>& d, const context& ctx) {
+  record(s, d, read_requested{});
+  d.effects.emplace_back(
+      payout_port::make_call(ctx.self, read_step(s), payout_port::read_account{s.account_ref}));
+}
+
+send report_to_balance(const state& s) {
+  return send_to<balance::command>(
+      balance::derive_id(s.seller),
+      balance::set_destination{{.account_version = s.version,
+                                .account_ref = s.phase == phase::active ? s.account_ref : "",
+                                .schedule = s.schedule}});
+}
+
+void record_report(state& s, decision<event>& d, const payout_port::account_report& report) {
+  const auto verdict = report.is_rejected  ? event{rejected{}}
+                       : report.is_enabled ? event{activated{}}
+                                           : event{restricted{}};
+  const bool changes_phase = std::visit(
+      [&](const auto& one) { return table.next(s.phase, one, role::system).ok(); }, verdict);
+  if (report.requirements != s.requirements)
+    record(s, d, requirements_changed{report.requirements, changes_phase});
+  if (!changes_phase) return;
+  record(s, d, verdict);
+  d.effects.emplace_back(report_to_balance(s));
+}
+
+void answer_waiting_requests(state& s, decision<event>& d, const payout_port::outcome& outcome) {
+  const auto waiting = s.waiting;
+  record(s, d, link_answered{});
+  deferred_reply reply{.request = {}, .by = s.seller};
+  if (const auto* link = std::get_if<payout_port::onboarding_link>(&outcome)) {
+    auto shown = view_of(s);
+    shown.onboarding = *link;
+    reply.content = reply_bytes{to_json(shown)};
+  } else if (const auto* refusal = std::get_if<payout_port::refused>(&outcome)) {
+    reply.content =
+        problem{code::provider_error, "the payout provider has refused the request"}.with(
+            "failure_code", refusal->failure_code);
+  }
+  for (const auto& request : waiting) {
+    reply.request = request;
+    d.deferred_replies.push_back(reply);
+  }
+}
+
+result<decision<event>> handle(state s, const onboard& c, const context& ctx) {
+  const auto seller = balance::seller_of(ctx.self);
+  if (ctx.caller != seller) return entity_not_found();
+  if (auto to = table.next(s.phase, c, role::seller); !to) return to.problem();
+  decision<event> d{.reply = {.content = reply_deferred{}}};
+  if (std::find(s.waiting.begin(), s.waiting.end(), ctx.request) != s.waiting.end()) return d;
+  if (s.waiting.size() == waiting_requests_max)
+    return problem{code::overloaded, "the payout provider has not answered your earlier requests"};
+  const bool has_new_schedule = c.schedule != s.schedule;
+  record(s, d, link_requested{.seller = seller, .request = ctx.request, .schedule = c.schedule});
+  if (has_new_schedule) d.effects.emplace_back(report_to_balance(s));
+  if (s.waiting.size() > 1) return d;
+  if (s.account_ref.empty()) {
+    d.effects.emplace_back(payout_port::make_call(
+        ctx.self, onboarding_step(s), payout_port::create_account{derive_id(seller), c.country}));
+  } else {
+    request_link(s, d, ctx);
+    request_read(s, d, ctx);
+  }
+  return d;
+}
+
+result<decision<event>> handle(state s, const payout_port::refresh&, const context& ctx) {
+  if (s.account_ref.empty() || user_id::has_same_kind(ctx.caller)) return entity_not_found();
+  decision<event> d{.reply = empty_reply()};
+  request_read(s, d, ctx);
+  return d;
+}
+
+result<decision<event>> handle(state s, const receive_answer& c, const context& ctx) {
+  if (ctx.caller != ctx.self) return entity_not_found();
+  decision<event> d{.reply = empty_reply()};
+  const auto outcome = payout_port::outcome_of(c);
+  const auto* report = std::get_if<payout_port::account_report>(&outcome);
+  if (c.tag == read_step(s) && report != nullptr) record_report(s, d, *report);
+  if (c.tag != onboarding_step(s) || s.waiting.empty()) return d;
+  if (report != nullptr) {
+    record(s, d, connected{report->account_ref});
+    record_report(s, d, *report);
+    request_link(s, d, ctx);
+    return d;
+  }
+  answer_waiting_requests(s, d, outcome);
+  if (!s.account_ref.empty())
+    d.effects.emplace_back(
+        set_timer_at<command>("refresh", ctx.now + onboarding_time, payout_port::refresh{}));
+  return d;
+}
+
+}  // namespace
+
+result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
+}
+
+// -- ask, show, feed ------------------------------------------------------------------------------
+
+std::string view_json(const state& s, const entity_id&) { return to_json(view_of(s)); }
+
+result<answer> ask(const state& s, const query&, const context& ctx) {
+  if (ctx.caller != balance::seller_of(ctx.self)) return entity_not_found();
+  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+}
+
+constexpr auto account_events = make_event_types<event_data>(
+    {{"payout_account.updated", "The provider changed the status or the requirements."}},
+    R"({"status": "active", "requirements": []})");
+
+void add_feed_events(const state& s, const event& e, feed_writer& feed) {
+  const auto* changed = std::get_if<requirements_changed>(&e);
+  if ((changed != nullptr && !changed->changes_phase) || std::holds_alternative<activated>(e) ||
+      std::holds_alternative<restricted>(e) || std::holds_alternative<rejected>(e))
+    feed.add(account_events["payout_account.updated"],
+             {.seller_id = s.seller, .status = s.phase, .requirements = s.requirements},
+             {s.seller});
+}
+
+const entity_kind& kind() {
+  static const entity_kind made{.prefix = payout_account_id::kind,
+                                .name = "payout_account",
+                                .make_entity = make_entity<state, command, event, query>,
+                                .transitions = table.describe(),
+                                .event_types = describe_events(account_events)};
+  return made;
+}
+
+}  // namespace resalehub::payout_account

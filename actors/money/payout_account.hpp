@@ -1,0 +1,98 @@
+#pragma once
+/// A seller's connected account at the payout provider. The seller enters their identity and bank
+/// details in the provider's own form, so this entity stores only the provider's verdict, and
+/// reports it to the seller's balance.
+
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "actors/money/balance.hpp"
+#include "actors/ports/payout.hpp"
+
+namespace resalehub::payout_account {
+
+inline payout_account_id derive_id(const user_id& seller) { return {seller.slot, seller.unique}; }
+
+// -- state ----------------------------------------------------------------------------------------
+
+enum class phase { absent, pending, active, restricted, rejected };
+BOOST_DESCRIBE_ENUM(phase, absent, pending, active, restricted, rejected)
+
+struct state {
+  user_id seller;
+  payout_account::phase phase = phase::absent;
+  balance::payout_schedule schedule;
+  std::string account_ref;
+  std::vector<std::string> requirements;
+  std::vector<request_id> waiting;  ///< requests that wait for an onboarding link
+  std::uint64_t onboardings = 0;    ///< number of answered or refused rounds of such requests
+  std::uint64_t reads = 0;          ///< only the answer to the latest read counts
+  std::uint64_t version = 0;
+};
+RESALEHUB_DESCRIBE(state, seller, phase, schedule, account_ref, requirements, waiting, onboardings,
+                   reads, version)
+
+// -- commands -------------------------------------------------------------------------------------
+
+/// Sent by the seller. Creates the connected account if there is none. The deferred reply is the
+/// `view` with a new onboarding link.
+struct onboard {
+  std::string country;
+  balance::payout_schedule schedule;
+};
+using command = std::variant<onboard, payout_port::refresh, receive_answer>;
+RESALEHUB_DESCRIBE(onboard, country, schedule)
+
+// -- events ---------------------------------------------------------------------------------------
+
+struct link_requested {
+  user_id seller;
+  request_id request;
+  balance::payout_schedule schedule;
+};
+struct link_answered {};
+struct connected {
+  std::string account_ref;
+};
+struct read_requested {};
+struct requirements_changed {
+  std::vector<std::string> requirements;
+  bool changes_phase;  ///< an event that changes the phase follows in the same decision
+};
+struct activated {};
+struct restricted {};
+struct rejected {};
+using event = std::variant<link_requested, link_answered, connected, read_requested,
+                           requirements_changed, activated, restricted, rejected>;
+RESALEHUB_DESCRIBE(link_requested, seller, request, schedule)
+RESALEHUB_DESCRIBE(link_answered)
+RESALEHUB_DESCRIBE(connected, account_ref)
+RESALEHUB_DESCRIBE(read_requested)
+RESALEHUB_DESCRIBE(requirements_changed, requirements, changes_phase)
+RESALEHUB_DESCRIBE(activated)
+RESALEHUB_DESCRIBE(restricted)
+RESALEHUB_DESCRIBE(rejected)
+
+// -- queries --------------------------------------------------------------------------------------
+
+struct read {};  ///< Sent by the seller. The reply is the `view`, also in the phase `absent`.
+using query = std::variant<read>;
+
+struct view {
+  phase status;
+  std::vector<std::string> requirements;
+  std::optional<payout_port::onboarding_link> onboarding = {};  ///< never stored in the state
+  std::uint64_t version;
+  std::vector<std::string> allowed_actions;
+};
+struct event_data {
+  user_id seller_id;
+  phase status;
+  std::vector<std::string> requirements;
+};
+RESALEHUB_DESCRIBE(view, status, requirements, onboarding, version, allowed_actions)
+RESALEHUB_DESCRIBE(event_data, seller_id, status, requirements)
+
+}  // namespace resalehub::payout_account

@@ -1,0 +1,21 @@
+#include "actors/ports/payout.hpp"
+
+#include "base/check.hpp"
+
+namespace resalehub::payout_port {
+
+call_port make_call(const entity_id& self, const std::string& step, const request& wanted) {
+  return {.port = std::string{name},
+          .key = to_text(self) + '/' + step,
+          .request = packed(wanted),
+          .tag = step};
+}
+
+outcome outcome_of(const receive_answer& answered) {
+  if (answered.refused) return refused{std::string{code_row_of(answered.refused->code).name}};
+  outcome found;
+  check(unpack(answered.value, found), "the payout port answers with an outcome");
+  return found;
+}
+
+}  // namespace resalehub::payout_port

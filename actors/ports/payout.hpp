@@ -1,0 +1,118 @@
+#pragma once
+/// The contract with the provider that pays sellers, modelled on Stripe Connect. A payout account
+/// or a payout calls the port "payout" with a packed `request` and gets a packed `outcome`.
+///
+/// - Calls with the same key take effect once, however late they are repeated.
+/// - `refused` means that the call had no effect and never will with this key. If the effect is
+///   unknown, the port fails with a retryable problem, and the outbox repeats the call.
+/// - A webhook of the provider only makes the entity read the current state (its command
+///   `refresh`), so the order and the number of webhooks do not matter.
+///
+/// A `..._ref` is the provider's id of an object. The provider stores our id with its object.
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "actors/entity/entity.hpp"
+#include "actors/entity/ids.hpp"
+#include "base/described.hpp"
+#include "base/money.hpp"
+
+namespace resalehub::payout_port {
+
+inline constexpr std::string_view name = "payout";
+
+/// The command that a webhook sends to the payout account or the payout that it is about.
+struct refresh {};
+RESALEHUB_DESCRIBE(refresh)
+
+// -- requests -------------------------------------------------------------------------------------
+
+/// Creates a connected account that pays out only on request. The outcome is `account_report`.
+struct create_account {
+  payout_account_id id;
+  std::string country;  ///< ISO 3166 code; empty: the provider's default
+};
+/// Creates a short-lived link to the provider's onboarding form. The outcome is `onboarding_link`.
+struct create_link {
+  std::string account_ref;
+};
+struct read_account {  ///< The outcome is `account_report`.
+  std::string account_ref;
+};
+/// Moves money from the marketplace to the connected account. The outcome is `transfer_report`.
+struct create_transfer {
+  std::string account_ref;
+  payout_id id;
+  money amount;
+};
+/// Moves the money of a transfer back to the marketplace. The outcome is `transfer_report`.
+struct reverse_transfer {
+  std::string account_ref;
+  std::string transfer_ref;
+};
+/// Sends money from the connected account to its bank. The outcome is `payout_report`.
+struct create_payout {
+  std::string account_ref;
+  payout_id id;
+  money amount;
+};
+struct read_payout {  ///< The outcome is `payout_report`.
+  std::string account_ref;
+  std::string payout_ref;
+};
+using request = std::variant<create_account, create_link, read_account, create_transfer,
+                             reverse_transfer, create_payout, read_payout>;
+RESALEHUB_DESCRIBE(create_account, id, country)
+RESALEHUB_DESCRIBE(create_link, account_ref)
+RESALEHUB_DESCRIBE(read_account, account_ref)
+RESALEHUB_DESCRIBE(create_transfer, account_ref, id, amount)
+RESALEHUB_DESCRIBE(reverse_transfer, account_ref, transfer_ref)
+RESALEHUB_DESCRIBE(create_payout, account_ref, id, amount)
+RESALEHUB_DESCRIBE(read_payout, account_ref, payout_ref)
+
+// -- outcomes -------------------------------------------------------------------------------------
+
+struct account_report {
+  std::string account_ref;
+  bool is_enabled = false;                     ///< it can receive transfers and make payouts
+  bool is_rejected = false;                    ///< the provider has closed it permanently
+  std::vector<std::string> requirements = {};  ///< details that the provider still needs
+};
+struct onboarding_link {
+  std::string url;
+  instant expires_at;
+};
+struct transfer_report {
+  std::string transfer_ref;
+};
+/// `paid` becomes `failed` if the bank returns the money. `failed` is final, and the money is in
+/// the connected account again.
+enum class bank_status { in_transit, paid, failed };
+BOOST_DESCRIBE_ENUM(bank_status, in_transit, paid, failed)
+struct payout_report {
+  std::string payout_ref;
+  bank_status status = bank_status::in_transit;
+  std::optional<instant> arrival_date = {};
+  std::string failure_code = {};
+};
+struct refused {
+  std::string failure_code;
+};
+using outcome =
+    std::variant<account_report, onboarding_link, transfer_report, payout_report, refused>;
+RESALEHUB_DESCRIBE(account_report, account_ref, is_enabled, is_rejected, requirements)
+RESALEHUB_DESCRIBE(onboarding_link, url, expires_at)
+RESALEHUB_DESCRIBE(transfer_report, transfer_ref)
+RESALEHUB_DESCRIBE(payout_report, payout_ref, status, arrival_date, failure_code)
+RESALEHUB_DESCRIBE(refused, failure_code)
+
+/// Makes a call whose tag is the step and whose key is "<id of the entity>/<step>".
+call_port make_call(const entity_id& self, const std::string& step, const request& wanted);
+/// Returns the outcome of a call. A problem that the outbox does not retry counts as `refused`.
+outcome outcome_of(const receive_answer& answered);
+
+}  // namespace resalehub::payout_port

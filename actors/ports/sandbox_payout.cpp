@@ -1,0 +1,201 @@
+#include "actors/ports/sandbox_payout.hpp"
+
+#include <algorithm>
+
+#include "actors/entity/refusals.hpp"
+#include "actors/entity/typed_entity.hpp"
+#include "base/json.hpp"
+
+namespace resalehub::sandbox_bank {
+
+send command_for_call(const std::string& key, const std::string& request) {
+  call wanted{.key = key, .request = {}};
+  check(unpack(request, wanted.request), "a call of the payout port can be read");
+  const auto bank = std::visit(
+      [](const auto& one) {
+        if constexpr (requires { one.account_ref; })
+          return id_from_text<bank_id>(one.account_ref).value_or(bank_id{});
+        else return derive_id(one.id);
+      },
+      wanted.request);
+  return send_to<command>(bank, std::move(wanted));
+}
+
+// -- decide ---------------------------------------------------------------------------------------
+
+namespace {
+
+using payout_port::bank_status;
+
+constexpr auto table = make_state_machine<phase>({
+    {phase::absent, action<call>, role::saga, phase::open},
+    {phase::open, action<call>, role::saga, phase::open},
+    {phase::open, action<choose>, role::seller, phase::open},
+});
+
+bool is_enabled(behaviour chosen) {
+  return chosen != behaviour::returns && chosen != behaviour::restricted &&
+         chosen != behaviour::rejected;
+}
+
+bool is_owner(const state& s, const context& ctx) {
+  return s.phase == phase::open && ctx.caller == user_id{ctx.self.slot, ctx.self.unique};
+}
+
+bank_status payout_status(behaviour chosen) {
+  if (chosen == behaviour::delays) return bank_status::in_transit;
+  return chosen == behaviour::fails ? bank_status::failed : bank_status::paid;
+}
+
+send webhook_about(const entity_id& object) {
+  return send_to<std::variant<payout_port::refresh>>(object, payout_port::refresh{});
+}
+
+decision<event> answer_with(const payout_port::outcome& outcome, std::vector<event> events = {}) {
+  return {.events = std::move(events), .reply = {.content = reply_bytes{packed(outcome)}}};
+}
+
+payout_port::outcome report_of(const movement& one) {
+  if (one.kind == movement_kind::refusal) return payout_port::refused{"transfers_not_allowed"};
+  if (one.kind != movement_kind::payout) return payout_port::transfer_report{one.key};
+  return payout_port::payout_report{
+      .payout_ref = one.key,
+      .status = one.status,
+      .failure_code = one.status == bank_status::failed ? "account_closed" : ""};
+}
+
+/// Decides the requests of one call.
+struct call_handler {
+  const state& s;
+  const std::string& key;
+  const context& ctx;
+
+  decision<event> operator()(const payout_port::create_account&) const {
+    auto d = (*this)(payout_port::read_account{});
+    if (s.phase == phase::absent) d.events = {chosen{s.behaviour}};
+    return d;
+  }
+  decision<event> operator()(const payout_port::create_link&) const {
+    return answer_with(
+        payout_port::onboarding_link{.url = "/sell/payouts?onboarding=sandbox",
+                                     .expires_at = ctx.now + std::chrono::minutes{5}});
+  }
+  decision<event> operator()(const payout_port::read_account&) const {
+    payout_port::account_report report{.account_ref = to_text(ctx.self),
+                                       .is_enabled = is_enabled(s.behaviour),
+                                       .is_rejected = s.behaviour == behaviour::rejected};
+    if (!report.is_enabled && !report.is_rejected) report.requirements = {"external_account"};
+    return answer_with(report);
+  }
+  decision<event> operator()(const payout_port::create_transfer& c) const {
+    return add(
+        {.key = key, .kind = movement_kind::transfer, .payout_id = c.id, .amount = c.amount});
+  }
+  decision<event> operator()(const payout_port::create_payout& c) const {
+    return add({.key = key,
+                .kind = movement_kind::payout,
+                .payout_id = c.id,
+                .amount = c.amount,
+                .status = payout_status(s.behaviour)});
+  }
+  decision<event> operator()(const payout_port::reverse_transfer& c) const {
+    auto found = find(c.transfer_ref);
+    if (!found) return answer_with(payout_port::refused{"resource_missing"});
+    found->kind = movement_kind::reversed_transfer;
+    return answer_with(report_of(*found), {moved{*found}});
+  }
+  decision<event> operator()(const payout_port::read_payout& c) const {
+    const auto found = find(c.payout_ref);
+    return answer_with(found ? report_of(*found) : payout_port::refused{"resource_missing"});
+  }
+
+  std::optional<movement> find(const std::string& ref) const {
+    for (const auto& one : s.movements)
+      if (one.key == ref) return one;
+    return std::nullopt;
+  }
+
+  decision<event> add(movement made) const {
+    if (const auto known = find(key)) return answer_with(report_of(*known));
+    if (!is_enabled(s.behaviour) || s.behaviour == behaviour::refuses) {
+      made.kind = movement_kind::refusal;
+      made.status = bank_status::failed;
+    }
+    auto d = answer_with(report_of(made), {moved{made}});
+    if (made.kind == movement_kind::payout) d.effects = {webhook_about(made.payout_id)};
+    if (s.behaviour == behaviour::times_out) d.reply = empty_reply();
+    return d;
+  }
+};
+
+result<decision<event>> handle(const state& s, const call& c, const context& ctx) {
+  if (user_id::has_same_kind(ctx.caller)) return entity_not_found();
+  return std::visit(call_handler{s, c.key, ctx}, c.request);
+}
+
+result<decision<event>> handle(const state& s, const choose& c, const context& ctx) {
+  if (!is_owner(s, ctx)) return entity_not_found();
+  decision<event> d{.events = {chosen{c.behaviour}},
+                    .effects = {webhook_about(payout_account_id{ctx.self.slot, ctx.self.unique})}};
+  bool is_to_return = c.behaviour == behaviour::returns;
+  for (auto one = s.movements.rbegin(); one != s.movements.rend(); ++one) {
+    if (one->kind != movement_kind::payout) continue;
+    auto changed = *one;
+    if (std::exchange(is_to_return, false)) changed.status = bank_status::failed;
+    if (changed.status == bank_status::in_transit) changed.status = payout_status(c.behaviour);
+    if (changed == *one) continue;
+    d.effects.emplace_back(webhook_about(changed.payout_id));
+    d.events.emplace_back(moved{std::move(changed)});
+  }
+  return d;
+}
+
+}  // namespace
+
+result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
+}
+
+// -- apply ----------------------------------------------------------------------------------------
+
+namespace {
+
+void apply_event(state& s, const chosen& e) {
+  s.phase = phase::open;
+  s.behaviour = e.behaviour;
+}
+void apply_event(state& s, const moved& e) {
+  const auto known = std::find_if(s.movements.begin(), s.movements.end(),
+                                  [&](const movement& one) { return one.key == e.movement.key; });
+  if (known != s.movements.end()) *known = e.movement;
+  else s.movements.push_back(e.movement);
+  if (s.movements.size() > movements_max) s.movements.erase(s.movements.begin());
+}
+
+}  // namespace
+
+void apply(state& s, const event& e) {
+  std::visit([&](const auto& one) { apply_event(s, one); }, e);
+  ++s.version;
+}
+
+// -- ask, show ------------------------------------------------------------------------------------
+
+std::string view_json(const state& s, const entity_id&) {
+  return to_json(view{.behaviour = s.behaviour, .movements = s.movements});
+}
+
+result<answer> ask(const state& s, const query&, const context& ctx) {
+  if (!is_owner(s, ctx)) return entity_not_found();
+  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+}
+
+const entity_kind& kind() {
+  static const entity_kind made{.prefix = bank_id::kind,
+                                .name = "sandbox_bank",
+                                .make_entity = make_entity<state, command, event, query>,
+                                .transitions = table.describe()};
+  return made;
+}
+
+}  // namespace resalehub::sandbox_bank

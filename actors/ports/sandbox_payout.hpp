@@ -1,0 +1,100 @@
+#pragma once
+/// A payout provider for tests and demonstrations, which moves no money. Each connected account,
+/// with its bank, is an entity, so it survives restarts. It recognises repeated calls only by their
+/// key, as a real provider does: a second key makes a second transfer. It sends a webhook, the
+/// command `refresh`, whenever an object changes; the webhook may overtake the answer.
+
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "actors/ports/payout.hpp"
+
+namespace resalehub::sandbox_bank {
+
+using bank_id = id<kind_prefix{"sbk"}.packed>;
+/// `owner` is the seller or their payout account.
+inline bank_id derive_id(const entity_id& owner) { return {owner.slot, owner.unique}; }
+
+/// Returns the command that carries out a call of the port "payout". The reply is a packed
+/// `payout_port::outcome`, or empty if the answer is lost and the caller must retry.
+send command_for_call(const std::string& key, const std::string& request);
+
+/// The entity keeps this many transfers and payouts, and refuses calls about older ones.
+inline constexpr std::size_t movements_max = 1000;
+
+enum class behaviour {
+  pays,        ///< payouts arrive at once, also those that were in transit
+  delays,      ///< payouts stay in transit
+  times_out,   ///< like `pays`, but the first answer to each transfer and payout is lost
+  refuses,     ///< transfers and payouts are refused
+  fails,       ///< payouts fail at the bank, also those that were in transit
+  returns,     ///< the bank returns the latest payout, and the account is restricted
+  restricted,  ///< the provider wants further details; the behaviour of a new account
+  rejected,
+};
+BOOST_DESCRIBE_ENUM(behaviour, pays, delays, times_out, refuses, fails, returns, restricted,
+                    rejected)
+
+// -- state ----------------------------------------------------------------------------------------
+
+enum class phase { absent, open };
+BOOST_DESCRIBE_ENUM(phase, absent, open)
+
+enum class movement_kind { transfer, reversed_transfer, payout, refusal };
+BOOST_DESCRIBE_ENUM(movement_kind, transfer, reversed_transfer, payout, refusal)
+
+struct movement {
+  std::string key;  ///< of the call that made it; also its ref
+  movement_kind kind;
+  resalehub::payout_id payout_id;
+  money amount;
+  payout_port::bank_status status = payout_port::bank_status::paid;
+};
+struct state {
+  sandbox_bank::phase phase = phase::absent;
+  sandbox_bank::behaviour behaviour = behaviour::restricted;
+  std::vector<movement> movements;
+  std::uint64_t version = 0;
+};
+RESALEHUB_DESCRIBE(movement, key, kind, payout_id, amount, status)
+RESALEHUB_DESCRIBE(state, phase, behaviour, movements, version)
+
+// -- commands -------------------------------------------------------------------------------------
+
+struct call {
+  std::string key;
+  payout_port::request request;
+};
+/// Sent by the seller, in place of the provider's onboarding form. The reply is the `view`.
+struct choose {
+  sandbox_bank::behaviour behaviour;
+};
+using command = std::variant<call, choose>;
+RESALEHUB_DESCRIBE(call, key, request)
+RESALEHUB_DESCRIBE(choose, behaviour)
+
+// -- events ---------------------------------------------------------------------------------------
+
+struct chosen {
+  sandbox_bank::behaviour behaviour;
+};
+struct moved {  ///< Adds a movement, or replaces the one with its key.
+  sandbox_bank::movement movement;
+};
+using event = std::variant<chosen, moved>;
+RESALEHUB_DESCRIBE(chosen, behaviour)
+RESALEHUB_DESCRIBE(moved, movement)
+
+// -- queries --------------------------------------------------------------------------------------
+
+struct read {};  ///< Sent by the seller. The reply is the `view`.
+using query = std::variant<read>;
+
+struct view {
+  sandbox_bank::behaviour behaviour;
+  std::vector<movement> movements;
+};
+RESALEHUB_DESCRIBE(view, behaviour, movements)
+
+}  // namespace resalehub::sandbox_bank
