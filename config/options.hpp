@@ -659,6 +659,52 @@ struct options {
       "Pause before the first retry of a webhook. The later pauses are multiples of it; with the "
       "default, the last retry is after three days."};
 
+  // -- e-mail, SMS and web push -------------------------------------------------------------------
+  option<std::string> messaging_site_url{
+      all, "messaging.site_url", "",
+      "Address of the shop for the links in messages, such as https://shop.example. Empty: the "
+      "address of the public listener."};
+  option<std::string> messaging_texts{
+      all, "messaging.texts", "",
+      "Folder with files like those in config/messages/, which replace or add texts and "
+      "languages. Use the same files on all nodes."};
+  option<milliseconds> messaging_timeout_ms{
+      all, "messaging.timeout_ms", 60'000, {100, 600'000},
+      "How long one attempt to send an e-mail, an SMS or a web push may take."};
+  option<std::string> mail_url{
+      all, "mail.url", "",
+      "Mail server, such as smtp://mail.example:587 or smtps://mail.example. Empty: e-mails go to "
+      "the sandbox."};
+  option<bool> mail_starttls{
+      all, "mail.starttls", true,
+      "Send nothing to an smtp:// server without STARTTLS. Turn it off only for a local relay."};
+  option<std::string> mail_authority{
+      all, "mail.authority", "",
+      "PEM file with the certificate authority of the mail server. Empty: those of the system."};
+  option<std::string> mail_user{all, "mail.user", "", "User name at the mail server."};
+  option<std::string> mail_password{all, "mail.password", "", "Password of mail.user."};
+  option<std::string> mail_from{
+      all, "mail.from", "shop@resalehub.example",
+      "E-mail address of the sender. Push services get it as the operator's contact, too."};
+  option<std::string> sms_url{
+      all, "sms.url", "", "URL to which each SMS is posted. Empty: SMS go to the sandbox."};
+  option<std::string> sms_body{
+      all, "sms.body", "To={to}&From={from}&Body={text}",
+      "Body of the request for an SMS, with the placeholders {to}, {from}, {text} and {id}. It is "
+      "sent as JSON if it starts with a brace, otherwise as a form."};
+  option<std::string> sms_from{all, "sms.from", "ResaleHub", "Number or name of the SMS sender."};
+  option<std::string> sms_user{
+      all, "sms.user", "", "User name at the SMS provider, for Basic authentication."};
+  option<std::string> sms_token{
+      all, "sms.token", "", "Password of sms.user. Without a user it is sent as a bearer token."};
+  option<std::vector<std::string>> sms_prefixes{
+      all, "sms.prefixes", {},
+      "Beginnings of the phone numbers to which SMS may be sent, such as +49. Required with "
+      "sms.url."};
+  option<bool> push_sandbox{
+      all, "push.sandbox", false,
+      "Send web push messages to the sandbox instead of the browsers' push services."};
+
   // -- storage ------------------------------------------------------------------------------------
   option<std::int64_t> storage_free_min_bytes{
       all,

@@ -31,7 +31,9 @@ secrets derive_secrets(const secret_key& cluster_secret) {
           .fingerprint = derive_key(cluster_secret, 5),
           .guest = derive_key(cluster_secret, 15),
           .csrf = derive_key(cluster_secret, 6),
-          .device = derive_key(cluster_secret, 7)};
+          .device = derive_key(cluster_secret, 7),
+.unsubscribe = derive_key(cluster_secret, 10),
+.web_push = derive_key(cluster_secret, 11)};
 }
 
 std::string mac_of(const secret_key& key, std::string_view message) {

@@ -21,6 +21,8 @@ struct secrets {
   secret_key guest;         ///< key for the MAC of guest tokens
   secret_key csrf;          ///< key for CSRF tokens
   secret_key device;        ///< key for the hash of client addresses
+  secret_key unsubscribe;   ///< key for the MAC of unsubscribe links
+  secret_key web_push;      ///< private P-256 key that identifies the shop to push services
 };
 
 secrets derive_secrets(const secret_key& cluster_secret);
