@@ -9,7 +9,9 @@ namespace {
 
 /// Returns true for an option whose value is not printed, because operators may paste the output
 /// into a ticket.
-bool is_secret(const any_option& one) { return one.name().ends_with(".token") || one.name().ends_with(".password"); }
+bool is_secret(const any_option& one) {
+  return one.name().ends_with(".token") || one.name().ends_with(".password");
+}
 
 std::string redacted_text(const any_option& one) {
   auto text = one.text();

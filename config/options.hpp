@@ -669,7 +669,10 @@ struct options {
       "Folder with files like those in config/messages/, which replace or add texts and "
       "languages. Use the same files on all nodes."};
   option<milliseconds> messaging_timeout_ms{
-      all, "messaging.timeout_ms", 60'000, {100, 600'000},
+      all,
+      "messaging.timeout_ms",
+      60'000,
+      {100, 600'000},
       "How long one attempt to send an e-mail, an SMS or a web push may take."};
   option<std::string> mail_url{
       all, "mail.url", "",
@@ -686,19 +689,21 @@ struct options {
   option<std::string> mail_from{
       all, "mail.from", "shop@resalehub.example",
       "E-mail address of the sender. Push services get it as the operator's contact, too."};
-  option<std::string> sms_url{
-      all, "sms.url", "", "URL to which each SMS is posted. Empty: SMS go to the sandbox."};
+  option<std::string> sms_url{all, "sms.url", "",
+                              "URL to which each SMS is posted. Empty: SMS go to the sandbox."};
   option<std::string> sms_body{
       all, "sms.body", "To={to}&From={from}&Body={text}",
       "Body of the request for an SMS, with the placeholders {to}, {from}, {text} and {id}. It is "
       "sent as JSON if it starts with a brace, otherwise as a form."};
   option<std::string> sms_from{all, "sms.from", "ResaleHub", "Number or name of the SMS sender."};
-  option<std::string> sms_user{
-      all, "sms.user", "", "User name at the SMS provider, for Basic authentication."};
+  option<std::string> sms_user{all, "sms.user", "",
+                               "User name at the SMS provider, for Basic authentication."};
   option<std::string> sms_token{
       all, "sms.token", "", "Password of sms.user. Without a user it is sent as a bearer token."};
   option<std::vector<std::string>> sms_prefixes{
-      all, "sms.prefixes", {},
+      all,
+      "sms.prefixes",
+      {},
       "Beginnings of the phone numbers to which SMS may be sent, such as +49. Required with "
       "sms.url."};
   option<bool> push_sandbox{

@@ -132,8 +132,13 @@ struct store_row {
   std::string key;
   std::string value;
 };
+/// Erases a row that `store_row` has stored. No `reply_stored_row` may refer to it.
+struct erase_row {
+  std::string index;
+  std::string key;
+};
 
-using effect = std::variant<send, set_timer, cancel_timer, call_port, push, store_row>;
+using effect = std::variant<send, set_timer, cancel_timer, call_port, push, store_row, erase_row>;
 
 template <class Event>
 struct decision {

@@ -36,6 +36,9 @@ class decision_writer {
     rows_.put(family::rows, keys::index_row_key(partition_, effect.index, effect.key),
               effect.value);
   }
+  void operator()(erase_row& effect) {
+    rows_.erase(family::rows, keys::index_row_key(partition_, effect.index, effect.key));
+  }
   void operator()(set_timer& effect) {
     erase_timer(effect.timer);
     rows_.put(family::queue, timer_key(effect.timer, effect.at), effect.command);

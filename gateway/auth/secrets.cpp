@@ -32,8 +32,8 @@ secrets derive_secrets(const secret_key& cluster_secret) {
           .guest = derive_key(cluster_secret, 15),
           .csrf = derive_key(cluster_secret, 6),
           .device = derive_key(cluster_secret, 7),
-.unsubscribe = derive_key(cluster_secret, 10),
-.web_push = derive_key(cluster_secret, 11)};
+          .unsubscribe = derive_key(cluster_secret, 10),
+          .web_push = derive_key(cluster_secret, 11)};
 }
 
 std::string mac_of(const secret_key& key, std::string_view message) {

@@ -105,6 +105,8 @@ void in_memory_entities::carry_out(const entity_id& self, std::vector<effect>& e
       timers_.erase({self, cancelled->timer});
     } else if (auto* row = std::get_if<store_row>(&one)) {
       rows_[{row->index, row->key}] = {self.slot, row->key, row->value};
+    } else if (auto* erased = std::get_if<erase_row>(&one)) {
+      rows_.erase({erased->index, erased->key});
     } else {
       pushed.push_back(std::get<push>(std::move(one)));
     }
