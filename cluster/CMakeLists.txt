@@ -36,7 +36,7 @@ add_library(resalehub_cluster STATIC
   network/node_messages.cpp
   node/controller_actor.cpp
   node/joining.cpp
-  node/list_actor.cpp
+  node/local_list.cpp
   node/node.cpp
   node/node_actors.cpp
   node/node_context.cpp

@@ -9,6 +9,7 @@ add_library(resalehub_storage STATIC
   partition_snapshot.cpp
   rocks_options.cpp
   state_batch.cpp
+  state_reader.cpp
   state_store.cpp
   storage_failure.cpp
   write_ahead_check.cpp

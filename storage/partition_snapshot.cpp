@@ -34,15 +34,13 @@ class rocksdb_snapshot_reader final : public snapshot_reader {
         reading_(reading_options()) {
     reading_.snapshot = snapshot_.snapshot();
     reading_.fill_cache = false;  // skip the cache: a snapshot reads every row only once
-    as_of_ = parse_position(read_position_row(from_).value_or(std::string(16, '\0')));
-    check(as_of_.inconsistent_until == 0, "an inconsistent partition is not sent");
-    members_ = read_position_row(members_key(partition)).value_or("");
   }
 
   snapshot_chunk next(std::size_t bytes) override {
     check(!is_complete_, "no chunk is requested after the last one");
+    if (!as_of_) read_position_and_members();
     snapshot_chunk chunk{.partition = partition_,
-                         .as_of = as_of_,
+                         .as_of = *as_of_,
                          .column_family = current_family_,
                          .from = from_,
                          .to = {},
@@ -63,6 +61,13 @@ class rocksdb_snapshot_reader final : public snapshot_reader {
   }
 
  private:
+  void read_position_and_members() {
+    const auto position = read_position_row(keys::partition_prefix(partition_));
+    as_of_ = position ? parse_position(*position) : applied_position{};
+    check(as_of_->inconsistent_until == 0, "an inconsistent partition is not sent");
+    members_ = read_position_row(members_key(partition_)).value_or("");
+  }
+
   std::optional<std::string> read_position_row(const std::string& key) const {
     std::string value;
     const auto status = database_.Get(reading_, families_.positions, key, &value);
@@ -99,7 +104,7 @@ class rocksdb_snapshot_reader final : public snapshot_reader {
   const std::string end_;
   rocksdb::ManagedSnapshot snapshot_;
   rocksdb::ReadOptions reading_;
-  applied_position as_of_;
+  std::optional<applied_position> as_of_;  ///< read with the first chunk
   std::string members_;
   bool is_complete_ = false;
 };

@@ -16,7 +16,6 @@ class DB;
 namespace resalehub {
 
 /// Returns a reader for the contents of the partition as of this call. It uses a RocksDB snapshot.
-/// Fails a check() if the partition is inconsistent (see applied_position).
 std::unique_ptr<snapshot_reader> make_snapshot_reader(
     rocksdb::DB& database, const state_families& families,
     std::shared_ptr<const io_error_monitor> error_monitor, keys::partition_number partition);

@@ -71,6 +71,7 @@ class rocks_state_store final : public state_store {
   std::optional<problem> read_positions();
 
   std::optional<std::string> get(family column_family, std::string_view key) const override;
+  bool may_contain(family column_family, std::string_view key) const override;
   void scan(const range& rows, const row_visitor& row) const override;
   void apply(std::span<const committed_entries> round) override;
   void sync() override;
@@ -156,6 +157,15 @@ std::optional<std::string> rocks_state_store::get(family column_family,
   if (status.IsNotFound()) return std::nullopt;
   require_ok(status, "reading the state");
   return value.ToString();
+}
+
+/// Trusts only "not found": RocksDB 7.8 may report success with an empty value if it would have to
+/// read the disk (its pull request 12443), and KeyMayExist reports an error as a missing key.
+bool rocks_state_store::may_contain(family column_family, std::string_view key) const {
+  auto options = reading_;
+  options.read_tier = rocksdb::kBlockCacheTier;
+  rocksdb::PinnableSlice value;
+  return !database_->Get(options, family_handle(column_family), key, &value).IsNotFound();
 }
 
 void rocks_state_store::scan(const range& rows, const row_visitor& row) const {

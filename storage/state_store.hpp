@@ -4,7 +4,7 @@
 /// the index up to which a partition is applied is stored in the same batch as the effects. Writes
 /// are synced only from time to time. After a crash, lost writes are applied again from the log.
 ///
-/// Any thread may read; reads go to the disk and block. Functions that write are called by the
+/// Any thread may read; reads go to the disk and block, so actors use a state_reader. Functions that write are called by the
 /// applier's thread only.
 
 #include <cstdint>
@@ -72,12 +72,13 @@ struct snapshot_chunk {
 };
 
 /// Reads the contents of one partition as of the moment when this reader was created. Use it from
-/// one thread and destroy it before the store. While it exists, RocksDB keeps the old versions of
+/// one thread at a time and destroy it before the store. While it exists, RocksDB keeps the old versions of
 /// rows.
 class snapshot_reader {
  public:
   virtual ~snapshot_reader() = default;
   /// Returns the next chunk, with about `bytes` bytes of rows and at least one row if any is left.
+  /// Fails a check() if the partition was inconsistent (see applied_position).
   virtual snapshot_chunk next(std::size_t bytes) = 0;
 };
 
@@ -90,6 +91,9 @@ class state_store {
 
   /// Returns the value of a key, or nothing if the key does not exist.
   virtual std::optional<std::string> get(family column_family, std::string_view key) const = 0;
+  /// Returns false if the key certainly does not exist. Never waits for the disk. In `records` and
+  /// `requests`, which have Bloom filters, it recognises most missing keys.
+  virtual bool may_contain(family column_family, std::string_view key) const = 0;
   enum class scan_order { ascending, descending };
   struct range {
     family column_family;
@@ -114,8 +118,7 @@ class state_store {
   virtual std::string members(keys::partition_number partition) const = 0;
 
   // -- whole partitions ---------------------------------------------------------------------------
-  /// Returns a reader for the partition's contents as of now. Any thread may call this. Fails a
-  /// check() if the partition is inconsistent (see applied_position).
+  /// Returns a reader for the partition's contents as of now. Any thread may call this; it does not wait for the disk.
   virtual std::unique_ptr<snapshot_reader> open_snapshot(
       keys::partition_number partition) const = 0;
   /// Replaces the rows in the chunk's range. The first chunk of a snapshot marks the partition as

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "base/bug.hpp"
-#include "base/check.hpp"
 #include "storage/keys.hpp"
 
 namespace resalehub {
@@ -107,12 +106,17 @@ std::vector<outgoing_delivery> write_decision(const commit_context& context,
     writer.commit.events = std::move(decision.events);
     rows.put(family::events, keys::event_key(partition, entity, response.version),
              encoded(writer.commit));
+    if (!std::exchange(slot.has_record, true))
+      rows.put(family::records, keys::entity_record_key(partition, entity),
+               encoded(stored_entity_record{}));
   }
-  if (!response.snapshot.empty())
+  if (!response.snapshot.empty()) {
+    slot.has_record = true;
     rows.put(family::records, keys::entity_record_key(partition, entity),
              encoded(stored_entity_record{.version = response.version,
                                           .state = std::move(response.snapshot),
                                           .timers = slot.timers}));
+  }
   return std::move(writer.deliveries);
 }
 
@@ -126,19 +130,20 @@ void write_idempotency_record(keys::partition_number partition, instant now,
 }
 
 std::optional<idempotency_record> read_idempotency_record(const state_store& store,
-                                                          keys::partition_number partition,
-                                                          std::uint32_t day,
-                                                          const request_id& request) {
-  const auto bytes =
-      store.get(family::requests, keys::idempotency_record_key(partition, day, request));
-  if (!bytes) return std::nullopt;
-  auto record = decode_idempotency_record(*bytes);
-  if (!record.row) return record;
-  auto row =
-      store.get(family::rows, keys::index_row_key(partition, record.row->index, record.row->key));
-  check(row.has_value(), "the row that contains a stored response exists");
-  record.given.bytes = *std::move(row);
-  return record;
+    keys::partition_number partition, const std::vector<std::string>& possible_keys) {
+  for (const auto& key : possible_keys) {
+    const auto bytes = store.get(family::requests, key);
+    if (!bytes) continue;
+    auto record = decode_idempotency_record(*bytes);
+    if (!record.row) return record;
+    const auto row_key = keys::index_row_key(partition, record.row->index, record.row->key);
+    if (auto row = store.get(family::rows, row_key)) {
+      record.given.bytes = *std::move(row);
+      record.row.reset();
+    }
+    return record;
+  }
+  return std::nullopt;
 }
 
 }  // namespace resalehub

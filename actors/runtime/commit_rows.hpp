@@ -45,11 +45,9 @@ struct commit_context {
 void write_idempotency_record(keys::partition_number partition, instant now,
                               const request_id& request, idempotency_record record,
                               write_list& rows);
-/// Returns the record of a request that was stored on this day, with its complete response; nothing
-/// if there is none.
+/// Returns the first record that exists under one of the keys. A response in a row of its own is
+/// copied into the record; `row` stays set only if that row is missing.
 std::optional<idempotency_record> read_idempotency_record(const state_store& store,
-                                                          keys::partition_number partition,
-                                                          std::uint32_t day,
-                                                          const request_id& request);
+    keys::partition_number partition, const std::vector<std::string>& possible_keys);
 
 }  // namespace resalehub

@@ -34,10 +34,10 @@ void replay_timer_changes(std::vector<stored_timer>& timers, const stored_commit
 }  // namespace
 
 entity_cache::entity_cache(caf::event_based_actor& partition, keys::partition_number number,
-                           const host_ports& ports, std::size_t memory_bytes)
-    : partition_(partition), number_(number), ports_(ports), memory_bytes_(memory_bytes) {}
+                           const host_ports& ports, std::size_t memory_bytes, background_reads& reads, loaded_callback on_loaded)
+    : partition_(partition), number_(number), ports_(ports), memory_bytes_(memory_bytes), reads_(reads), on_loaded_(std::move(on_loaded)) {}
 
-cached_entity* entity_cache::find_or_load(const entity_id& id, std::uint64_t applied_batch) {
+cached_entity& entity_cache::find_or_add(const entity_id& id) {
   auto [at, is_new] = slots_.try_emplace(id);
   auto& slot = at->second;
   if (is_new) {
@@ -46,39 +46,56 @@ cached_entity* entity_cache::find_or_load(const entity_id& id, std::uint64_t app
   } else {
     recent_.splice(recent_.begin(), recent_, slot.lru_position);
   }
-  if (!slot.actor) {
-    if (slot.last_batch > applied_batch) return nullptr;
-    spawn_from_store(id, slot);
-  }
-  return &slot;
+  return slot;
 }
 
-void entity_cache::spawn_from_store(const entity_id& id, cached_entity& slot) {
-  std::shared_ptr<loaded_entity> entity = ports_.kinds(id.kind)->make_entity();
-  stored_entity_size stored_size;
-  slot.version = 0;
-  slot.responses_received = 0;
-  slot.timers.clear();
-  if (auto bytes = ports_.store->get(family::records, keys::entity_record_key(number_, id))) {
-    auto record = decode_entity_record(*bytes);
-    entity->restore(record.state);
-    slot.version = record.version;
-    slot.timers = std::move(record.timers);
-    stored_size.record_bytes = record.state.size();
+bool entity_cache::load(const entity_id& id, cached_entity& slot, std::uint64_t applied_batch) {
+  if (slot.actor) return true;
+  if (slot.is_loading || slot.last_batch > applied_batch) return false;
+  if (!reads_.may_contain(family::records, keys::entity_record_key(number_, id))) {
+    spawn(id, slot, {});
+    return true;
   }
-  const auto next = slot.version + (has_bug(bug::event_applied_twice) ? 0 : 1);
-  ports_.store->scan({family::events, keys::event_key(number_, id, next),
-                      keys::event_key(number_, id, UINT64_MAX)},
-                     [&](std::string_view, std::string_view row) {
-                       const auto commit = decode_commit(row);
-                       for (const auto& event : commit.events) {
-                         entity->apply_event(event);
-                         stored_size.event_bytes += event.size();
-                         ++slot.version;
-                       }
-                       replay_timer_changes(slot.timers, commit);
-                       return true;
-                     });
+  slot.is_loading = true;
+  reads_.start([partition = number_, id](const state_store& store) { return read_entity(store, partition, id); },
+               [this, id](stored_entity stored) {
+                 spawn(id, slots_.at(id), std::move(stored));
+                 on_loaded_(id);
+               });
+  return false;
+}
+
+entity_cache::stored_entity entity_cache::read_entity(const state_store& store, keys::partition_number partition, const entity_id& id) {
+  const auto bytes = store.get(family::records, keys::entity_record_key(partition, id));
+  if (!bytes) return {};
+  stored_entity stored{.record = decode_entity_record(*bytes), .commits = {}};
+  const auto next = stored.record->version + (has_bug(bug::event_applied_twice) ? 0 : 1);
+  store.scan({family::events, keys::event_key(partition, id, next), keys::event_key(partition, id, UINT64_MAX)},
+             [&](std::string_view, std::string_view row) {
+               stored.commits.push_back(decode_commit(row));
+               return true;
+             });
+  return stored;
+}
+
+void entity_cache::spawn(const entity_id& id, cached_entity& slot, stored_entity stored) {
+  std::shared_ptr<loaded_entity> entity = ports_.kinds(id.kind)->make_entity();
+  slot.is_loading = false;
+  slot.has_record = stored.record.has_value();
+  slot.responses_received = 0;
+  auto record = std::move(stored.record).value_or(stored_entity_record{});
+  if (!record.state.empty()) entity->restore(record.state);
+  slot.version = record.version;
+  slot.timers = std::move(record.timers);
+  stored_entity_size stored_size{.record_bytes = record.state.size(), .event_bytes = 0};
+  for (const auto& commit : stored.commits) {
+    for (const auto& event : commit.events) {
+      entity->apply_event(event);
+      stored_size.event_bytes += event.size();
+      ++slot.version;
+    }
+    replay_timer_changes(slot.timers, commit);
+  }
   auto actor = partition_.spawn<entity_actor>(
       entity_setup{.partition = caf::actor_cast<caf::actor>(&partition_),
                    .self = id,
@@ -114,7 +131,7 @@ std::optional<entity_id> entity_cache::on_actor_down(const caf::actor_addr& addr
   by_address_.erase(found);
   auto& slot = slots_.at(id);
   slot.actor = nullptr;
-  slot.outstanding = 0;
+  slot.outstanding = slot.outstanding_commands = 0;
   set_entity_bytes(slot, 0);
   failed_.push_back(id);
   count(ports_.metrics, &runtime_metrics::entities_loaded, -1ull);
@@ -122,15 +139,14 @@ std::optional<entity_id> entity_cache::on_actor_down(const caf::actor_addr& addr
   return id;
 }
 
-std::vector<std::pair<entity_id, std::vector<std::uint64_t>>>
-entity_cache::take_reloadable_entities(std::uint64_t applied_batch) {
-  std::vector<std::pair<entity_id, std::vector<std::uint64_t>>> ready;
+std::vector<entity_id> entity_cache::take_reloadable_entities(std::uint64_t applied_batch) {
+  std::vector<entity_id> ready;
   std::erase_if(failed_, [&](const entity_id& id) {
     auto found = slots_.find(id);
     if (found == slots_.end() || found->second.actor) return true;
     if (found->second.last_batch > applied_batch) return false;
-    ready.emplace_back(id, std::exchange(found->second.queued_requests, {}));
-    if (ready.back().second.empty()) evict(found);
+    if (found->second.queued_requests.empty()) evict(found);
+    else ready.push_back(id);
     return true;
   });
   return ready;

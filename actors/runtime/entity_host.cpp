@@ -8,6 +8,7 @@
 #include "actors/runtime/inspection.hpp"
 #include "actors/runtime/runtime_metrics.hpp"
 #include "base/bug.hpp"
+#include "base/check.hpp"
 #include "base/log.hpp"
 #include "base/trace_context.hpp"
 #include "storage/keys.hpp"
@@ -28,16 +29,54 @@ bool is_command(const request_envelope& request) {
   return request.mode == request_mode::command || request.mode == request_mode::keyed;
 }
 
-/// Returns true for client commands that add data; they are refused when the disk is nearly full.
+/// Returns true if the disk is nearly full and the request is a client's command that adds data.
 /// Timers and deliveries are accepted because they complete work that has begun, and some entity
 /// kinds because their commands free space.
-bool is_refused_on_full_disk(const request_envelope& request, const entity_kind& kind) {
+bool is_refused_on_full_disk(const request_envelope& request, const host_ports& ports) {
+  if (has_disk_space(ports, disk_space_level::low)) return false;
   const bool completes = !request.trigger_key.empty() || request.record_refusal;
-  return is_command(request) && !completes && !kind.writes_on_full_disk;
+  return is_command(request) && !completes && !ports.kinds(request.to.kind)->writes_on_full_disk;
+}
+
+problem full_disk_problem() {
+  return {code::insufficient_storage, "the disk of this partition's leader is almost full"};
 }
 
 problem key_reused_problem() {
   return {code::idempotency_key_reused, "this key was used for a request with another body"};
+}
+
+/// Returns the response to a retry whose body has this fingerprint.
+result<answer> replay_record(idempotency_record record, std::uint64_t fingerprint) {
+  check(!record.row, "the row that contains a stored response exists");
+  if (record.fingerprint != 0 && record.fingerprint != fingerprint) return key_reused_problem();
+  if (record.refused) return mark_as_replay(*std::move(record.refused));
+  return mark_as_replay(std::move(record.given));
+}
+
+bool is_from_timer(const request_envelope& request) {
+  return !request.trigger_key.empty() && keys::is_timer(request.trigger_key);
+}
+
+/// Returns false if the entity has cancelled or moved the timer since its row was written.
+bool is_timer_armed(const cached_entity& slot, const std::string& key) {
+  const auto timer = keys::parse_timer(key);
+  return std::any_of(slot.timers.begin(), slot.timers.end(), [&](const stored_timer& armed) {
+    return armed.name == timer.name && armed.due == timer.due;
+  });
+}
+
+/// Returns the key before which the first `rows_max` rows of a range lie; nothing if it has no rows.
+std::optional<std::string> read_end_of_first_rows(const state_store& store, const state_store::range& range, std::size_t rows_max) {
+  std::string end(range.to);
+  std::size_t rows = 0;
+  store.scan(range, [&](std::string_view key, std::string_view) {
+    if (rows++ < rows_max) return true;
+    end = key;
+    return false;
+  });
+  if (rows == 0) return std::nullopt;
+  return end;
 }
 
 std::string_view outcome_name(const entity_response& response) {
@@ -80,18 +119,19 @@ std::optional<result<std::string>> final_outcome_of(const entity_response& respo
 }  // namespace
 
 entity_host::entity_host(caf::event_based_actor& partition, keys::partition_number number,
-                         const host_ports& ports, const host_limits& limits)
+                         const host_ports& ports, const host_limits& limits, read_ports reader)
     : number_(number),
       ports_(ports),
       limits_(limits),
-      entities_(partition, number, ports, limits.memory_bytes),
+      reads_(std::move(reader)),
+      entities_(partition, number, ports, limits.memory_bytes, reads_, [this](const entity_id& id) { resume_or_evict(id); }),
       requests_(ports.metrics),
-      scans_(number, ports),
+      scans_(number, ports, reads_),
       outbox_(partition.address(), ports, limits,
               [this](const std::string& key, const std::string& tag, result<std::string> outcome) {
                 report_outcome_to_sender(key, tag, std::move(outcome));
               }),
-      timers_(number, ports) {
+      timers_(number, ports, reads_, [this](std::string key, std::string command) { fire_timer(std::move(key), std::move(command)); }) {
   open_batch_.number = 1;
 }
 
@@ -107,17 +147,19 @@ void entity_host::accept_request(request_envelope request) {
         {code::deadline_exceeded, "the deadline passed before the request was processed"});
   if (is_too_busy_for(request))
     return refuse({code::overloaded, "too many requests wait for this partition"});
-  const auto* kind = ports_.kinds(request.to.kind);
-  if (kind == nullptr) return refuse({code::not_found, "there is no entity of this kind"});
-  if (request.mode == request_mode::keyed && try_handle_as_retry(request)) return;
-  if (is_refused_on_full_disk(request, *kind) && !has_disk_space(ports_, disk_space_level::low))
-    return refuse(
-        {code::insufficient_storage, "the disk of this partition's leader is almost full"});
-  if (request.id.is_none()) request.id = ports_.entropy->random_request_id();
+  if (ports_.kinds(request.to.kind) == nullptr)
+    return refuse({code::not_found, "there is no entity of this kind"});
   const bool is_keyed = request.mode == request_mode::keyed;
-  const auto id = request.id;
+  if (is_keyed && try_join_first_attempt(request)) return;
+  if (request.id.is_none()) request.id = ports_.entropy->random_request_id();
   const auto number = requests_.add(std::move(request));
-  if (is_keyed) requests_.index_by_request_id(number, id);
+  auto& entry = *requests_.find(number);
+  if (is_keyed) {
+    requests_.index_by_request_id(number, entry.envelope.id);
+    look_up_record(number, entry);
+  }
+  if (!entry.awaiting_record && is_refused_on_full_disk(entry.envelope, ports_))
+    return respond_and_erase(number, full_disk_problem());
   send_to_entity(number);
 }
 
@@ -134,59 +176,110 @@ bool entity_host::is_too_busy_for(const request_envelope& request) const {
   return is_command(request) && requests_.size() >= abandoned_factor * limits_.pending_requests_max;
 }
 
-/// Returns true if the request is a retry. The retry gets the response to the first attempt: at
-/// once, or when the first attempt finishes.
-bool entity_host::try_handle_as_retry(const request_envelope& request) {
+/// Returns true if a request with the same id is in memory. The retry gets its response: at once, or
+/// when the first attempt finishes.
+bool entity_host::try_join_first_attempt(const request_envelope& request) {
+  auto* first = requests_.find(request.id).second;
+  if (first == nullptr) return false;
+  if (!request.sink) return true;
   auto sender = make_waiter(request);
-  auto respond = [&](result<answer> outcome) {
-    if (sender.sink) requests_.respond(sender, std::move(outcome));
-  };
-  if (auto [number, first] = requests_.find(request.id); first != nullptr) {
-    if (first->envelope.fingerprint != 0 && first->envelope.fingerprint != request.fingerprint) {
-      respond(key_reused_problem());
-    } else if (first->phase == request_phase::answered) {
-      count(ports_.metrics, &runtime_metrics::replays);
-      respond(mark_as_replay(*first->outcome));
-    } else if (sender.sink) {
-      sender.is_retry = true;
-      const auto join_deadline = ports_.clock->steady_now() + limits_.retry_join_wait;
-      if (join_deadline < sender.deadline) {
-        sender.deadline = join_deadline;
-        sender.timeout_code = code::idempotency_in_progress;
-      }
-      first->waiters.push_back(std::move(sender));
-    }
-    return true;
-  }
-  if (has_bug(bug::idempotency_records_ignored)) return false;
-  for (auto day : idempotency_days_.all()) {
-    auto record = read_idempotency_record(*ports_.store, number_, day, request.id);
-    if (!record) continue;
+  if (first->envelope.fingerprint != 0 && first->envelope.fingerprint != request.fingerprint) {
+    // Until the record is read, it is unknown which of the two bodies the key belongs to.
+    const problem undecided{code::idempotency_in_progress, "another request is using this key"};
+    requests_.respond(sender, first->awaiting_record ? undecided : key_reused_problem());
+  } else if (first->phase == request_phase::answered) {
     count(ports_.metrics, &runtime_metrics::replays);
-    if (record->fingerprint != 0 && record->fingerprint != request.fingerprint)
-      respond(key_reused_problem());
-    else if (record->refused) respond(mark_as_replay(std::move(*record->refused)));
-    else respond(mark_as_replay(std::move(record->given)));
-    return true;
+    requests_.respond(sender, mark_as_replay(*first->outcome));
+  } else {
+    sender.is_retry = true;
+    const auto join_deadline = ports_.clock->steady_now() + limits_.retry_join_wait;
+    if (join_deadline < sender.deadline) {
+      sender.deadline = join_deadline;
+      sender.timeout_code = code::idempotency_in_progress;
+    }
+    first->waiters.push_back(std::move(sender));
   }
-  return false;
+  return true;
 }
 
-void entity_host::send_to_entity(std::uint64_t number) {
-  auto* entry = requests_.find(number);
-  auto& envelope = entry->envelope;
-  auto* slot = entities_.find_or_load(envelope.to, applied_batch_);
-  if (slot == nullptr) {
-    entities_.find(envelope.to)->queued_requests.push_back(number);
-    return;
+/// Starts to read the request's idempotency record, unless it certainly has none. The request is in
+/// the table meanwhile, so retries join it and a deferred reply finds it.
+void entity_host::look_up_record(std::uint64_t number, pending_request& entry) {
+  std::vector<std::string> possible_keys;
+  for (const auto day : idempotency_days_.all()) {
+    auto key = keys::idempotency_record_key(number_, day, entry.envelope.id);
+    if (reads_.may_contain(family::requests, key)) possible_keys.push_back(std::move(key));
   }
-  ++slot->outstanding;
-  entry->awaiting_entity = true;
+  if (possible_keys.empty() || has_bug(bug::idempotency_records_ignored)) return;
+  entry.awaiting_record = true;
+  reads_.start(
+      [partition = number_, possible_keys](const state_store& store) {
+        return read_idempotency_record(store, partition, possible_keys);
+      },
+      [this, number](std::optional<idempotency_record> record) {
+        on_record_read(number, std::move(record));
+      });
+}
+
+void entity_host::on_record_read(std::uint64_t number, std::optional<idempotency_record> record) {
+  auto* entry = requests_.find(number);
+  // A deferred reply may have answered the request meanwhile.
+  if (entry == nullptr || entry->phase != request_phase::processing) return;
+  entry->awaiting_record = false;
+  const auto entity = entry->envelope.to;
+  if (record) {
+    count(ports_.metrics, &runtime_metrics::replays);
+    respond_and_erase(number, replay_record(*std::move(record), entry->envelope.fingerprint));
+  } else if (is_refused_on_full_disk(entry->envelope, ports_)) {
+    respond_and_erase(number, full_disk_problem());
+  }
+  resume_or_evict(entity);
+}
+
+/// Commands reach an entity in the order of their arrival. A query of a loaded entity need not wait
+/// for queued commands, because none of them has been acknowledged.
+void entity_host::send_to_entity(std::uint64_t number) {
+  auto& entry = *requests_.find(number);
+  const auto id = entry.envelope.to;
+  auto& slot = entities_.find_or_add(id);
+  if (slot.actor && !is_command(entry.envelope)) return send_to_actor(number, entry, slot);
+  slot.queued_requests.push_back(number);
+  send_queued_requests(id, slot);
+}
+
+/// Sends an entity its queued requests, up to the first one that must wait.
+void entity_host::send_queued_requests(const entity_id& id, cached_entity& slot) {
+  auto& queue = slot.queued_requests;
+  if (queue.empty() || !entities_.load(id, slot, applied_batch_)) return;
+  auto next = queue.begin();
+  for (; next != queue.end(); ++next) {
+    auto* entry = requests_.find(*next);
+    // Skip a request that a stored response or a deferred reply has answered.
+    if (entry == nullptr || entry->phase != request_phase::processing) continue;
+    const auto& request = entry->envelope;
+    const bool is_timer = is_from_timer(request);
+    // A timer waits for the decisions before it, because they may cancel it.
+    if (entry->awaiting_record || (is_timer && slot.outstanding_commands > 0)) break;
+    if (is_timer && !is_timer_armed(slot, request.trigger_key) && !has_bug(bug::timer_twice)) {
+      timers_.on_erased(request.trigger_key);
+      requests_.erase(*next);
+    } else {
+      send_to_actor(*next, *entry, slot);
+    }
+  }
+  queue.erase(queue.begin(), next);
+}
+
+void entity_host::send_to_actor(std::uint64_t number, pending_request& entry, cached_entity& slot) {
+  auto& envelope = entry.envelope;
+  ++slot.outstanding;
+  if (is_command(envelope)) ++slot.outstanding_commands;
+  entry.awaiting_entity = true;
   entity_request request;
   request.request_number = number;
-  request.responses_received = slot->responses_received;
+  request.responses_received = slot.responses_received;
   request.mode = envelope.mode;
-  if (envelope.mode != request_mode::inspect)  // `respond_if_ready` needs the body of an inspection
+  if (envelope.mode != request_mode::inspect)  // `finish_inspection` needs the body
     request.body = std::move(envelope.body);
   request.ctx.self = envelope.to;
   request.ctx.caller = envelope.by;
@@ -194,7 +287,19 @@ void entity_host::send_to_entity(std::uint64_t number) {
   request.ctx.request = envelope.id;
   request.ctx.random_bits = ports_.entropy->next();
   if (!has_bug(bug::version_unchecked)) request.ctx.expected_version = envelope.expected_version;
-  caf::anon_send(slot->actor, std::move(request));
+  caf::anon_send(slot.actor, std::move(request));
+}
+
+/// Call this when a read or a decision has ended for which the entity's requests may have waited.
+void entity_host::resume_or_evict(const entity_id& id) {
+  if (auto* slot = entities_.find(id)) send_queued_requests(id, *slot);
+  entities_.evict_if_never_created(id, applied_batch_);
+  entities_.evict_over_budget(applied_batch_);
+}
+
+void entity_host::respond_and_erase(std::uint64_t number, const result<answer>& outcome) {
+  requests_.respond_to_waiters(*requests_.find(number), outcome);
+  requests_.erase(number);
 }
 
 // -- step 3: from the entity's response to the batch ----------------------------------------------
@@ -205,6 +310,7 @@ void entity_host::on_entity_response(entity_response response) {
   if (entry == nullptr) return;  // the leadership has changed, and all requests were refused
   auto& slot = *entities_.find(response.entity);
   --slot.outstanding;
+  if (is_command(entry->envelope)) --slot.outstanding_commands;
   ++slot.responses_received;
   entry->awaiting_entity = false;
   if (is_log_level_enabled(log_level::debug)) log_entity_response(number_, *entry, response);
@@ -222,8 +328,7 @@ void entity_host::on_entity_response(entity_response response) {
   } else {
     on_decision(response, *entry);
   }
-  entities_.evict_if_never_created(response.entity, applied_batch_);
-  entities_.evict_over_budget(applied_batch_);
+  resume_or_evict(response.entity);
 }
 
 void entity_host::on_refusal(const entity_response& response, pending_request& entry,
@@ -433,11 +538,8 @@ void entity_host::respond_if_ready(std::uint64_t number) {
   if (entry == nullptr || entry->phase != request_phase::confirming) return;
   if (!entry->leadership_confirmed || entry->after_batch > last_completed_batch_for(*entry)) return;
   const auto& envelope = entry->envelope;
-  if (envelope.mode == request_mode::inspect && entry->outcome->ok()) {
-    const auto& found = **entry->outcome;
-    entry->outcome =
-        inspect({number_, envelope.to, found.version}, found.bytes, envelope.body, ports_);
-  }
+  if (envelope.mode == request_mode::inspect && entry->outcome->ok())
+    return finish_inspection(number, *entry);
   requests_.respond_to_waiters(*entry, *entry->outcome);
   if (!envelope.trigger_key.empty() && !keys::is_timer(envelope.trigger_key))
     outbox_.remove(envelope.trigger_key);
@@ -445,6 +547,21 @@ void entity_host::respond_if_ready(std::uint64_t number) {
   entry->phase = request_phase::answered;
   erase_if_finished(number, *entry);
   entities_.evict_if_never_created(entity, applied_batch_);
+}
+
+/// Adds the stored events to the entity's part of an inspection, and responds.
+void entity_host::finish_inspection(std::uint64_t number, pending_request& entry) {
+  entry.phase = request_phase::processing;
+  const auto& found = **entry.outcome;
+  const inspection_target target{.partition = number_,
+                                 .entity = entry.envelope.to,
+                                 .kind = ports_.kinds(entry.envelope.to.kind),
+                                 .version = found.version};
+  reads_.start(
+      [target, parts = found.bytes, body = entry.envelope.body](const state_store& store) {
+        return inspect(target, parts, body, store);
+      },
+      [this, number](const result<answer>& outcome) { respond_and_erase(number, outcome); });
 }
 
 /// Erases a request that is answered. If the request has an idempotency record, it stays until the
@@ -480,12 +597,11 @@ void entity_host::on_applied(std::uint64_t index) {
 // -- scans ----------------------------------------------------------------------------------------
 
 void entity_host::accept_scan(scan request) {
-  if (leading_) {
-    unconfirmed_.push_back(scans_.add(std::move(request), committed_index_));
-  } else {
-    const problem why{code::shard_unavailable, "this node does not lead the partition"};
-    request.sink->deliver_scan({request.ticket, why});
-  }
+  auto refuse = [&](problem why) { request.sink->deliver_scan({request.ticket, std::move(why)}); };
+  if (!leading_) return refuse({code::shard_unavailable, "this node does not lead the partition"});
+  if (scans_.size() >= limits_.pending_requests_max)
+    return refuse({code::overloaded, "too many scans wait for this partition"});
+  unconfirmed_.push_back(scans_.add(std::move(request), committed_index_));
 }
 
 // -- deliveries -----------------------------------------------------------------------------------
@@ -521,7 +637,7 @@ std::optional<request_envelope> entity_host::make_chain_request(const outgoing_d
   if (!request || ports_.partition_of(request->to.slot) != number_) return std::nullopt;
   const bool is_retry = requests_.find(request->id).second != nullptr;
   const auto* receiver = entities_.find(request->to);
-  const bool has_failed = receiver != nullptr && !receiver->actor;
+  const bool has_failed = receiver != nullptr && !receiver->actor && !receiver->is_loading;
   if (is_retry || has_failed || ports_.kinds(request->to.kind) == nullptr) return std::nullopt;
   return request;
 }
@@ -616,9 +732,7 @@ void entity_host::tick() {
   move_chains_to_outbox();  // so that a slow receiver cannot keep the batch open
   if (!leading_ || draining_) return;
   const auto now = ports_.clock->now();
-  timers_.fire_due(now, [this](std::string key, std::string command) {
-    fire_timer(std::move(key), std::move(command));
-  });
+  timers_.fire_due(now);
   outbox_.start_deliveries(ports_.clock->steady_now());
   erase_finished_deliveries();
   erase_old_idempotency_records(now);
@@ -626,18 +740,9 @@ void entity_host::tick() {
 }
 
 void entity_host::fire_timer(std::string key, std::string command) {
-  const auto timer = keys::parse_timer(key);
-  const auto* slot = entities_.find_or_load(timer.entity, applied_batch_);
-  if (slot == nullptr) return timers_.retry_later(key);
-  const bool is_armed =
-      std::any_of(slot->timers.begin(), slot->timers.end(), [&](const stored_timer& armed) {
-        return armed.name == timer.name && armed.due == timer.due;
-      });
-  // An unarmed timer was cancelled by the entity. Its row still exists because the batch that
-  // erases it is not applied yet.
-  if (!is_armed && !has_bug(bug::timer_twice)) return timers_.on_erased(key);
+  if (draining_) return timers_.retry_later(key);
   request_envelope request;
-  request.to = request.by = timer.entity;
+  request.to = request.by = keys::parse_timer(key).entity;
   request.id = derive_request_id("timer", key);
   request.body = std::move(command);
   request.deadline = no_request_deadline;
@@ -650,23 +755,25 @@ void entity_host::fire_timer(std::string key, std::string command) {
 /// applied.
 void entity_host::erase_old_idempotency_records(instant now) {
   const auto today = idempotency_day_of(now);
-  if (today == cleaned_day_ || cleanup_batch_ > applied_batch_) return;
+  if (today == cleaned_day_ || is_reading_expired_records_ || cleanup_batch_ > applied_batch_) return;
   idempotency_days_.drop_before(today - 1);
   const auto from = keys::idempotency_day_prefix(number_, 0);
   const auto end = keys::idempotency_day_prefix(number_, today - 1);
-  auto until = end;
-  std::size_t rows = 0;
-  ports_.store->scan({family::requests, from, end}, [&](std::string_view key, std::string_view) {
-    if (rows++ < limits_.idempotency_records_erased_max) return true;
-    until = key;
-    return false;
-  });
-  if (rows == 0) {
-    cleaned_day_ = today;
-    return;
-  }
-  open_batch_.rows.erase_range(family::requests, from, until);
-  cleanup_batch_ = open_batch_.number;
+  const auto rows_max = limits_.idempotency_records_erased_max;
+  is_reading_expired_records_ = true;
+  reads_.start(
+      [from, end, rows_max](const state_store& store) {
+        return read_end_of_first_rows(store, {family::requests, from, end}, rows_max);
+      },
+      [this, from, today](const std::optional<std::string>& until) {
+        is_reading_expired_records_ = false;
+        if (!until) {
+          cleaned_day_ = today;
+        } else if (!draining_) {
+          open_batch_.rows.erase_range(family::requests, from, *until);
+          cleanup_batch_ = open_batch_.number;
+        }
+      });
 }
 
 // -- failures -------------------------------------------------------------------------------------
@@ -686,9 +793,7 @@ void entity_host::on_actor_down(const caf::actor_addr& actor) {
       continue;
     }
     const auto trigger = entry->envelope.trigger_key;
-    requests_.respond_to_waiters(*entry,
-                                 problem{code::internal, "the entity failed; nothing was changed"});
-    requests_.erase(number);
+    respond_and_erase(number, problem{code::internal, "the entity failed; nothing was changed"});
     if (trigger.empty()) continue;
     if (keys::is_timer(trigger)) timers_.retry_later(trigger);
     else outbox_.retry_later(trigger, now);
@@ -697,24 +802,38 @@ void entity_host::on_actor_down(const caf::actor_addr& actor) {
 }
 
 void entity_host::reload_failed_entities() {
-  for (auto& [id, queued_requests] : entities_.take_reloadable_entities(applied_batch_))
-    for (auto number : queued_requests) send_to_entity(number);
+  for (const auto& id : entities_.take_reloadable_entities(applied_batch_)) resume_or_evict(id);
 }
 
 // -- leadership -----------------------------------------------------------------------------------
 
 void entity_host::start_leading() {
-  leading_ = true;
-  timers_.clear();
-  idempotency_days_.load(*ports_.store, number_);
-  feed_.start_at(read_feed_positions(*ports_.store, number_));
-  if (!has_bug(bug::outbox_not_loaded)) outbox_.load(number_);
-  outbox_.start_deliveries(ports_.clock->steady_now());
+  struct stored_work {
+    idempotency_days days;
+    feed_positions feed;
+    std::vector<outgoing_delivery> deliveries;
+  };
+  reads_.start(
+      [partition = number_](const state_store& store) {
+        return stored_work{.days = idempotency_days::read(store, partition),
+                           .feed = read_feed_positions(store, partition),
+                           .deliveries = read_outbox(store, partition)};
+      },
+      [this](stored_work stored) {
+        leading_ = true;
+        idempotency_days_ = std::move(stored.days);
+        feed_.start_at(stored.feed);
+        if (has_bug(bug::outbox_not_loaded)) return;
+        for (auto& [key, effect] : stored.deliveries) outbox_.enqueue(std::move(key), std::move(effect));
+        outbox_.start_deliveries(ports_.clock->steady_now());
+      });
 }
 
 void entity_host::stop_leading(const problem& why) {
   leading_ = false;
   draining_ = false;
+  reads_.cancel_all();
+  is_reading_expired_records_ = false;
   if (!has_bug(bug::uncommitted_state_kept)) entities_.evict_all();
   scans_.refuse_all(why);
   outbox_.clear();

@@ -4,10 +4,10 @@
 /// caller.
 ///
 /// How a request becomes a decision, a log entry and a response:
-///   1. `accept_request` checks the request. A retry is answered from memory or from the stored
-///      response, or joins the first attempt (`try_handle_as_retry`).
-///   2. `send_to_entity` loads the entity if necessary and sends the request to its actor. There
-///      the entity decides (entity_actor.hpp).
+///   1. `accept_request` checks the request. A retry joins the first attempt
+///      (`try_join_first_attempt`) or gets the stored response (`look_up_record`).
+///   2. `send_to_entity` queues the request until that lookup has ended and the entity is loaded,
+///      and sends it to the entity's actor. There the entity decides (entity_actor.hpp).
 ///   3. `on_entity_response` receives the decision, and `add_to_batch` writes its events, rows,
 ///      timers and deliveries to the open batch. Queries and refusals write nothing
 ///      (`respond_after_leadership_proof`).
@@ -30,11 +30,8 @@
 /// committed; a request id takes effect once; a decision is lost only together with the leadership,
 /// and then all entities are evicted and all requests refused.
 ///
-/// Nothing here waits for other actors or for writes. But some functions read the state store, and
-/// a read that misses RocksDB's cache blocks the partition's actor until the disk responds: loading
-/// an entity (`send_to_entity`), looking up a stored response (`try_handle_as_retry`), due timers
-/// and expired idempotency records (`tick`), scans (`scan_queue`), inspections, and
-/// `start_leading`.
+/// Nothing here waits for other actors or for the disk. The state store is read in the background,
+/// and the end of the leadership cancels those reads (docs/decisions/0018-actors-never-read-the-disk.md).
 
 #include <caf/actor_addr.hpp>
 #include <caf/fwd.hpp>
@@ -59,7 +56,7 @@ namespace resalehub {
 class entity_host {
  public:
   entity_host(caf::event_based_actor& partition, keys::partition_number number,
-              const host_ports& ports, const host_limits& limits);
+              const host_ports& ports, const host_limits& limits, read_ports reader);
 
   // -- requests, in the order of the steps above --------------------------------------------------
   void accept_request(request_envelope request);
@@ -96,7 +93,7 @@ class entity_host {
 
   // -- leadership ---------------------------------------------------------------------------------
   /// Starts to serve the partition. Call this after everything committed by earlier leaders is
-  /// applied.
+  /// applied. `is_leading` becomes true when the outbox has been read.
   void start_leading();
   /// Evicts all entities and refuses all requests with `why`.
   void stop_leading(const problem& why);
@@ -121,8 +118,14 @@ class entity_host {
   };
 
   bool is_too_busy_for(const request_envelope& request) const;
-  bool try_handle_as_retry(const request_envelope& request);
+  bool try_join_first_attempt(const request_envelope& request);
+  void look_up_record(std::uint64_t number, pending_request& entry);
+  void on_record_read(std::uint64_t number, std::optional<idempotency_record> record);
   void send_to_entity(std::uint64_t number);
+  void send_queued_requests(const entity_id& id, cached_entity& slot);
+  void send_to_actor(std::uint64_t number, pending_request& entry, cached_entity& slot);
+  void resume_or_evict(const entity_id& id);
+  void respond_and_erase(std::uint64_t number, const result<answer>& outcome);
 
   void on_refusal(const entity_response& response, pending_request& entry, const problem& why);
   void on_decision(entity_response& response, pending_request& entry);
@@ -140,6 +143,7 @@ class entity_host {
     return entry.envelope.mode == request_mode::inspect ? applied_batch_ : committed_batch_;
   }
   void respond_if_ready(std::uint64_t number);
+  void finish_inspection(std::uint64_t number, pending_request& entry);
   void erase_if_finished(std::uint64_t number, const pending_request& entry);
   void reload_failed_entities();
 
@@ -160,6 +164,7 @@ class entity_host {
   keys::partition_number number_;
   const host_ports& ports_;
   host_limits limits_;
+  background_reads reads_;
   entity_cache entities_;
   request_table requests_;
   scan_queue scans_;
@@ -186,6 +191,7 @@ class entity_host {
 
   /// The latest day on which all expired idempotency records were erased.
   std::uint32_t cleaned_day_ = 0;
+  bool is_reading_expired_records_ = false;
   std::uint64_t cleanup_batch_ = 0;  ///< the latest batch that erases expired idempotency records
 };
 

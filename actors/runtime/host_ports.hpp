@@ -1,6 +1,6 @@
 #pragma once
 /// The limits of an entity host, and the interfaces through which it reaches the clock, the random
-/// generator, the state store, other entities and external services. The node owns the objects that
+/// generator, other entities and external services. The node owns the objects that
 /// implement these interfaces; they outlive the node's partitions.
 
 #include <atomic>
@@ -14,7 +14,6 @@
 #include "actors/runtime/disk_space.hpp"
 #include "actors/runtime/request.hpp"
 #include "base/ports.hpp"
-#include "storage/state_store.hpp"
 
 namespace resalehub {
 
@@ -42,7 +41,6 @@ struct runtime_metrics;
 struct host_ports {
   clock_port* clock = nullptr;
   entropy_port* entropy = nullptr;
-  const state_store* store = nullptr;
   entity_router* entities = nullptr;
   push_sink* pushes = nullptr;  ///< receives pushes for clients; if null, they are dropped
   /// Returns the kind of entity whose ids have this prefix, or null if it is unknown.

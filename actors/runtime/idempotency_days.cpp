@@ -9,8 +9,8 @@ std::uint32_t idempotency_day_of(instant at) {
 }
 
 /// Jumps from the first record of each day to the next day, instead of reading all records.
-void idempotency_days::load(const state_store& store, keys::partition_number partition) {
-  days_.clear();
+idempotency_days idempotency_days::read(const state_store& store, keys::partition_number partition) {
+  idempotency_days found;
   const auto end = keys::prefix_end_key(keys::partition_prefix(partition));
   std::optional<std::uint32_t> day;
   do {
@@ -20,8 +20,9 @@ void idempotency_days::load(const state_store& store, keys::partition_number par
       day = keys::day_of_idempotency_record(key);
       return false;
     });
-    if (day) add_day(*day);
+    if (day) found.add_day(*day);
   } while (day);
+  return found;
 }
 
 }  // namespace resalehub

@@ -19,7 +19,7 @@ class idempotency_days {
  public:
   /// Reads from the state store which days have records. Call this after everything committed
   /// earlier is applied.
-  void load(const state_store& store, keys::partition_number partition);
+  static idempotency_days read(const state_store& store, keys::partition_number partition);
   /// Adds the day of a new record. Call this when the record is written to a batch; do not wait
   /// until it is applied.
   void add_day(std::uint32_t day) { days_.insert(day); }

@@ -25,13 +25,13 @@ raw_json to_readable_json(std::string_view bytes, const entity_kind& kind) {
 /// Adds the events after the version `wanted.after`, up to the version of `target` and the limits
 /// on number and size.
 void add_events(const inspection_target& target, const inspection_request& wanted,
-                const host_ports& ports, inspected& out) {
-  const auto& kind = *ports.kinds(target.entity.kind);
+                const state_store& store, inspected& out) {
+  const auto& kind = *target.kind;
   const auto limit = std::min(wanted.events_max, inspected_events_max);
   std::size_t bytes = 0;
   auto next = wanted.after + 1;
   const auto end = keys::event_key(target.partition, target.entity, target.version + 1);
-  ports.store->scan({family::events, keys::event_key(target.partition, target.entity, next), end},
+  store.scan({family::events, keys::event_key(target.partition, target.entity, next), end},
                     [&](std::string_view key, std::string_view row) {
                       const auto commit = decode_commit(row);
                       auto version = keys::version_of_event(key) - commit.events.size();
@@ -67,11 +67,11 @@ std::string add_timers_to_inspection(std::string_view bytes,
 }
 
 result<answer> inspect(const inspection_target& target, std::string_view bytes,
-                       std::string_view body, const host_ports& ports) {
+                       std::string_view body, const state_store& store) {
   inspection_request wanted;
   if (!unpack(body, wanted))
     return problem{code::malformed_request, "the inspection request cannot be decoded"};
-  const auto& kind = *ports.kinds(target.entity.kind);
+  const auto& kind = *target.kind;
   auto parts = decode_partial_inspection(bytes);
   inspected out{.id = target.entity,
                 .kind = std::string{kind.name},
@@ -86,7 +86,7 @@ result<answer> inspect(const inspection_target& target, std::string_view bytes,
   if (!parts.shown.empty())
     out.shown.text =
         from_json<raw_json>(parts.shown) ? std::move(parts.shown) : to_json(parts.shown);
-  if (wanted.events_max > 0) add_events(target, wanted, ports, out);
+  if (wanted.events_max > 0) add_events(target, wanted, store, out);
   return answer{.bytes = to_json(out), .version = target.version};
 }
 

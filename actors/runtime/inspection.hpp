@@ -2,7 +2,7 @@
 /// An operator's view of one entity of any kind: its state, its timers and, on request, its events.
 /// The admin API sends it as a request with `request_mode::inspect`. The entity returns its state,
 /// the entity host adds the timers, and once everything decided by then is applied, `inspect` reads
-/// the events from the state store. Called on the partition's actor; reading blocks it.
+/// the events from the state store. It runs on a thread of the state_reader.
 
 #include <cstdint>
 #include <optional>
@@ -10,9 +10,10 @@
 #include <string_view>
 #include <vector>
 
-#include "actors/runtime/host_ports.hpp"
+#include "actors/entity/entity_kind.hpp"
 #include "actors/runtime/stored_rows.hpp"
 #include "base/json.hpp"
+#include "storage/state_store.hpp"
 
 namespace resalehub {
 
@@ -67,11 +68,12 @@ std::string add_timers_to_inspection(std::string_view parts,
 struct inspection_target {
   keys::partition_number partition = 0;
   entity_id entity;
+  const entity_kind* kind = nullptr;
   std::uint64_t version = 0;
 };
 /// Builds the response from the encoded `partial_inspection`. Reads from the state store the events
 /// that the request asks for in its `body`.
 result<answer> inspect(const inspection_target& target, std::string_view parts,
-                       std::string_view body, const host_ports& ports);
+                       std::string_view body, const state_store& store);
 
 }  // namespace resalehub

@@ -45,6 +45,17 @@ request_envelope make_delivery_request(const std::string& key, const queued_send
   return request;
 }
 
+std::vector<outgoing_delivery> read_outbox(const state_store& store, keys::partition_number partition) {
+  const auto prefix = keys::outbox_prefix(partition);
+  std::vector<outgoing_delivery> found;
+  store.scan({family::queue, prefix, keys::prefix_end_key(prefix)},
+             [&](std::string_view key, std::string_view row) {
+               found.push_back({.key = std::string(key), .effect = decode_queued_effect(row)});
+               return true;
+             });
+  return found;
+}
+
 outbox::outbox(caf::actor_addr partition, const host_ports& ports, const host_limits& limits,
                delivery_callback on_delivered)
     : partition_(partition),
@@ -52,15 +63,6 @@ outbox::outbox(caf::actor_addr partition, const host_ports& ports, const host_li
       limits_(limits),
       on_delivered_(std::move(on_delivered)),
       sink_(std::make_shared<partition_response_sink>(std::move(partition))) {}
-
-void outbox::load(keys::partition_number partition) {
-  const auto prefix = keys::outbox_prefix(partition);
-  ports_.store->scan({family::queue, prefix, keys::prefix_end_key(prefix)},
-                     [this](std::string_view key, std::string_view row) {
-                       enqueue(std::string(key), decode_queued_effect(row));
-                       return true;
-                     });
-}
 
 void outbox::enqueue(std::string key, queued_effect effect) {
   auto [at, is_new] = items_.try_emplace(std::move(key), pending_delivery{std::move(effect)});

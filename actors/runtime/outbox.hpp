@@ -18,6 +18,7 @@
 
 #include "actors/runtime/host_ports.hpp"
 #include "actors/runtime/stored_rows.hpp"
+#include "storage/state_store.hpp"
 
 namespace resalehub {
 
@@ -31,6 +32,9 @@ struct external_call_result {
 /// delivery's row; all attempts get the same request id from it.
 request_envelope make_delivery_request(const std::string& key, const queued_send& delivery);
 
+/// Reads the deliveries that previous leaders left in the store.
+std::vector<outgoing_delivery> read_outbox(const state_store& store, keys::partition_number partition);
+
 class outbox {
  public:
   /// Receives the definitive outcome of a delivery, with the key of its row and the sender's tag.
@@ -40,8 +44,6 @@ class outbox {
   outbox(caf::actor_addr partition, const host_ports& ports, const host_limits& limits,
          delivery_callback on_delivered);
 
-  /// Loads the deliveries that previous leaders left in the store.
-  void load(keys::partition_number partition);
   /// Adds a delivery whose row is committed.
   void enqueue(std::string key, queued_effect effect);
   /// Starts as many deliveries as `outbox_in_flight` allows, including retries that are due.

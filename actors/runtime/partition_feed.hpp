@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "actors/runtime/host_ports.hpp"
+#include "storage/state_store.hpp"
 #include "storage/write_list.hpp"
 
 namespace resalehub {

@@ -42,7 +42,7 @@ struct scan_response {
   result<std::vector<listed_row>> outcome;
 };
 
-/// Receives the rows of scans. `deliver_scan` is called on an actor's thread and must not block.
+/// Receives the rows of scans. `deliver_scan` may be called on any thread and must not block.
 class scan_sink {
  public:
   virtual ~scan_sink() = default;

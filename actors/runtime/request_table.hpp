@@ -33,7 +33,7 @@ waiter make_waiter(const request_envelope& request);
 result<answer> mark_as_replay(result<answer> outcome);
 
 enum class request_phase : std::uint8_t {
-  processing,  ///< the entity has not responded yet
+  processing,  ///< the outcome is not known yet
   confirming,  ///< the outcome is known, but waits for a commit or for a proof of leadership
   deferred,    ///< a later decision of the entity will answer the request
   answered,    ///< answered, but kept for retries until the state store has the idempotency record
@@ -42,6 +42,8 @@ enum class request_phase : std::uint8_t {
 struct pending_request {
   request_envelope envelope;  ///< the body is moved out when the request is sent to the entity
   request_phase phase = request_phase::processing;
+  /// True while the state store is searched for an idempotency record of this request.
+  bool awaiting_record = false;
   /// True while the entity's actor has not responded to this request, whatever the request's phase.
   bool awaiting_entity = false;
   /// True once Raft has confirmed that this node was still the leader after the request's outcome

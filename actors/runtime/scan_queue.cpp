@@ -6,6 +6,24 @@
 #include "base/bug.hpp"
 
 namespace resalehub {
+namespace {
+
+std::vector<listed_row> read_index_rows(const state_store& store, keys::partition_number partition, const scan& request) {
+  const auto from = keys::index_row_key(partition, request.index, request.from);
+  const auto to = request.to.empty()
+                      ? keys::prefix_end_key(keys::index_row_key(partition, request.index, ""))
+                      : keys::index_row_key(partition, request.index, request.to);
+  const auto direction =
+      request.descending ? state_store::scan_order::descending : state_store::scan_order::ascending;
+  std::vector<listed_row> rows;
+  store.scan({family::rows, from, to, direction}, [&](std::string_view key, std::string_view value) {
+    rows.push_back({partition, std::string(keys::key_after_index_name(key)), std::string(value)});
+    return rows.size() < request.limit;
+  });
+  return rows;
+}
+
+}  // namespace
 
 std::uint64_t scan_queue::add(scan request, std::uint64_t committed_index) {
   const auto number = next_number_++;
@@ -19,13 +37,11 @@ void scan_queue::mark_leadership_proved(std::uint64_t number) {
 }
 
 void scan_queue::serve_ready_scans(std::uint64_t applied_index) {
-  std::erase_if(scans_, [&](const auto& one) {
-    const auto& waiting = one.second;
+  for (auto& [number, waiting] : scans_) {
     const bool is_applied = waiting.index <= applied_index || has_bug(bug::listed_before_applied);
-    if (!waiting.leadership_confirmed || !is_applied) return false;
-    read_rows_and_respond(waiting.request);
-    return true;
-  });
+    if (waiting.leadership_confirmed && is_applied && !std::exchange(waiting.is_reading, true))
+      read_rows_and_respond(number, waiting.request);
+  }
 }
 
 void scan_queue::refuse_all(const problem& why) {
@@ -34,23 +50,18 @@ void scan_queue::refuse_all(const problem& why) {
   scans_.clear();
 }
 
-void scan_queue::read_rows_and_respond(const scan& request) const {
-  if (request.deadline <= ports_.clock->steady_now())
-    return request.sink->deliver_scan(
-        {request.ticket, problem{code::deadline_exceeded, "the scan was not served in time"}});
-  const auto from = keys::index_row_key(partition_, request.index, request.from);
-  const auto to = request.to.empty()
-                      ? keys::prefix_end_key(keys::index_row_key(partition_, request.index, ""))
-                      : keys::index_row_key(partition_, request.index, request.to);
-  const auto direction =
-      request.descending ? state_store::scan_order::descending : state_store::scan_order::ascending;
-  std::vector<listed_row> rows;
-  ports_.store->scan({family::rows, from, to, direction}, [&](std::string_view key,
-                                                              std::string_view value) {
-    rows.push_back({partition_, std::string(keys::key_after_index_name(key)), std::string(value)});
-    return rows.size() < request.limit;
-  });
-  request.sink->deliver_scan({request.ticket, std::move(rows)});
+void scan_queue::read_rows_and_respond(std::uint64_t number, const scan& request) {
+  using scan_outcome = result<std::vector<listed_row>>;
+  reads_.start(
+      [partition = partition_, clock = ports_.clock, request](const state_store& store) -> scan_outcome {
+        if (request.deadline <= clock->steady_now())
+          return problem{code::deadline_exceeded, "the scan was not served in time"};
+        return read_index_rows(store, partition, request);
+      },
+      [this, number](scan_outcome rows) {
+        const auto served = std::move(scans_.extract(number).mapped().request);
+        served.sink->deliver_scan({served.ticket, std::move(rows)});
+      });
 }
 
 }  // namespace resalehub

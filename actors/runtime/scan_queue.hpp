@@ -1,19 +1,20 @@
 #pragma once
 /// The linearizable scans of one partition. Each scan waits until everything committed before it is
 /// applied to the state store, and until it is proved that this node still leads the partition.
-/// Part of the entity host. It reads the store on the partition's actor.
+/// Part of the entity host, on the partition's actor.
 
 #include <cstdint>
 #include <map>
 
 #include "actors/runtime/host_ports.hpp"
+#include "storage/background_reads.hpp"
 
 namespace resalehub {
 
 class scan_queue {
  public:
-  scan_queue(keys::partition_number partition, const host_ports& ports)
-      : partition_(partition), ports_(ports) {}
+  scan_queue(keys::partition_number partition, const host_ports& ports, background_reads& reads)
+      : partition_(partition), ports_(ports), reads_(reads) {}
 
   /// Adds a scan that waits until the log is applied up to `committed_index`. Returns the number to
   /// pass to `mark_leadership_proved`.
@@ -21,20 +22,24 @@ class scan_queue {
   /// Records that Raft has confirmed this node's leadership for the scan with this number. Ignores
   /// numbers that belong to no scan.
   void mark_leadership_proved(std::uint64_t number);
-  /// Reads the rows of all scans that need not wait any longer, and responds to them.
+  /// Starts to read the rows of all scans that need not wait any longer, and then responds to them.
   void serve_ready_scans(std::uint64_t applied_index);
+  /// Call this when the reads are cancelled.
   void refuse_all(const problem& why);
+  std::size_t size() const { return scans_.size(); }
 
  private:
   struct waiting_scan {
     scan request;
     std::uint64_t index;
     bool leadership_confirmed = false;
+    bool is_reading = false;
   };
-  void read_rows_and_respond(const scan& request) const;
+  void read_rows_and_respond(std::uint64_t number, const scan& request);
 
   keys::partition_number partition_;
   const host_ports& ports_;
+  background_reads& reads_;
   std::map<std::uint64_t, waiting_scan> scans_;
   /// Scans are numbered from 2^63 and requests from 1, because the leadership is proved for both in
   /// one list of numbers.

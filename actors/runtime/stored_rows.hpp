@@ -20,7 +20,8 @@ struct stored_timer {
 };
 
 /// family::records: a snapshot of an entity after event `version`. Loading an entity applies the
-/// later events to it.
+/// later events to it. An entity's first decision stores an empty record, so that a Bloom filter
+/// can tell without the disk that an entity is new.
 struct stored_entity_record {
   std::uint64_t version = 0;
   std::string state;

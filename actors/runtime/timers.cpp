@@ -10,38 +10,60 @@
 
 namespace resalehub {
 namespace {
+
 constexpr instant no_timer_due{INT64_MAX};
+
+struct due_timers {
+  std::vector<std::pair<std::string, std::string>> rows;  ///< key and packed command
+  instant following = no_timer_due;  ///< the due time of the first timer after these
+};
+
+due_timers read_due_timers(const state_store& store, keys::partition_number partition, instant now,
+                           const std::set<std::string>& firing) {
+  const auto prefix = keys::timer_prefix(partition);
+  const milliseconds early{has_bug(bug::timer_early) ? 1000 : 0};
+  due_timers due;
+  store.scan({family::queue, prefix, keys::prefix_end_key(prefix)},
+             [&](std::string_view key, std::string_view command) {
+               const auto at = keys::parse_timer(key).due;
+               if (at > now + early || due.rows.size() == timers::fired_max) {
+                 due.following = at;
+                 return false;
+               }
+               std::string timer(key);
+               const bool is_firing = firing.contains(timer) && !has_bug(bug::timer_twice);
+               if (!is_firing) due.rows.emplace_back(std::move(timer), command);
+               return true;
+             });
+  return due;
 }
 
-timers::timers(keys::partition_number partition, const host_ports& ports)
-    : partition_(partition), ports_(ports) {}
+}  // namespace
+
+timers::timers(keys::partition_number partition, const host_ports& ports, background_reads& reads, fire_callback fire)
+    : partition_(partition), ports_(ports), reads_(reads), fire_(std::move(fire)) {}
 
 void timers::on_armed(instant due) { next_due_ = std::min(next_due_, due); }
 
-void timers::fire_due(instant now, const std::function<void(std::string, std::string)>& fire) {
-  if (now < next_due_ && !has_bug(bug::timer_early)) return;
-  const auto prefix = keys::timer_prefix(partition_);
-  std::vector<std::pair<std::string, std::string>> due;
-  instant following = no_timer_due;
-  ports_.store->scan({family::queue, prefix, keys::prefix_end_key(prefix)},
-                     [&](std::string_view key, std::string_view command) {
-                       const auto at = keys::parse_timer(key).due;
-                       const milliseconds early{has_bug(bug::timer_early) ? 1000 : 0};
-                       if (at > now + early || due.size() == fired_max) {
-                         following = at;
-                         return false;
-                       }
-                       std::string timer(key);
-                       const bool is_firing = firing_.contains(timer) && !has_bug(bug::timer_twice);
-                       if (!is_firing) due.emplace_back(std::move(timer), command);
-                       return true;
-                     });
-  next_due_ = due.empty() ? following : std::min(following, now);
-  for (auto& [key, command] : due) {
-    firing_.insert(key);
-    count(ports_.metrics, &runtime_metrics::timers_fired);
-    fire(std::move(key), std::move(command));
-  }
+/// Only one read runs at a time, and it skips the timers that are firing at its start. So it cannot
+/// return a timer that has fired meanwhile.
+void timers::fire_due(instant now) {
+  if (is_reading_ || (now < next_due_ && !has_bug(bug::timer_early))) return;
+  is_reading_ = true;
+  next_due_ = no_timer_due;  // timers that are armed during the read lower it again
+  reads_.start(
+      [partition = partition_, now, firing = firing_](const state_store& store) {
+        return read_due_timers(store, partition, now, firing);
+      },
+      [this, now](due_timers due) {
+        is_reading_ = false;
+        next_due_ = std::min(next_due_, due.rows.empty() ? due.following : now);
+        for (auto& [key, command] : due.rows) {
+          firing_.insert(key);
+          count(ports_.metrics, &runtime_metrics::timers_fired);
+          fire_(std::move(key), std::move(command));
+        }
+      });
 }
 
 void timers::on_erased(const std::string& key) { firing_.erase(key); }
@@ -52,6 +74,7 @@ void timers::retry_later(const std::string& key) {
 }
 
 void timers::clear() {
+  is_reading_ = false;
   firing_.clear();
   next_due_ = {};
 }

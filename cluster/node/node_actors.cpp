@@ -9,7 +9,6 @@
 #include "cluster/node/controller_actor.hpp"
 #include "cluster/node/joining.hpp"
 #include "cluster/node/leader_directory.hpp"
-#include "cluster/node/list_actor.hpp"
 #include "cluster/node/partition_actor.hpp"
 #include "cluster/node/peer_router_actor.hpp"
 #include "cluster/node/ticker_actor.hpp"
@@ -91,12 +90,11 @@ node_actors::~node_actors() = default;
 /// With `lazy_init`, an actor runs only when it gets its first message. By then `context_` contains
 /// the handles of all actors.
 void node_actors::start() {
-  context_.start_log_writer_and_applier();
+  context_.start_storage_workers();
   auto& system = *context_.ports.system;
   for (std::uint32_t p = 0; p < context_.options.partitions; ++p)
     context_.partitions.push_back(system.spawn<partition_actor, caf::lazy_init>(
         context_, static_cast<keys::partition_number>(p)));
-  context_.lists = system.spawn<list_actor, caf::lazy_init>(context_);
   context_.controller = system.spawn<controller_actor, caf::lazy_init>(context_);
   context_.peer_router = system.spawn<peer_router_actor, caf::lazy_init>(context_);
   for (const auto& partition : context_.partitions) caf::anon_send(partition, partition_flush{});
@@ -122,7 +120,7 @@ void node_actors::hand_over_leadership(std::shared_ptr<handover_progress> progre
 void node_actors::end_actors(stop_mode mode) {
   const auto reason =
       mode == stop_mode::immediate ? caf::exit_reason::kill : caf::exit_reason::user_shutdown;
-  for (const auto* one : {&ticker_, &context_.lists, &context_.controller})
+  for (const auto* one : {&ticker_, &context_.controller})
     if (*one) caf::anon_send_exit(*one, reason);
   for (const auto& partition : context_.partitions) caf::anon_send_exit(partition, reason);
   if (context_.peer_router) caf::anon_send_exit(context_.peer_router, reason);
@@ -131,6 +129,7 @@ void node_actors::end_actors(stop_mode mode) {
 void node_actors::stop() {
   end_actors(stop_mode::graceful);
   context_.ports.system->await_all_actors_done();
+  context_.reader.reset();
   context_.writer.reset();
   context_.state_applier.reset();
 }

@@ -4,15 +4,11 @@
 #include <utility>
 
 #include "cluster/node/leader_directory.hpp"
-#include "cluster/node/list_actor.hpp"
+#include "cluster/node/local_list.hpp"
 #include "cluster/node/partition_actor.hpp"
 
 namespace resalehub {
 namespace {
-
-void refuse(const local_scan& part, problem why) {
-  part.sink->deliver_scan({part.request.ticket, std::move(why)});
-}
 
 template <class Request>
 void send_or_refuse(const caf::actor& to, node_context::queue_length& queue, std::size_t length_max,
@@ -41,7 +37,6 @@ node_context::node_context(const node_actors_options& given_options,
       account_events(entities),
       host{.clock = ports.clock,
            .entropy = ports.entropy,
-           .store = ports.state,
            .entities = &entities,
            .pushes = ports.watchers,
            .kinds = ports.kinds,
@@ -58,7 +53,8 @@ node_context::node_context(const node_actors_options& given_options,
   limits.memory_bytes = options.entities_memory_bytes / options.partitions;
 }
 
-void node_context::start_log_writer_and_applier() {
+void node_context::start_storage_workers() {
+  reader = ports.make_reader(*ports.state);
   writer = ports.make_writer(*ports.log, [this](std::vector<durable_append_notice> appends) {
     for (const auto& append : appends)
       if (append.ready != 0) caf::anon_send(partitions[append.group], append);
@@ -90,9 +86,14 @@ void node_context::send_to_peer_router(scan request) {
   send_or_refuse(peer_router, peer_router_queue, limits.pending_requests_max, std::move(request));
 }
 
-void node_context::send_to_list_actor(remote_scan request, std::shared_ptr<scan_sink> sink) {
-  send_or_refuse(lists, list_queue, limits.pending_requests_max,
-                 local_scan{std::move(request), std::move(sink)});
+void node_context::list_local_rows(remote_scan request, std::shared_ptr<scan_sink> sink) {
+  if (list_queue.load() >= limits.pending_requests_max)
+    return sink->deliver_scan({request.ticket, problem{code::overloaded, "too many lists wait for the disk"}});
+  ++list_queue;
+  reader->submit([this, request = std::move(request), sink = std::move(sink)](const state_store& store) {
+    --list_queue;
+    sink->deliver_scan({request.ticket, merge_partition_rows(store, request, readable)});
+  });
 }
 
 }  // namespace resalehub

@@ -23,6 +23,7 @@
 #include "cluster/node/node_options.hpp"
 #include "storage/applier.hpp"
 #include "storage/log_writer.hpp"
+#include "storage/state_reader.hpp"
 
 namespace resalehub {
 
@@ -40,6 +41,7 @@ struct node_actors_ports {
   std::map<std::string, external_port*> external_ports;
   std::function<std::unique_ptr<log_writer>(log_store&, durable_callback)> make_writer;
   std::function<std::unique_ptr<applier>(state_store&, std::size_t, applied_callback)> make_applier;
+  std::function<std::unique_ptr<state_reader>(const state_store&)> make_reader;
   roster known;  ///< the nodes of the cluster, as stored by `save_roster`
   /// Called on an actor's thread with each new list of nodes; must not block.
   std::function<void(const roster&)> save_roster;
@@ -52,8 +54,8 @@ struct node_context {
   node_context(const node_actors_options& given_options, const node_actors_ports& given_ports,
                entity_router& entities);
 
-  /// Creates the log writer and the applier. They report to the partition actors.
-  void start_log_writer_and_applier();
+  /// Creates the log writer, the applier and the state reader. They report to the partition actors.
+  void start_storage_workers();
 
   // -- sending requests to actors of this node ----------------------------------------------------
   // CAF's mailboxes have no limit. So requests are counted when they are sent, and refused with
@@ -68,8 +70,8 @@ struct node_context {
   /// it.
   void send_to_peer_router(request_envelope request);
   void send_to_peer_router(scan request);
-  /// Lists rows of this node's own replicas; see list_actor.
-  void send_to_list_actor(remote_scan request, std::shared_ptr<scan_sink> sink);
+  /// Lists rows of this node's own replicas; see local_list.hpp.
+  void list_local_rows(remote_scan request, std::shared_ptr<scan_sink> sink);
 
   const node_actors_options options;
   const node_actors_ports ports;
@@ -94,11 +96,11 @@ struct node_context {
   std::atomic<bool> active{true};  ///< false: an operator drains or has removed this node
 
   std::vector<caf::actor> partitions;
-  caf::actor lists;
   caf::actor peer_router;
   caf::actor controller;
   std::unique_ptr<log_writer> writer;
   std::unique_ptr<resalehub::applier> state_applier;
+  std::unique_ptr<state_reader> reader;
 };
 
 /// Answers a request with the problem `why`, without executing it.

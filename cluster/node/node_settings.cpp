@@ -52,6 +52,7 @@ node_options node_options_of(const options& set) {
           .links_advertise = *set.links_advertise,
           .handover = *set.cluster_handover_ms,
           .workers = set.cluster_workers,
+          .reader_threads = set.storage_reader_threads,
           .free_bytes_min = set.storage_free_min_bytes,
           .log_store = {.directory = {},
                         .cache_bytes = 0,

@@ -26,10 +26,17 @@ replica_options replica_options_of(const node_actors_options& all, keys::partiti
           .log_tail_bytes_max = all.log_tail_bytes_max / all.partitions};
 }
 
-replica_ports replica_ports_of(node_context& node) {
+read_ports read_ports_of(node_context& node, keys::partition_number number) {
+  return {.reader = node.reader.get(), .send_to_actor = [&node, number](finished_read read) {
+            caf::anon_send(node.partitions[number], std::move(read));
+          }};
+}
+
+replica_ports replica_ports_of(node_context& node, keys::partition_number number) {
   return {.writer = node.writer.get(),
           .applier = node.state_applier.get(),
           .store = node.ports.state,
+          .reader = read_ports_of(node, number),
           .sender = &node.sender,
           .entropy = node.ports.entropy,
           .counters = &node.counters};
@@ -43,8 +50,8 @@ partition_actor::partition_actor(caf::actor_config& config, node_context& node,
       node_(node),
       number_(number),
       stored_(node.ports.log->load(number)),
-      replica_(replica_options_of(node.options, number), replica_ports_of(node), *this),
-      host_(*this, number, node.host, node.limits),
+      replica_(replica_options_of(node.options, number), replica_ports_of(node, number), *this),
+      host_(*this, number, node.host, node.limits, read_ports_of(node, number)),
       next_read_context_(has_bug(bug::tickets_reused) ? 0 : node.ports.entropy->next()) {
   constructed_.store(true, std::memory_order_release);
 }
@@ -83,6 +90,10 @@ caf::behavior partition_actor::make_behavior() {
       },
       [this](const applied_notice& notice) {
         replica_.on_applied(notice);
+        request_flush();
+      },
+      [this](finished_read& read) {
+        read.deliver();
         request_flush();
       },
       [this](partition_tick) { tick(); },
@@ -259,6 +270,7 @@ void partition_actor::on_stopped_leading(const problem& why) {
   unproposed_.clear();
   handover_.reset();
   host_.stop_leading(why);
+  node_.readable[number_] = false;
   node_.leads[number_].store(false, std::memory_order_relaxed);
 }
 

@@ -26,7 +26,7 @@ namespace resalehub {
 
 // -- messages -------------------------------------------------------------------------------------
 // The actor also receives request_envelope and scan, the messages of other nodes about Raft groups
-// (cluster/network/node_messages.hpp), and the reports of the log writer and the applier.
+// (cluster/network/node_messages.hpp), and the reports of the log writer, the applier and the state reader.
 
 struct partition_tick {};
 /// The actor sends itself this message to propose its batch and send its responses.
@@ -142,6 +142,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::partition_tick)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::partition_flush)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::durable_append_notice)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::applied_notice)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::finished_read)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::peer_lost)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::partition_report_request)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::partition_report)

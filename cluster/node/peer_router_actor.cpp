@@ -297,7 +297,7 @@ void peer_router_actor::handle_message(node_number from, remote_responses& respo
 
 void peer_router_actor::handle_message(node_number from, remote_scan& remote) {
   auto sink = std::make_shared<peer_response_sink>(node_.sender, from);
-  if (!remote.linearizable) return node_.send_to_list_actor(std::move(remote), std::move(sink));
+  if (!remote.linearizable) return node_.list_local_rows(std::move(remote), std::move(sink));
   if (remote.partitions.size() != 1 || remote.partitions.front() >= leaders_.partition_count())
     return;
   scan request;

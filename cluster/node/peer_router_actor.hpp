@@ -65,7 +65,7 @@ class peer_router_actor : public caf::event_based_actor, private request_forward
   }
   void send_to_partition(scan request) override { node_.send_to_partition(std::move(request)); }
   void scan_local_replicas(const remote_scan& request) override {
-    node_.send_to_list_actor(request, own_rows_);
+    node_.list_local_rows(request, own_rows_);
   }
   bool can_scan_locally(keys::partition_number partition) const override {
     return node_.readable[partition].load(std::memory_order_relaxed);

@@ -33,7 +33,7 @@ replica::replica(const replica_options& options, const replica_ports& ports, rep
     : options_(options),
       ports_(ports),
       owner_(owner),
-      snapshots_out_(options.partition, *ports.store, *ports.sender, *ports.entropy,
+      snapshots_out_(options.partition, *ports.store, ports.reader, *ports.sender, *ports.entropy,
                      [this](member_number to, snapshot_outcome outcome) {
                        if (group_) group_->report_snapshot(to, outcome);
                      }),

@@ -53,6 +53,7 @@ struct replica_ports {
   log_writer* writer;
   resalehub::applier* applier;
   const state_store* store;
+  read_ports reader;
   const message_sender* sender;
   entropy_port* entropy;
   runtime_metrics* counters;

@@ -20,14 +20,27 @@ void snapshot_sender::begin(member_number from, member_number to) {
   one.part.session = entropy_.next();
   one.part.from = from;
   one.part.to = to;
-  send_next_chunk(one);
+  read_and_send_next_chunk(one);
 }
 
-void snapshot_sender::send_next_chunk(session& one) {
-  one.part.chunk = one.reader->next(chunk_bytes);
-  ++one.part.number;
-  one.silent_ticks = 0;
-  send_current_chunk(one);
+void snapshot_sender::read_and_send_next_chunk(session& one) {
+  if (std::exchange(one.is_reading, true)) return;
+  reads_.start([reader = one.reader](const state_store&) { return reader->next(chunk_bytes); },
+               [this, to = one.part.to, number = one.part.session](snapshot_chunk chunk) {
+                 auto* running = find_session(to, number);
+                 if (running == nullptr) return;
+                 running->is_reading = false;
+                 running->part.chunk = std::move(chunk);
+                 ++running->part.number;
+                 running->silent_ticks = 0;
+                 send_current_chunk(*running);
+               });
+}
+
+/// Returns null if the session has ended.
+snapshot_sender::session* snapshot_sender::find_session(member_number to, std::uint64_t number) {
+  const auto found = sessions_.find(to);
+  return found != sessions_.end() && found->second.part.session == number ? &found->second : nullptr;
 }
 
 /// Sends the current chunk. If the link's queue is full, `tick` tries again.
@@ -36,15 +49,15 @@ void snapshot_sender::send_current_chunk(const session& one) const {
 }
 
 void snapshot_sender::receive(const snapshot_acknowledgement& acknowledgement) {
-  const auto found = sessions_.find(acknowledgement.from);
-  if (found == sessions_.end() || found->second.part.session != acknowledgement.session) return;
-  auto& one = found->second;
+  auto* found = find_session(acknowledgement.from, acknowledgement.session);
+  if (found == nullptr) return;
+  auto& one = *found;
   if (acknowledgement.ended) {
-    sessions_.erase(found);
+    sessions_.erase(acknowledgement.from);
     finished_(acknowledgement.from,
               acknowledgement.arrived ? snapshot_outcome::arrived : snapshot_outcome::failed);
   } else if (acknowledgement.number == one.part.number && one.part.chunk.last == 0) {
-    send_next_chunk(one);
+    read_and_send_next_chunk(one);
   } else {
     one.silent_ticks = 0;  // the receiver is alive and still writing
   }
@@ -53,6 +66,7 @@ void snapshot_sender::receive(const snapshot_acknowledgement& acknowledgement) {
 void snapshot_sender::tick() {
   std::vector<member_number> lost;
   for (auto& [to, one] : sessions_) {
+    if (one.is_reading) continue;
     ++one.silent_ticks;
     if (one.silent_ticks >= silent_ticks_max) lost.push_back(to);
     else if (one.silent_ticks % repeat_ticks == 0) send_current_chunk(one);

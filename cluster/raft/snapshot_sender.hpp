@@ -14,7 +14,7 @@
 #include "base/ports.hpp"
 #include "cluster/network/message_sender.hpp"
 #include "cluster/raft/raft_group.hpp"
-#include "storage/state_store.hpp"
+#include "storage/background_reads.hpp"
 
 namespace resalehub {
 
@@ -23,10 +23,10 @@ class snapshot_sender {
   /// Called when a member has the whole snapshot, or when sending it has failed.
   using finished_callback = std::function<void(member_number to, snapshot_outcome outcome)>;
 
-  snapshot_sender(keys::partition_number partition, const state_store& store,
+  snapshot_sender(keys::partition_number partition, const state_store& store, read_ports reader,
                   const message_sender& sender, entropy_port& entropy, finished_callback finished)
       : partition_(partition),
-        store_(store),
+        store_(store), reads_(std::move(reader)),
         sender_(sender),
         entropy_(entropy),
         finished_(std::move(finished)) {}
@@ -39,15 +39,18 @@ class snapshot_sender {
 
  private:
   struct session {
-    std::unique_ptr<snapshot_reader> reader;
+    std::shared_ptr<snapshot_reader> reader;
     snapshot_part part;  ///< the last chunk that was sent, with its number and receiver
+    bool is_reading = false;  ///< `part` is acknowledged, and the next chunk is being read
     int silent_ticks = 0;
   };
-  void send_next_chunk(session& one);
+  void read_and_send_next_chunk(session& one);
+  session* find_session(member_number to, std::uint64_t number);
   void send_current_chunk(const session& one) const;
 
   keys::partition_number partition_;
   const state_store& store_;
+  background_reads reads_;
   const message_sender& sender_;
   entropy_port& entropy_;
   finished_callback finished_;

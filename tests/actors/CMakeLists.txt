@@ -28,6 +28,7 @@ resalehub_test(runtime
   runtime/inspection_test.cpp
   runtime/pending_requests_test.cpp
   runtime/purchase_test.cpp
+  runtime/slow_reads_test.cpp
   runtime/stored_rows_test.cpp
   ../support/marketplace_fixture.cpp
   ../support/simulated_node.cpp

@@ -67,6 +67,39 @@ TEST_CASE("a follower's slow disk delays no reads and causes no leader change") 
   CHECK(bank.leader_of(anna) == leader);
 }
 
+TEST_CASE("disks that take 200 ms per read delay neither loaded entities nor leaders") {
+  test_cluster bank({.seed = 7});
+  bank.register_kind(kind());
+  std::vector<account_id> unloaded;
+  for (int n = 0; n < 20; ++n) {
+    unloaded.push_back({0, derive_ulid("account", std::to_string(n))});
+    REQUIRE(bank.execute(unloaded.back(), command{deposit{1}}));
+  }
+  bank.crash_machine(bank.leader_of(anna));
+  bank.run_for(milliseconds{10'000});
+  REQUIRE(bank.execute(anna, command{deposit{1}}));
+  auto& cluster = bank.cluster();
+  const auto elections = [&] {
+    std::uint64_t won = 0;
+    for (const auto machine : {1u, 2u, 3u}) won += cluster.at(machine).running->actors().metrics().elections.load();
+    return won;
+  };
+  const auto elections_before = elections();
+  for (const auto machine : {1u, 2u, 3u}) cluster.at(machine).read_delay = 200 * millisecond_ns;
+
+  const auto began = cluster.time().now();
+  std::vector<pending_response> loading;
+  for (const auto& one : unloaded) loading.push_back(bank.send(one, command{deposit{1}}));
+  while (!std::all_of(loading.begin(), loading.end(), std::mem_fn(&pending_response::arrived))) {
+    const auto sent_at = cluster.time().now();
+    REQUIRE(bank.query(anna, query{read_state{}}));
+    REQUIRE(cluster.time().now() - sent_at < 50 * millisecond_ns);
+  }
+  CHECK(cluster.time().now() - began >= 4 * second_ns);
+  for (const auto& one : loading) CHECK(bank.wait(one)->version == 2);
+  CHECK(elections() == elections_before);
+}
+
 TEST_CASE("a join request to a founding node that is starting is answered at once") {
   trace log;
   simulated_cluster cluster({.seed = 3, .machines = 2}, log, [](kind_prefix) { return nullptr; });

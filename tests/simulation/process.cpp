@@ -147,6 +147,11 @@ node_actors_ports process::ports_for(const process_environment& environment) {
     applier_ = made.get();
     return made;
   };
+  ports.make_reader = [this](const state_store& store) {
+    auto made = std::make_unique<testing::manual_reader>(store, [this] { return entropy_.next(); });
+    reader_ = made.get();
+    return made;
+  };
   ports.known = persisted_.known;
   ports.save_roster = [this](const roster& known) { persisted_.known = known; };
   ports.on_fatal_error = [this](const std::string& sentence) { fail_with(sentence); };
@@ -213,6 +218,10 @@ void process::run_log_writer() {
     writer_->run_once();
     disk_.run_background();
   });
+}
+
+void process::run_one_read() {
+  use_stores([this] { reader_->run_one(); });
 }
 
 void process::run_applier() {

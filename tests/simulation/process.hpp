@@ -14,6 +14,7 @@
 #include "tests/simulation/node_clock.hpp"
 #include "tests/simulation/simulated_links.hpp"
 #include "tests/support/crash_test_env.hpp"
+#include "tests/support/manual_reader.hpp"
 
 namespace resalehub::simulation {
 
@@ -72,12 +73,14 @@ class process {
   /// Lets an actor, chosen at random, handle one message.
   void step(random_stream& random);
   void tick() { actors_->tick(); }
-  /// Production has threads for the log writer and for the applier. Here the caller runs their
+  /// Production has threads for the log writer, the applier and the reader. Here the caller runs their
   /// work.
   bool log_pending() const { return !writer_->idle(); }
   bool state_pending() const { return !applier_->idle(); }
+  bool read_pending() const { return !reader_->idle(); }
   void run_log_writer();
   void run_applier();
+  void run_one_read();
 
   node_actors& actors() { return *actors_; }
   state_store& state() { return *state_; }
@@ -114,6 +117,7 @@ class process {
   std::unique_ptr<caf::actor_system> system_;
   inline_log_writer* writer_ = nullptr;  ///< owned by the actors
   inline_applier* applier_ = nullptr;    ///< owned by the actors
+  testing::manual_reader* reader_ = nullptr;  ///< owned by the actors
   std::unique_ptr<entity_router> own_router_;
   std::unique_ptr<external_port> payment_;
   std::unique_ptr<node_actors> actors_;

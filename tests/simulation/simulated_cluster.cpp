@@ -224,7 +224,7 @@ void simulated_cluster::start(simulated_machine& of) {
 void simulated_cluster::start_node(simulated_machine& of) {
   of.disk->set_time(static_cast<std::uint64_t>(of.clock->now().unix_ms) * 1000);
   ++of.generation;
-  of.log_planned = of.state_planned = false;
+  of.log_planned = of.state_planned = of.read_planned = false;
   of.busy_until = time_.now();
   note(of.number, "start", of.persisted.node);
   ++counts_["starts"];
@@ -357,7 +357,7 @@ void simulated_cluster::handle_one_message(simulated_machine& of) {
   restart_if_failed(of);
 }
 
-/// Plans the next run of the log writer and of the applier, if they have work. Both take a random
+/// Plans the next run of the log writer, the applier and the reader, if they have work. Each takes a random
 /// time, multiplied by the slowness of the disk.
 void simulated_cluster::plan_disk_work(simulated_machine& of) {
   const auto generation = of.generation;
@@ -382,6 +382,10 @@ void simulated_cluster::plan_disk_work(simulated_machine& of) {
          (50 + static_cast<virtual_ns>(cost_random_.below(3000))) * microsecond_ns *
              of.state_slowdown,
          [](process& who) { who.run_applier(); });
+  if (of.running->read_pending())
+    plan(of.read_planned,
+         of.read_delay + (20 + static_cast<virtual_ns>(cost_random_.below(300))) * microsecond_ns * of.state_slowdown,
+         [](process& who) { who.run_one_read(); });
 }
 
 simulated_machine* simulated_cluster::choose_next() {

@@ -30,14 +30,16 @@ struct simulated_machine {
   /// Counts the processes so far. Events that were planned for an earlier one do nothing.
   std::uint64_t generation = 0;
   virtual_ns busy_until = 0;     ///< its actors handle no message before
-  virtual_ns stalled_until = 0;  ///< its disk finishes no write before
+  virtual_ns stalled_until = 0;  ///< its disk finishes no read or write before
   virtual_ns log_slowdown = 1;   ///< factor for the duration of writes to the log
   virtual_ns state_slowdown = 1;
+  virtual_ns read_delay = 0;  ///< added to the duration of each read of the state
   bool paused = false;
   bool down = false;           ///< a fault keeps it from starting
   bool absent = false;         ///< not part of the cluster yet
   bool log_planned = false;    ///< an event will run the log writer
   bool state_planned = false;  ///< an event will run the applier
+  bool read_planned = false;  ///< an event will run a read
   bool has_flipped_bit = false;
   std::uint64_t disks = 1;  ///< counts the disks so far
 };

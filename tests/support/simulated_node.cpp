@@ -6,6 +6,7 @@
 
 #include "base/check.hpp"
 #include "cluster/node/peer_router_actor.hpp"
+#include "tests/support/manual_reader.hpp"
 
 namespace resalehub::testing {
 namespace {
@@ -75,7 +76,7 @@ struct simulated_node::running_node {
     context =
         std::make_unique<node_context>(options_of(node, settings.actors), ports_of(node), node);
     context->host.metrics = &node.counters;  // they survive a crash
-    context->start_log_writer_and_applier();
+    context->start_storage_workers();
     context->peer_router = system.spawn<lone_peer_router>();
     for (std::uint32_t p = 0; p < node.options_.partitions; ++p)
       context->partitions.push_back(
@@ -139,6 +140,11 @@ struct simulated_node::running_node {
       applier = made.get();
       return made;
     };
+    ports.make_reader = [this, &node](const state_store& store) {
+      auto made = std::make_unique<manual_reader>(store, [&node] { return node.step_order_.next(); });
+      reader = made.get();
+      return made;
+    };
     ports.on_fatal_error = [](const std::string& sentence) { fail(sentence); };
     return ports;
   }
@@ -149,6 +155,7 @@ struct simulated_node::running_node {
   std::unique_ptr<state_store> state;
   inline_log_writer* writer = nullptr;  ///< owned by the context
   inline_applier* applier = nullptr;
+  manual_reader* reader = nullptr;
   caf::actor_system_config config;
   caf::actor_system system;
   std::unique_ptr<node_context> context;
@@ -174,13 +181,15 @@ void simulated_node::crash() {
   env_ = std::move(disk);
 }
 
-/// Decides at random whether an actor, the log writer or the applier runs next, so that the disk
+/// Decides at random whether an actor, a read, the log writer or the applier runs next, so that the disk
 /// may be slow or fast.
 bool simulated_node::step() {
   const auto turn = step_order_.next() % 8;
   if (turn == 0 && node_->applier->run_once()) return true;
   if (turn == 1 && node_->writer->run_once()) return true;
-  return node_->scheduler().try_run_once() || node_->writer->run_once() ||
+  const auto read = [this] { return !reads_stalled && node_->reader->run_one(); };
+  if (turn == 2 && read()) return true;
+  return node_->scheduler().try_run_once() || read() || node_->writer->run_once() ||
          node_->applier->run_once();
 }
 

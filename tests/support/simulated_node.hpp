@@ -69,7 +69,7 @@ class simulated_node : public entity_router {
 
   void start();     ///< opens the stores and starts the actors
   void crash();     ///< ends the node; unsynced writes may be lost
-  bool step();      ///< runs one message, sync or applier round; false if there is nothing to do
+  bool step();      ///< runs one message, sync, read or applier round; false if there is none
   void run();       ///< runs until there is nothing to do
   void run_disk();  ///< runs the log writer and the applier only
   void advance(milliseconds time);  ///< moves the clock in ticks of 100 ms and runs the node
@@ -81,6 +81,7 @@ class simulated_node : public entity_router {
   runtime_metrics counters;
   std::map<std::string, external_port*> external_ports;
   std::vector<push> pushed;
+  bool reads_stalled = false;  ///< while true, no read of the state store runs
 
  private:
   struct running_node;

@@ -5,6 +5,7 @@
 #include <catch2/catch.hpp>
 
 #include "cluster/node/node_settings.hpp"
+#include "tests/support/manual_reader.hpp"
 #include "tests/support/simulated_node.hpp"
 
 namespace resalehub {
@@ -64,7 +65,7 @@ struct lone_replica {
              .founder = node == 1,
              .timing = node_options_of(options{}).actors.raft,
              .log_tail_bytes_max = 1u << 20},
-            {&writer, &applier, store.get(), &out, &entropy, &figures}, owner) {
+            {&writer, &applier, store.get(), {&reader, [](finished_read read) { read.deliver(); }}, &out, &entropy, &figures}, owner) {
     one.open({});
   }
 
@@ -86,6 +87,7 @@ struct lone_replica {
 
   /// Delivers its Raft messages, and counts the snapshot chunks that it sent.
   void deliver_to(lone_replica& to) {
+    reader.run_one();
     for (const auto& message : std::exchange(way.sent, {})) {
       chunks_sent += std::holds_alternative<snapshot_part>(message) ? 1 : 0;
       if (const auto* steps = std::get_if<raft_message_batch>(&message)) to.one.receive(*steps);
@@ -110,6 +112,7 @@ struct lone_replica {
   recording_links way;
   recording_owner owner;
   testing::test_entropy entropy{1};
+  testing::manual_reader reader{*store, [this] { return entropy.next(); }};
   runtime_metrics figures;
   message_sender out{way, figures};
   replica one;
