@@ -9,6 +9,27 @@
 namespace resalehub {
 namespace {
 
+/// Time limit for a check whose failure lets the request go on. Without it, a request on a
+/// disconnected node would wait for a leader twice: for the check and for itself.
+constexpr milliseconds optional_recheck_limit{250};
+
+task<result<bool>> query_session(loop_state& loop, session_claims claims, steady_instant deadline) {
+  request_envelope query;
+  query.to = claims.user;
+  query.mode = request_mode::query;
+  query.body = packed(user::query{user::read_session{claims.session}});
+  query.deadline = deadline;
+  auto response = co_await loop.entities->send(std::move(query));
+  if (!response) {
+    if (response.problem().code == code::not_found) co_return false;
+    co_return std::move(response).problem();
+  }
+  user::session_validity state{};
+  if (!unpack(response->bytes, state))
+    co_return problem{code::internal, "The server could not read a response of its own."};
+  co_return state.alive;
+}
+
 problem session_revoked_problem() {
   return {code::session_revoked, "This session has ended. Sign in again."};
 }
@@ -26,11 +47,12 @@ task<result<std::optional<session_claims>>> recheck_session(loop_state& loop,
   // Mark the session as checked before querying the user entity, so that concurrent requests with
   // this token do not query it as well.
   cached->checked_us = shared.ports.clock.monotonic_us();
-  auto active = co_await is_session_active(loop, claims);
+  const milliseconds unchecked_for{(cached->checked_us - checked_before_us) / 1'000};
+  const bool is_optional = (unchecked_for + optional_recheck_limit).count() <= 2 * shared.options.session_recheck_ms;
+  const auto deadline = is_optional ? shared.ports.clock.steady_now() + optional_recheck_limit : shared.deadline();
+  auto active = co_await query_session(loop, claims, deadline);
   if (active && *active) co_return std::optional{claims};
-  const bool stale = shared.ports.clock.monotonic_us() - checked_before_us >
-                     2'000 * shared.options.session_recheck_ms;
-  if (!active && !stale) {
+  if (!active && is_optional) {
     if (auto* again = loop.sessions.find(token, shared.now()))
       again->checked_us = checked_before_us;
     co_return std::optional{claims};
@@ -43,20 +65,7 @@ task<result<std::optional<session_claims>>> recheck_session(loop_state& loop,
 }  // namespace
 
 task<result<bool>> is_session_active(loop_state& loop, session_claims claims) {
-  request_envelope query;
-  query.to = claims.user;
-  query.mode = request_mode::query;
-  query.body = packed(user::query{user::read_session{claims.session}});
-  query.deadline = loop.shared.deadline();
-  auto response = co_await loop.entities->send(std::move(query));
-  if (!response) {
-    if (response.problem().code == code::not_found) co_return false;
-    co_return std::move(response).problem();
-  }
-  user::session_validity state{};
-  if (!unpack(response->bytes, state))
-    co_return problem{code::internal, "The server could not read a response of its own."};
-  co_return state.alive;
+  return query_session(loop, claims, loop.shared.deadline());
 }
 
 namespace {
