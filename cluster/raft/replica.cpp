@@ -16,6 +16,9 @@ namespace {
 /// A member that lacks at most this many entries counts as caught up.
 constexpr std::uint64_t caught_up_entries = 64;
 
+/// Raft messages to one member travel together up to this size. A larger one travels alone.
+constexpr std::size_t raft_batch_bytes_max = 1u << 20;
+
 /// Every group begins as if its log had one entry that named the first member. That entry is not
 /// stored, so the log never reaches back to the beginning. Every later member therefore starts from
 /// a snapshot, which contains the list of members.
@@ -391,8 +394,12 @@ void replica::send_raft_messages(raft_ready& ready) {
                              .to = ready.messages[first].to,
                              .steps = {}};
     std::size_t next = first;
-    for (; next < ready.messages.size() && ready.messages[next].to == batch.to; ++next)
+    std::size_t bytes = 0;
+    for (; next < ready.messages.size() && ready.messages[next].to == batch.to; ++next) {
+      bytes += ready.messages[next].bytes.size();
+      if (next > first && bytes > raft_batch_bytes_max) break;
       batch.steps.push_back(std::move(ready.messages[next].bytes));
+    }
     if (!ports_.sender->send(node_of(batch.to), lane::urgent, batch))
       group_->report_unreachable(batch.to);
     first = next;

@@ -5,6 +5,7 @@
 #include <catch2/catch.hpp>
 
 #include "cluster/node/node_settings.hpp"
+#include "base/message_pack.hpp"
 #include "tests/support/manual_reader.hpp"
 #include "tests/support/simulated_node.hpp"
 
@@ -53,7 +54,8 @@ constexpr keys::partition_number partition = 3;
 constexpr member_number source = make_member_number(1, 1);
 
 struct lone_replica {
-  explicit lone_replica(node_number node)
+  /// With `members`, the replica starts as a member of that group.
+  explicit lone_replica(node_number node, const std::optional<stored_membership>& members = {})
       : disk(crash_test_env::make()),
         store(state_store::open({.directory = "/state",
                                  .env = disk->env(),
@@ -66,7 +68,13 @@ struct lone_replica {
              .timing = node_options_of(options{}).actors.raft,
              .log_tail_bytes_max = 1u << 20},
             {&writer, &applier, store.get(), {&reader, [](finished_read read) { read.deliver(); }}, &out, &entropy, &figures}, owner) {
-    one.open({});
+    stored_log log{};
+    if (members) {
+      const committed_entries first{.partition = partition, .index = 1, .term = 1, .members = packed(*members)};
+      store->apply({&first, 1});
+      log.member = make_member_number(node, 1);
+    }
+    one.open(std::move(log));
   }
 
   /// Reports every append as durable, until there are no new ones.
@@ -195,6 +203,28 @@ TEST_CASE("a leader with a partial snapshot sends its state only when complete")
   CHECK(pass() == 0);
   leader.one.on_applied({.index = leader.owner.commits_to});
   CHECK(pass() > 0);
+}
+
+TEST_CASE("many large entries travel in messages of limited size") {
+  const auto second = make_member_number(2, 1);
+  const stored_membership both{.members = {.voters = {source, second}}, .index = 1};
+  lone_replica leader(1, both), follower(2, both);
+  for (int ticks = 0; ticks < 20; ++ticks) {
+    leader.one.tick();
+    leader.write_log();
+    leader.deliver_to(follower);
+    follower.write_log();
+    follower.deliver_to(leader);
+  }
+  const std::string entry(400'000, 'x');
+  for (int n = 0; n < 10; ++n) REQUIRE(leader.one.propose(entry));
+  leader.write_log();
+  std::size_t bytes_sent = 0;
+  for (const auto& message : leader.way.sent) {
+    CHECK(encoded(message).size() < 1u << 20);
+    bytes_sent += encoded(message).size();
+  }
+  CHECK(bytes_sent > 10 * entry.size());
 }
 
 }  // namespace resalehub

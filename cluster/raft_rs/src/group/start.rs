@@ -26,7 +26,8 @@ pub fn read_start(bytes: &[u8]) -> Start {
         applied: from.u64(),
         pre_vote: true,
         check_quorum: true,
-        batch_append: true,
+        // raft-rs would merge appends without regard to `max_size_per_msg`.
+        batch_append: false,
         read_only_option: ReadOnlyOption::Safe,
         // Followers learn of a commit with the next entries or heartbeat. Separate messages would
         // double the traffic, and nobody reads from followers.
