@@ -278,8 +278,15 @@ std::optional<membership_ended> replica::answer_membership_query(
   return membership_ended{.partition = options_.partition, .member = query.member};
 }
 
+/// A connection that closes right after a message of the leader suggests that its process has ended.
+/// So a follower skips a part of its election timeout; all skip the same part and keep their order. If
+/// only this connection broke, the other voters still reach the leader and ignore the pre-vote.
 void replica::on_peer_disconnected(node_number peer) {
-  if (!group_ || !is_leader()) return;
+  if (!group_) return;
+  const auto& timing = options_.timing;
+  if (peer == known_leader_.node && silent_ticks_ <= timing.heartbeat_ticks)
+    for (int n = timing.heartbeat_ticks; n < timing.election_ticks; ++n) tick();
+  if (!is_leader()) return;
   for (const auto* list : {&members_.members.voters, &members_.members.learners})
     for (const auto member : *list)
       if (node_of(member) == peer) group_->report_unreachable(member);

@@ -38,6 +38,7 @@ TEST_CASE("a dead leader is replaced within two election timeouts") {
   for (std::uint64_t seed = 100; seed < 300; ++seed) times.push_back(time_without_leader(seed));
   std::sort(times.begin(), times.end());
   CHECK(times[times.size() / 2] < election * 3 / 2);
+  CHECK(times[times.size() / 4] < election);  // some crashes close the connections at once
   CHECK(times.back() <= 2 * election);
 }
 
