@@ -4,7 +4,7 @@
 
 DEBIAN_PACKAGES="
   ca-certificates g++ cmake ninja-build ccache mold
-  libcaf-dev librocksdb-dev libboost1.81-dev nlohmann-json3-dev
+  libcaf-dev librocksdb-dev liblz4-dev libboost1.81-dev nlohmann-json3-dev
   libspdlog-dev prometheus-cpp-dev libsodium-dev libcli11-dev libtomlplusplus-dev
   libcurl4-openssl-dev libssl-dev libutf8proc-dev libgoogle-perftools-dev catch2 protobuf-compiler
   zlib1g-dev

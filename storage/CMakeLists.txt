@@ -15,4 +15,4 @@ add_library(resalehub_storage STATIC
   write_ahead_check.cpp
   write_list.cpp
 )
-target_link_libraries(resalehub_storage PUBLIC resalehub_config rocksdb)
+target_link_libraries(resalehub_storage PUBLIC resalehub_config rocksdb lz4)

@@ -1,5 +1,7 @@
 #include "storage/write_list.hpp"
 
+#include <lz4.h>
+
 #include <optional>
 
 #include "base/check.hpp"
@@ -7,13 +9,20 @@
 namespace resalehub {
 namespace {
 
-void append_length_prefixed(std::string& bytes, std::string_view text) {
-  std::size_t size = text.size();
+constexpr char compressed_marker = 'z';
+/// LZ4 cannot shrink anything by a greater factor.
+constexpr std::size_t compression_factor_max = 255;
+
+void append_size(std::string& bytes, std::size_t size) {
   while (size >= 0x80) {
     bytes.push_back(static_cast<char>(size | 0x80));
     size >>= 7;
   }
   bytes.push_back(static_cast<char>(size));
+}
+
+void append_length_prefixed(std::string& bytes, std::string_view text) {
+  append_size(bytes, text.size());
   bytes.append(text);
 }
 
@@ -24,6 +33,7 @@ class operation_reader {
   explicit operation_reader(std::string_view bytes) : rest_(bytes) {}
 
   bool at_end() const { return rest_.empty(); }
+  std::string_view rest() const { return rest_; }
 
   std::optional<std::uint8_t> read_byte() {
     if (rest_.empty()) return std::nullopt;
@@ -38,17 +48,21 @@ class operation_reader {
     return static_cast<family>(*number);
   }
 
-  std::optional<std::string_view> read_string() {
+  std::optional<std::uint64_t> read_size() {
     std::uint64_t size = 0;
     for (int shift = 0;; shift += 7) {
       const auto part = read_byte();
       if (!part || shift > 28) return std::nullopt;  // a length has at most five bytes
       size |= static_cast<std::uint64_t>(*part & 0x7f) << shift;
-      if (*part < 0x80) break;
+      if (*part < 0x80) return size;
     }
-    if (size > rest_.size()) return std::nullopt;
-    const auto found = rest_.substr(0, size);
-    rest_.remove_prefix(size);
+  }
+
+  std::optional<std::string_view> read_string() {
+    const auto size = read_size();
+    if (!size || *size > rest_.size()) return std::nullopt;
+    const auto found = rest_.substr(0, *size);
+    rest_.remove_prefix(*size);
     return found;
   }
 
@@ -77,6 +91,25 @@ bool visit_operation(operation_reader& reader, write_visitor& visitor) {
   return true;
 }
 
+bool visit_operations(std::string_view operations, write_visitor& visitor) {
+  operation_reader reader(operations);
+  while (!reader.at_end())
+    if (!visit_operation(reader, visitor)) return false;
+  return true;
+}
+
+std::optional<std::string> decompress_operations(std::string_view compressed) {
+  operation_reader reader(compressed);
+  const auto size = reader.read_size();
+  const auto block = reader.rest();
+  if (!size || *size > LZ4_MAX_INPUT_SIZE || *size > compression_factor_max * block.size()) return std::nullopt;
+  std::string operations(*size, '\0');
+  const auto expected = static_cast<int>(*size);
+  const int written = LZ4_decompress_safe(block.data(), operations.data(), static_cast<int>(block.size()), expected);
+  if (written != expected) return std::nullopt;
+  return operations;
+}
+
 }  // namespace
 
 void write_list::put(family column_family, std::string_view key, std::string_view value) {
@@ -100,11 +133,22 @@ void write_list::erase_range(family column_family, std::string_view from, std::s
   append_length_prefixed(bytes_, to);
 }
 
+std::string compress_write_list(std::string list) {
+  std::string compressed(1, compressed_marker);
+  append_size(compressed, list.size());
+  const auto header_bytes = compressed.size();
+  if (list.size() <= header_bytes) return list;
+  compressed.resize(list.size());
+  const int written = LZ4_compress_default(list.data(), compressed.data() + header_bytes, static_cast<int>(list.size()), static_cast<int>(list.size() - header_bytes));
+  if (written == 0) return list;  // the result would be longer
+  compressed.resize(header_bytes + static_cast<std::size_t>(written));
+  return compressed;
+}
+
 bool visit(std::string_view list, write_visitor& visitor) {
-  operation_reader reader(list);
-  while (!reader.at_end())
-    if (!visit_operation(reader, visitor)) return false;
-  return true;
+  if (!list.starts_with(compressed_marker)) return visit_operations(list, visitor);
+  const auto operations = decompress_operations(list.substr(1));
+  return operations && visit_operations(*operations, visitor);
 }
 
 }  // namespace resalehub

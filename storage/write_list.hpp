@@ -3,7 +3,7 @@
 /// of a log entry: the leader's entities decide what to write, and every replica applies the same
 /// list without knowing the entities. The encoding is stored in the log and must stay readable.
 ///
-///   write_list := op*
+///   write_list := op* | 'z' size LZ4(op*)     size := varint, bytes before compression
 ///   op         := put | erase | erase_range
 ///   put        := 'p' family key value        erase := 'e' family key
 ///   erase_range:= 'r' family key(from) key(to, excluded)
@@ -33,6 +33,10 @@ class write_list {
  private:
   std::string bytes_;
 };
+
+/// Returns the compressed form of an uncompressed write list, or the list itself if that is shorter.
+/// Events, views and index rows of one decision repeat the same ids, field names and texts.
+std::string compress_write_list(std::string list);
 
 /// Receives the operations of a write list, in order.
 class write_visitor {

@@ -483,7 +483,7 @@ std::string entity_host::take_batch() {
   erase_finished_deliveries();
   feed_.write_rows(open_batch_.rows);
   const auto next = open_batch_.number + 1;
-  auto bytes = open_batch_.rows.take();
+  auto bytes = compress_write_list(open_batch_.rows.take());
   count(ports_.metrics, &runtime_metrics::batches);
   count(ports_.metrics, &runtime_metrics::batch_bytes, bytes.size());
   batches_in_flight_.push_back(std::exchange(open_batch_, decision_batch{}));

@@ -87,3 +87,20 @@ TEST_CASE("the encoding of a write list does not change", "[write_list]") {
   stored.append(130, 'v').append("e\1\1k").append("r\2\1a\1c");
   CHECK(list.bytes() == stored);
 }
+
+TEST_CASE("a compressed write list has the same operations, or none if it is cut", "[write_list]") {
+  const auto list = one_of_each().take();
+  const auto compressed = compress_write_list(list);
+  CHECK(compressed.size() < list.size() / 2);
+  recorder expected, found;
+  for (std::size_t size = 1; size < compressed.size(); ++size)
+    CHECK_FALSE(visit(compressed.substr(0, size), found));
+  REQUIRE(visit(list, expected));
+  REQUIRE(visit(compressed, found));
+  CHECK(found.seen == expected.seen);
+}
+
+TEST_CASE("a write list that would grow is not compressed", "[write_list]") {
+  const std::string list = GENERATE("", "e\1\3key");
+  CHECK(compress_write_list(list) == list);
+}
