@@ -1,7 +1,8 @@
 #pragma once
 /// The reads of the state store that one part of an actor has started. Each read runs on a thread
-/// of the state_reader, and its result returns to the actor as a message. Only that actor calls this
-/// class. Invariant: after `cancel_all` or the destructor, no earlier read delivers its result.
+/// of the state_reader, and its result returns to the actor as a message. Only that actor calls
+/// this class. Invariant: after `cancel_all` or the destructor, no earlier read delivers its
+/// result.
 
 #include <functional>
 #include <memory>
@@ -36,7 +37,8 @@ class background_reads {
   template <class Read, class Then>
   void start(Read read, Then then) {
     ports_->reader->submit([ports = ports_, wanted = std::weak_ptr<int>(wanted_),
-                            read = std::move(read), then = std::move(then)](const state_store& store) {
+                            read = std::move(read),
+                            then = std::move(then)](const state_store& store) {
       if (wanted.expired()) return;
       ports->send_to_actor({[wanted, then, found = read(store)]() mutable {
         if (!wanted.expired()) then(std::move(found));

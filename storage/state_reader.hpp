@@ -1,7 +1,7 @@
 #pragma once
 /// Reads the state store on behalf of actors, whose threads must never wait for the disk. Reads may
-/// run at the same time and finish in any order. Any thread may call a reader; actors use it through
-/// background_reads.hpp.
+/// run at the same time and finish in any order. Any thread may call a reader; actors use it
+/// through background_reads.hpp.
 
 #include <functional>
 #include <memory>

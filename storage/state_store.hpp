@@ -4,8 +4,8 @@
 /// the index up to which a partition is applied is stored in the same batch as the effects. Writes
 /// are synced only from time to time. After a crash, lost writes are applied again from the log.
 ///
-/// Any thread may read; reads go to the disk and block, so actors use a state_reader. Functions that write are called by the
-/// applier's thread only.
+/// Any thread may read; reads go to the disk and block, so actors use a state_reader. Functions
+/// that write are called by the applier's thread only.
 
 #include <cstdint>
 #include <functional>
@@ -72,8 +72,8 @@ struct snapshot_chunk {
 };
 
 /// Reads the contents of one partition as of the moment when this reader was created. Use it from
-/// one thread at a time and destroy it before the store. While it exists, RocksDB keeps the old versions of
-/// rows.
+/// one thread at a time and destroy it before the store. While it exists, RocksDB keeps the old
+/// versions of rows.
 class snapshot_reader {
  public:
   virtual ~snapshot_reader() = default;
@@ -118,7 +118,8 @@ class state_store {
   virtual std::string members(keys::partition_number partition) const = 0;
 
   // -- whole partitions ---------------------------------------------------------------------------
-  /// Returns a reader for the partition's contents as of now. Any thread may call this; it does not wait for the disk.
+  /// Returns a reader for the partition's contents as of now. Any thread may call this; it does not
+  /// wait for the disk.
   virtual std::unique_ptr<snapshot_reader> open_snapshot(
       keys::partition_number partition) const = 0;
   /// Replaces the rows in the chunk's range. The first chunk of a snapshot marks the partition as

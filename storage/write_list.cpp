@@ -102,10 +102,12 @@ std::optional<std::string> decompress_operations(std::string_view compressed) {
   operation_reader reader(compressed);
   const auto size = reader.read_size();
   const auto block = reader.rest();
-  if (!size || *size > LZ4_MAX_INPUT_SIZE || *size > compression_factor_max * block.size()) return std::nullopt;
+  if (!size || *size > LZ4_MAX_INPUT_SIZE || *size > compression_factor_max * block.size())
+    return std::nullopt;
   std::string operations(*size, '\0');
   const auto expected = static_cast<int>(*size);
-  const int written = LZ4_decompress_safe(block.data(), operations.data(), static_cast<int>(block.size()), expected);
+  const int written = LZ4_decompress_safe(block.data(), operations.data(),
+                                          static_cast<int>(block.size()), expected);
   if (written != expected) return std::nullopt;
   return operations;
 }
@@ -139,7 +141,9 @@ std::string compress_write_list(std::string list) {
   const auto header_bytes = compressed.size();
   if (list.size() <= header_bytes) return list;
   compressed.resize(list.size());
-  const int written = LZ4_compress_default(list.data(), compressed.data() + header_bytes, static_cast<int>(list.size()), static_cast<int>(list.size() - header_bytes));
+  const int written = LZ4_compress_default(list.data(), compressed.data() + header_bytes,
+                                           static_cast<int>(list.size()),
+                                           static_cast<int>(list.size() - header_bytes));
   if (written == 0) return list;  // the result would be longer
   compressed.resize(header_bytes + static_cast<std::size_t>(written));
   return compressed;

@@ -34,8 +34,9 @@ class write_list {
   std::string bytes_;
 };
 
-/// Returns the compressed form of an uncompressed write list, or the list itself if that is shorter.
-/// Events, views and index rows of one decision repeat the same ids, field names and texts.
+/// Returns the compressed form of an uncompressed write list, or the list itself if that is
+/// shorter. Events, views and index rows of one decision repeat the same ids, field names and
+/// texts.
 std::string compress_write_list(std::string list);
 
 /// Receives the operations of a write list, in order.

@@ -129,8 +129,9 @@ void write_idempotency_record(keys::partition_number partition, instant now,
            encoded(record));
 }
 
-std::optional<idempotency_record> read_idempotency_record(const state_store& store,
-    keys::partition_number partition, const std::vector<std::string>& possible_keys) {
+std::optional<idempotency_record> read_idempotency_record(
+    const state_store& store, keys::partition_number partition,
+    const std::vector<std::string>& possible_keys) {
   for (const auto& key : possible_keys) {
     const auto bytes = store.get(family::requests, key);
     if (!bytes) continue;

@@ -47,7 +47,8 @@ void write_idempotency_record(keys::partition_number partition, instant now,
                               write_list& rows);
 /// Returns the first record that exists under one of the keys. A response in a row of its own is
 /// copied into the record; `row` stays set only if that row is missing.
-std::optional<idempotency_record> read_idempotency_record(const state_store& store,
-    keys::partition_number partition, const std::vector<std::string>& possible_keys);
+std::optional<idempotency_record> read_idempotency_record(
+    const state_store& store, keys::partition_number partition,
+    const std::vector<std::string>& possible_keys);
 
 }  // namespace resalehub

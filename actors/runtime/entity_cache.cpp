@@ -34,8 +34,14 @@ void replay_timer_changes(std::vector<stored_timer>& timers, const stored_commit
 }  // namespace
 
 entity_cache::entity_cache(caf::event_based_actor& partition, keys::partition_number number,
-                           const host_ports& ports, std::size_t memory_bytes, background_reads& reads, loaded_callback on_loaded)
-    : partition_(partition), number_(number), ports_(ports), memory_bytes_(memory_bytes), reads_(reads), on_loaded_(std::move(on_loaded)) {}
+                           const host_ports& ports, std::size_t memory_bytes,
+                           background_reads& reads, loaded_callback on_loaded)
+    : partition_(partition),
+      number_(number),
+      ports_(ports),
+      memory_bytes_(memory_bytes),
+      reads_(reads),
+      on_loaded_(std::move(on_loaded)) {}
 
 cached_entity& entity_cache::find_or_add(const entity_id& id) {
   auto [at, is_new] = slots_.try_emplace(id);
@@ -57,7 +63,8 @@ bool entity_cache::load(const entity_id& id, cached_entity& slot, std::uint64_t 
     return true;
   }
   slot.is_loading = true;
-  reads_.start([partition = number_, id](const state_store& store) { return read_entity(store, partition, id); },
+  reads_.start([partition = number_,
+                id](const state_store& store) { return read_entity(store, partition, id); },
                [this, id](stored_entity stored) {
                  spawn(id, slots_.at(id), std::move(stored));
                  on_loaded_(id);
@@ -65,12 +72,15 @@ bool entity_cache::load(const entity_id& id, cached_entity& slot, std::uint64_t 
   return false;
 }
 
-entity_cache::stored_entity entity_cache::read_entity(const state_store& store, keys::partition_number partition, const entity_id& id) {
+entity_cache::stored_entity entity_cache::read_entity(const state_store& store,
+                                                      keys::partition_number partition,
+                                                      const entity_id& id) {
   const auto bytes = store.get(family::records, keys::entity_record_key(partition, id));
   if (!bytes) return {};
   stored_entity stored{.record = decode_entity_record(*bytes), .commits = {}};
   const auto next = stored.record->version + (has_bug(bug::event_applied_twice) ? 0 : 1);
-  store.scan({family::events, keys::event_key(partition, id, next), keys::event_key(partition, id, UINT64_MAX)},
+  store.scan({family::events, keys::event_key(partition, id, next),
+              keys::event_key(partition, id, UINT64_MAX)},
              [&](std::string_view, std::string_view row) {
                stored.commits.push_back(decode_commit(row));
                return true;

@@ -25,7 +25,7 @@ struct cached_entity {
   /// The entity's actor; null until the entity is loaded, and after the actor has failed.
   caf::actor actor;
   bool is_loading = false;
-  bool has_record = false;  ///< the entity has a row in family::records
+  bool has_record = false;        ///< the entity has a row in family::records
   std::uint64_t version = 0;      ///< version of the entity after its latest decision
   std::uint64_t last_batch = 0;   ///< number of the latest batch with a decision of this entity
   std::uint32_t outstanding = 0;  ///< requests that the actor has not answered yet
@@ -43,7 +43,8 @@ class entity_cache {
   using loaded_callback = std::function<void(const entity_id&)>;
 
   entity_cache(caf::event_based_actor& partition, keys::partition_number number,
-               const host_ports& ports, std::size_t memory_bytes, background_reads& reads, loaded_callback on_loaded);
+               const host_ports& ports, std::size_t memory_bytes, background_reads& reads,
+               loaded_callback on_loaded);
 
   /// Returns the entry of an entity, which may not be loaded yet, and marks it as recently used.
   cached_entity& find_or_add(const entity_id& id);
@@ -57,8 +58,7 @@ class entity_cache {
   /// if it was evicted.
   std::optional<entity_id> on_actor_down(const caf::actor_addr& address);
   /// Returns the failed entities that can be loaded again and have queued requests.
-  std::vector<entity_id> take_reloadable_entities(
-      std::uint64_t applied_batch);
+  std::vector<entity_id> take_reloadable_entities(std::uint64_t applied_batch);
 
   /// Evicts idle entities, least recently used first, until the memory budget is met.
   void evict_over_budget(std::uint64_t applied_batch);
@@ -74,7 +74,8 @@ class entity_cache {
     std::optional<stored_entity_record> record;
     std::vector<stored_commit> commits;  ///< the decisions after the record
   };
-  static stored_entity read_entity(const state_store& store, keys::partition_number partition, const entity_id& id);
+  static stored_entity read_entity(const state_store& store, keys::partition_number partition,
+                                   const entity_id& id);
   void spawn(const entity_id& id, cached_entity& slot, stored_entity stored);
   bool can_evict(const cached_entity& slot, std::uint64_t applied_batch) const;
   entity_map::iterator evict(entity_map::iterator which);

@@ -66,8 +66,11 @@ bool is_timer_armed(const cached_entity& slot, const std::string& key) {
   });
 }
 
-/// Returns the key before which the first `rows_max` rows of a range lie; nothing if it has no rows.
-std::optional<std::string> read_end_of_first_rows(const state_store& store, const state_store::range& range, std::size_t rows_max) {
+/// Returns the key before which the first `rows_max` rows of a range lie; nothing if it has no
+/// rows.
+std::optional<std::string> read_end_of_first_rows(const state_store& store,
+                                                  const state_store::range& range,
+                                                  std::size_t rows_max) {
   std::string end(range.to);
   std::size_t rows = 0;
   store.scan(range, [&](std::string_view key, std::string_view) {
@@ -124,14 +127,17 @@ entity_host::entity_host(caf::event_based_actor& partition, keys::partition_numb
       ports_(ports),
       limits_(limits),
       reads_(std::move(reader)),
-      entities_(partition, number, ports, limits.memory_bytes, reads_, [this](const entity_id& id) { resume_or_evict(id); }),
+      entities_(partition, number, ports, limits.memory_bytes, reads_,
+                [this](const entity_id& id) { resume_or_evict(id); }),
       requests_(ports.metrics),
       scans_(number, ports, reads_),
       outbox_(partition.address(), ports, limits,
               [this](const std::string& key, const std::string& tag, result<std::string> outcome) {
                 report_outcome_to_sender(key, tag, std::move(outcome));
               }),
-      timers_(number, ports, reads_, [this](std::string key, std::string command) { fire_timer(std::move(key), std::move(command)); }) {
+      timers_(number, ports, reads_, [this](std::string key, std::string command) {
+        fire_timer(std::move(key), std::move(command));
+      }) {
   open_batch_.number = 1;
 }
 
@@ -176,8 +182,8 @@ bool entity_host::is_too_busy_for(const request_envelope& request) const {
   return is_command(request) && requests_.size() >= abandoned_factor * limits_.pending_requests_max;
 }
 
-/// Returns true if a request with the same id is in memory. The retry gets its response: at once, or
-/// when the first attempt finishes.
+/// Returns true if a request with the same id is in memory. The retry gets its response: at once,
+/// or when the first attempt finishes.
 bool entity_host::try_join_first_attempt(const request_envelope& request) {
   auto* first = requests_.find(request.id).second;
   if (first == nullptr) return false;
@@ -755,7 +761,8 @@ void entity_host::fire_timer(std::string key, std::string command) {
 /// applied.
 void entity_host::erase_old_idempotency_records(instant now) {
   const auto today = idempotency_day_of(now);
-  if (today == cleaned_day_ || is_reading_expired_records_ || cleanup_batch_ > applied_batch_) return;
+  if (today == cleaned_day_ || is_reading_expired_records_ || cleanup_batch_ > applied_batch_)
+    return;
   idempotency_days_.drop_before(today - 1);
   const auto from = keys::idempotency_day_prefix(number_, 0);
   const auto end = keys::idempotency_day_prefix(number_, today - 1);
@@ -824,7 +831,8 @@ void entity_host::start_leading() {
         idempotency_days_ = std::move(stored.days);
         feed_.start_at(stored.feed);
         if (has_bug(bug::outbox_not_loaded)) return;
-        for (auto& [key, effect] : stored.deliveries) outbox_.enqueue(std::move(key), std::move(effect));
+        for (auto& [key, effect] : stored.deliveries)
+          outbox_.enqueue(std::move(key), std::move(effect));
         outbox_.start_deliveries(ports_.clock->steady_now());
       });
 }

@@ -31,7 +31,8 @@
 /// and then all entities are evicted and all requests refused.
 ///
 /// Nothing here waits for other actors or for the disk. The state store is read in the background,
-/// and the end of the leadership cancels those reads (docs/decisions/0018-actors-never-read-the-disk.md).
+/// and the end of the leadership cancels those reads
+/// (docs/decisions/0018-actors-never-read-the-disk.md).
 
 #include <caf/actor_addr.hpp>
 #include <caf/fwd.hpp>

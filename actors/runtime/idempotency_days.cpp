@@ -9,7 +9,8 @@ std::uint32_t idempotency_day_of(instant at) {
 }
 
 /// Jumps from the first record of each day to the next day, instead of reading all records.
-idempotency_days idempotency_days::read(const state_store& store, keys::partition_number partition) {
+idempotency_days idempotency_days::read(const state_store& store,
+                                        keys::partition_number partition) {
   idempotency_days found;
   const auto end = keys::prefix_end_key(keys::partition_prefix(partition));
   std::optional<std::uint32_t> day;

@@ -32,25 +32,24 @@ void add_events(const inspection_target& target, const inspection_request& wante
   auto next = wanted.after + 1;
   const auto end = keys::event_key(target.partition, target.entity, target.version + 1);
   store.scan({family::events, keys::event_key(target.partition, target.entity, next), end},
-                    [&](std::string_view key, std::string_view row) {
-                      const auto commit = decode_commit(row);
-                      auto version = keys::version_of_event(key) - commit.events.size();
-                      for (const auto& event : commit.events) {
-                        if (++version < next) continue;
-                        if (out.events.size() == limit || bytes > inspected_bytes_max) return false;
-                        const auto found = split_packed_variant(event);
-                        if (!found) continue;
-                        const auto by =
-                            commit.by.is_none() ? std::nullopt : std::optional{commit.by};
-                        out.events.push_back({.version = version,
-                                              .at = commit.at,
-                                              .by = by,
-                                              .type = std::string{found->first},
-                                              .fields = to_readable_json(found->second, kind)});
-                        bytes += out.events.back().fields.text.size();
-                      }
-                      return true;
-                    });
+             [&](std::string_view key, std::string_view row) {
+               const auto commit = decode_commit(row);
+               auto version = keys::version_of_event(key) - commit.events.size();
+               for (const auto& event : commit.events) {
+                 if (++version < next) continue;
+                 if (out.events.size() == limit || bytes > inspected_bytes_max) return false;
+                 const auto found = split_packed_variant(event);
+                 if (!found) continue;
+                 const auto by = commit.by.is_none() ? std::nullopt : std::optional{commit.by};
+                 out.events.push_back({.version = version,
+                                       .at = commit.at,
+                                       .by = by,
+                                       .type = std::string{found->first},
+                                       .fields = to_readable_json(found->second, kind)});
+                 bytes += out.events.back().fields.text.size();
+               }
+               return true;
+             });
   const auto last = out.events.empty() ? wanted.after : out.events.back().version;
   out.more = last < target.version;
 }

@@ -45,7 +45,8 @@ request_envelope make_delivery_request(const std::string& key, const queued_send
   return request;
 }
 
-std::vector<outgoing_delivery> read_outbox(const state_store& store, keys::partition_number partition) {
+std::vector<outgoing_delivery> read_outbox(const state_store& store,
+                                           keys::partition_number partition) {
   const auto prefix = keys::outbox_prefix(partition);
   std::vector<outgoing_delivery> found;
   store.scan({family::queue, prefix, keys::prefix_end_key(prefix)},

@@ -33,7 +33,8 @@ struct external_call_result {
 request_envelope make_delivery_request(const std::string& key, const queued_send& delivery);
 
 /// Reads the deliveries that previous leaders left in the store.
-std::vector<outgoing_delivery> read_outbox(const state_store& store, keys::partition_number partition);
+std::vector<outgoing_delivery> read_outbox(const state_store& store,
+                                           keys::partition_number partition);
 
 class outbox {
  public:

@@ -8,7 +8,8 @@
 namespace resalehub {
 namespace {
 
-std::vector<listed_row> read_index_rows(const state_store& store, keys::partition_number partition, const scan& request) {
+std::vector<listed_row> read_index_rows(const state_store& store, keys::partition_number partition,
+                                        const scan& request) {
   const auto from = keys::index_row_key(partition, request.index, request.from);
   const auto to = request.to.empty()
                       ? keys::prefix_end_key(keys::index_row_key(partition, request.index, ""))
@@ -16,7 +17,8 @@ std::vector<listed_row> read_index_rows(const state_store& store, keys::partitio
   const auto direction =
       request.descending ? state_store::scan_order::descending : state_store::scan_order::ascending;
   std::vector<listed_row> rows;
-  store.scan({family::rows, from, to, direction}, [&](std::string_view key, std::string_view value) {
+  store.scan({family::rows, from, to, direction}, [&](std::string_view key,
+                                                      std::string_view value) {
     rows.push_back({partition, std::string(keys::key_after_index_name(key)), std::string(value)});
     return rows.size() < request.limit;
   });
@@ -53,7 +55,8 @@ void scan_queue::refuse_all(const problem& why) {
 void scan_queue::read_rows_and_respond(std::uint64_t number, const scan& request) {
   using scan_outcome = result<std::vector<listed_row>>;
   reads_.start(
-      [partition = partition_, clock = ports_.clock, request](const state_store& store) -> scan_outcome {
+      [partition = partition_, clock = ports_.clock,
+       request](const state_store& store) -> scan_outcome {
         if (request.deadline <= clock->steady_now())
           return problem{code::deadline_exceeded, "the scan was not served in time"};
         return read_index_rows(store, partition, request);

@@ -40,7 +40,8 @@ due_timers read_due_timers(const state_store& store, keys::partition_number part
 
 }  // namespace
 
-timers::timers(keys::partition_number partition, const host_ports& ports, background_reads& reads, fire_callback fire)
+timers::timers(keys::partition_number partition, const host_ports& ports, background_reads& reads,
+               fire_callback fire)
     : partition_(partition), ports_(ports), reads_(reads), fire_(std::move(fire)) {}
 
 void timers::on_armed(instant due) { next_due_ = std::min(next_due_, due); }

@@ -15,16 +15,17 @@ namespace resalehub {
 
 class timers {
  public:
-  /// Receives the key and the packed command of a due timer. The entity may have cancelled the timer
-  /// since its row was written.
+  /// Receives the key and the packed command of a due timer. The entity may have cancelled the
+  /// timer since its row was written.
   using fire_callback = std::function<void(std::string key, std::string command)>;
 
-  timers(keys::partition_number partition, const host_ports& ports, background_reads& reads, fire_callback fire);
+  timers(keys::partition_number partition, const host_ports& ports, background_reads& reads,
+         fire_callback fire);
 
   /// Call this when the row of a timer with this due time has been applied.
   void on_armed(instant due);
-  /// Starts to read the timers that are due and not firing yet, and then fires at most `fired_max` of
-  /// them. A later call fires the others.
+  /// Starts to read the timers that are due and not firing yet, and then fires at most `fired_max`
+  /// of them. A later call fires the others.
   void fire_due(instant now);
   /// Call this when the row of a firing timer is erased.
   void on_erased(const std::string& key);

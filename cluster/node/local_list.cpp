@@ -10,8 +10,11 @@ namespace resalehub {
 
 /// Keeps the best rows in a heap and leaves a partition as soon as its next key cannot enter a full
 /// heap: that takes about one seek for each partition and `limit` rows.
-result<std::vector<listed_row>> merge_partition_rows(const state_store& store, const remote_scan& request, const std::vector<std::atomic<bool>>& readable) {
-  const problem not_leading{code::shard_unavailable, "this node does not lead a partition of the list any more"};
+result<std::vector<listed_row>> merge_partition_rows(
+    const state_store& store, const remote_scan& request,
+    const std::vector<std::atomic<bool>>& readable) {
+  const problem not_leading{code::shard_unavailable,
+                            "this node does not lead a partition of the list any more"};
   std::vector<listed_row> page;
   auto before = [&](const listed_row& a, const listed_row& b) {
     const auto left = std::tie(a.key, a.partition);

@@ -12,6 +12,8 @@ namespace resalehub {
 
 /// Returns the first `limit` rows of all partitions together, or `shard_unavailable` if one of them
 /// is not up to date here, as `readable` says for each partition.
-result<std::vector<listed_row>> merge_partition_rows(const state_store& store, const remote_scan& request, const std::vector<std::atomic<bool>>& readable);
+result<std::vector<listed_row>> merge_partition_rows(
+    const state_store& store, const remote_scan& request,
+    const std::vector<std::atomic<bool>>& readable);
 
 }  // namespace resalehub

@@ -88,12 +88,14 @@ void node_context::send_to_peer_router(scan request) {
 
 void node_context::list_local_rows(remote_scan request, std::shared_ptr<scan_sink> sink) {
   if (list_queue.load() >= limits.pending_requests_max)
-    return sink->deliver_scan({request.ticket, problem{code::overloaded, "too many lists wait for the disk"}});
+    return sink->deliver_scan(
+        {request.ticket, problem{code::overloaded, "too many lists wait for the disk"}});
   ++list_queue;
-  reader->submit([this, request = std::move(request), sink = std::move(sink)](const state_store& store) {
-    --list_queue;
-    sink->deliver_scan({request.ticket, merge_partition_rows(store, request, readable)});
-  });
+  reader->submit(
+      [this, request = std::move(request), sink = std::move(sink)](const state_store& store) {
+        --list_queue;
+        sink->deliver_scan({request.ticket, merge_partition_rows(store, request, readable)});
+      });
 }
 
 }  // namespace resalehub

@@ -60,7 +60,7 @@ struct node_options {
   std::string links_advertise;
   milliseconds handover;  ///< time limit for handing over leaderships at shutdown
   int workers;            ///< number of threads that run actors
-  int reader_threads;  ///< number of threads that read the state store
+  int reader_threads;     ///< number of threads that read the state store
   /// With fewer free bytes, disk space counts as low; 0 turns the check off.
   std::uint64_t free_bytes_min;
   store_options log_store;  ///< the node sets the directories of both stores

@@ -26,7 +26,8 @@ namespace resalehub {
 
 // -- messages -------------------------------------------------------------------------------------
 // The actor also receives request_envelope and scan, the messages of other nodes about Raft groups
-// (cluster/network/node_messages.hpp), and the reports of the log writer, the applier and the state reader.
+// (cluster/network/node_messages.hpp), and the reports of the log writer, the applier and the state
+// reader.
 
 struct partition_tick {};
 /// The actor sends itself this message to propose its batch and send its responses.

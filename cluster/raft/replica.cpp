@@ -278,9 +278,10 @@ std::optional<membership_ended> replica::answer_membership_query(
   return membership_ended{.partition = options_.partition, .member = query.member};
 }
 
-/// A connection that closes right after a message of the leader suggests that its process has ended.
-/// So a follower skips a part of its election timeout; all skip the same part and keep their order. If
-/// only this connection broke, the other voters still reach the leader and ignore the pre-vote.
+/// A connection that closes right after a message of the leader suggests that its process has
+/// ended. So a follower skips a part of its election timeout; all skip the same part and keep their
+/// order. If only this connection broke, the other voters still reach the leader and ignore the
+/// pre-vote.
 void replica::on_peer_disconnected(node_number peer) {
   if (!group_) return;
   const auto& timing = options_.timing;

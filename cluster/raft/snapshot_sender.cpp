@@ -40,7 +40,8 @@ void snapshot_sender::read_and_send_next_chunk(session& one) {
 /// Returns null if the session has ended.
 snapshot_sender::session* snapshot_sender::find_session(member_number to, std::uint64_t number) {
   const auto found = sessions_.find(to);
-  return found != sessions_.end() && found->second.part.session == number ? &found->second : nullptr;
+  return found != sessions_.end() && found->second.part.session == number ? &found->second
+                                                                          : nullptr;
 }
 
 /// Sends the current chunk. If the link's queue is full, `tick` tries again.

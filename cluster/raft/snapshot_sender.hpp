@@ -26,7 +26,8 @@ class snapshot_sender {
   snapshot_sender(keys::partition_number partition, const state_store& store, read_ports reader,
                   const message_sender& sender, entropy_port& entropy, finished_callback finished)
       : partition_(partition),
-        store_(store), reads_(std::move(reader)),
+        store_(store),
+        reads_(std::move(reader)),
         sender_(sender),
         entropy_(entropy),
         finished_(std::move(finished)) {}
@@ -40,7 +41,7 @@ class snapshot_sender {
  private:
   struct session {
     std::shared_ptr<snapshot_reader> reader;
-    snapshot_part part;  ///< the last chunk that was sent, with its number and receiver
+    snapshot_part part;       ///< the last chunk that was sent, with its number and receiver
     bool is_reading = false;  ///< `part` is acknowledged, and the next chunk is being read
     int silent_ticks = 0;
   };

@@ -48,8 +48,10 @@ task<result<std::optional<session_claims>>> recheck_session(loop_state& loop,
   // this token do not query it as well.
   cached->checked_us = shared.ports.clock.monotonic_us();
   const milliseconds unchecked_for{(cached->checked_us - checked_before_us) / 1'000};
-  const bool is_optional = (unchecked_for + optional_recheck_limit).count() <= 2 * shared.options.session_recheck_ms;
-  const auto deadline = is_optional ? shared.ports.clock.steady_now() + optional_recheck_limit : shared.deadline();
+  const bool is_optional =
+      (unchecked_for + optional_recheck_limit).count() <= 2 * shared.options.session_recheck_ms;
+  const auto deadline =
+      is_optional ? shared.ports.clock.steady_now() + optional_recheck_limit : shared.deadline();
   auto active = co_await query_session(loop, claims, deadline);
   if (active && *active) co_return std::optional{claims};
   if (!active && is_optional) {

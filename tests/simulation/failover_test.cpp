@@ -1,9 +1,10 @@
-// Tests of the time that a cluster needs when a node fails or is slow.
+// Tests of what a cluster does, and how long it needs, when a node fails or is slow.
 
 #include <catch2/catch.hpp>
 
 #include "cluster/node/joining.hpp"
 #include "cluster/node/node_settings.hpp"
+#include "tests/simulation/account_entity.hpp"
 #include "tests/simulation/example/account.hpp"
 #include "tests/simulation/kit/test_cluster.hpp"
 
@@ -40,6 +41,36 @@ TEST_CASE("a dead leader is replaced within two election timeouts") {
   CHECK(times[times.size() / 2] < election * 3 / 2);
   CHECK(times[times.size() / 4] < election);  // some crashes close the connections at once
   CHECK(times.back() <= 2 * election);
+}
+
+/// With small limits, the seed is the number of steps that fit into one log entry.
+TEST_CASE("a chain takes effect once, at whichever step and commit its leader crashes") {
+  const std::uint64_t steps_max = GENERATE(range(0u, 7u));
+  test_cluster bank({.seed = steps_max, .limits = size_limits::small});
+  bank.register_kind(accounts::kind());
+  std::vector<accounts::account_id> path;
+  for (const auto* name : {"a", "b", "c"}) path.push_back({20'000, derive_ulid(name)});
+  const accounts::account_id sender{20'000, derive_ulid("sender")};
+  REQUIRE(bank.execute(sender, accounts::command{accounts::open{1000}}));
+  const auto stored_state = [&](const accounts::account_id& id) {
+    accounts::state found;
+    REQUIRE(unpack(bank.query(id, accounts::query{accounts::read{}})->bytes, found));
+    return found;
+  };
+  std::vector<std::uint64_t> numbers;
+  // The loop ends with the first chain that has fewer commits than `commit`.
+  for (int commit = 1; bank.all_faults_happened(); ++commit) {
+    CAPTURE(steps_max, commit);
+    REQUIRE(commit < 20);
+    numbers.push_back(5 * numbers.size() + 1);  // multiples of five would be refused
+    bank.kill_partition_leader(bank.partition_of(sender), commit);
+    REQUIRE(bank.execute(sender,
+                         accounts::command{accounts::send_transfer{{numbers.back(), 1, path}}}));
+    bank.run_for(milliseconds{5000});
+    for (const auto& one : {sender, path[0], path[1]}) CHECK(stored_state(one).answered == numbers);
+    CHECK(stored_state(path[2]).received == numbers);
+  }
+  CHECK(numbers.size() > 1);
 }
 
 TEST_CASE("a follower's slow disk delays no reads and causes no leader change") {
@@ -82,7 +113,8 @@ TEST_CASE("disks that take 200 ms per read delay neither loaded entities nor lea
   auto& cluster = bank.cluster();
   const auto elections = [&] {
     std::uint64_t won = 0;
-    for (const auto machine : {1u, 2u, 3u}) won += cluster.at(machine).running->actors().metrics().elections.load();
+    for (const auto machine : {1u, 2u, 3u})
+      won += cluster.at(machine).running->actors().metrics().elections.load();
     return won;
   };
   const auto elections_before = elections();

@@ -1,6 +1,9 @@
 // The workload "outbox": accounts send numbered transfers to each other, some of them by way of
 // other accounts. Checks that each delivery takes effect exactly once, that each sender receives
 // exactly one reply, and that the sum of all balances does not change.
+//
+// The workload "chains" does the same with all accounts in one partition. So each transfer is a
+// chain, which the limits of the seed, slow reads and crashes cut at random steps.
 
 #include <algorithm>
 #include <map>
@@ -19,12 +22,12 @@ constexpr std::int64_t initial_balance = 1'000'000;
 
 class outbox_workload final : public client_workload {
  public:
-  explicit outbox_workload(simulated_cluster& cluster)
-      : client_workload(cluster, {.name = "outbox", .pause_ms = 200, .actions_max = 60}) {
+  /// The accounts are spread over the slots below `slots`.
+  outbox_workload(simulated_cluster& cluster, const std::string& name, std::uint32_t slots)
+      : client_workload(cluster, {.name = name, .pause_ms = 200, .actions_max = 60}) {
     for (std::uint32_t n = 0; n < accounts_max; ++n)
-      accounts_.push_back(
-          {static_cast<slot_number>(n * (slots_max / accounts_max) + random_.below(1000)),
-           derive_ulid("account", std::to_string(n))});
+      accounts_.push_back({static_cast<slot_number>(n * slots / accounts_max),
+                           derive_ulid(name, std::to_string(n))});
   }
 
   void start() override {
@@ -137,7 +140,11 @@ class outbox_workload final : public client_workload {
 }  // namespace
 
 std::unique_ptr<workload> make_outbox_workload(simulated_cluster& cluster) {
-  return std::make_unique<outbox_workload>(cluster);
+  return std::make_unique<outbox_workload>(cluster, "outbox", slots_max);
+}
+
+std::unique_ptr<workload> make_chain_workload(simulated_cluster& cluster) {
+  return std::make_unique<outbox_workload>(cluster, "chains", 1);
 }
 
 }  // namespace resalehub::simulation

@@ -73,8 +73,8 @@ class process {
   /// Lets an actor, chosen at random, handle one message.
   void step(random_stream& random);
   void tick() { actors_->tick(); }
-  /// Production has threads for the log writer, the applier and the reader. Here the caller runs their
-  /// work.
+  /// Production has threads for the log writer, the applier and the reader. Here the caller runs
+  /// their work.
   bool log_pending() const { return !writer_->idle(); }
   bool state_pending() const { return !applier_->idle(); }
   bool read_pending() const { return !reader_->idle(); }
@@ -115,8 +115,8 @@ class process {
   std::unique_ptr<state_store> state_;
   caf::actor_system_config config_;
   std::unique_ptr<caf::actor_system> system_;
-  inline_log_writer* writer_ = nullptr;  ///< owned by the actors
-  inline_applier* applier_ = nullptr;    ///< owned by the actors
+  inline_log_writer* writer_ = nullptr;       ///< owned by the actors
+  inline_applier* applier_ = nullptr;         ///< owned by the actors
   testing::manual_reader* reader_ = nullptr;  ///< owned by the actors
   std::unique_ptr<entity_router> own_router_;
   std::unique_ptr<external_port> payment_;

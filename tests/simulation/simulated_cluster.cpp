@@ -357,8 +357,8 @@ void simulated_cluster::handle_one_message(simulated_machine& of) {
   restart_if_failed(of);
 }
 
-/// Plans the next run of the log writer, the applier and the reader, if they have work. Each takes a random
-/// time, multiplied by the slowness of the disk.
+/// Plans the next run of the log writer, the applier and the reader, if they have work. Each takes
+/// a random time, multiplied by the slowness of the disk.
 void simulated_cluster::plan_disk_work(simulated_machine& of) {
   const auto generation = of.generation;
   const auto plan = [&](bool& planned, virtual_ns takes, auto round) {
@@ -384,7 +384,8 @@ void simulated_cluster::plan_disk_work(simulated_machine& of) {
          [](process& who) { who.run_applier(); });
   if (of.running->read_pending())
     plan(of.read_planned,
-         of.read_delay + (20 + static_cast<virtual_ns>(cost_random_.below(300))) * microsecond_ns * of.state_slowdown,
+         of.read_delay + (20 + static_cast<virtual_ns>(cost_random_.below(300))) * microsecond_ns *
+                             of.state_slowdown,
          [](process& who) { who.run_one_read(); });
 }
 

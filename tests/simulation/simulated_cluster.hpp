@@ -39,7 +39,7 @@ struct simulated_machine {
   bool absent = false;         ///< not part of the cluster yet
   bool log_planned = false;    ///< an event will run the log writer
   bool state_planned = false;  ///< an event will run the applier
-  bool read_planned = false;  ///< an event will run a read
+  bool read_planned = false;   ///< an event will run a read
   bool has_flipped_bit = false;
   std::uint64_t disks = 1;  ///< counts the disks so far
 };

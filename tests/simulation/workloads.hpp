@@ -12,6 +12,7 @@ namespace resalehub::simulation {
 std::unique_ptr<workload> make_register_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_email_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_outbox_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_chain_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_timer_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_cart_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_room_workload(simulated_cluster& cluster);
@@ -30,6 +31,7 @@ inline constexpr std::array workload_rows{
     workload_row{"registers", make_register_workload},
     workload_row{"emails", make_email_workload},
     workload_row{"outbox", make_outbox_workload},
+    workload_row{"chains", make_chain_workload},
     workload_row{"timers", make_timer_workload},
     workload_row{"carts", make_cart_workload},
     workload_row{"rooms", make_room_workload},

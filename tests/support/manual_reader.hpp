@@ -1,6 +1,7 @@
 #pragma once
 /// A state_reader without threads: a read runs when the test calls `run_one`. Reads overtake each
-/// other, and the Bloom filter errs often, both as the random numbers of the test decide. One thread.
+/// other, and the Bloom filter errs often, both as the random numbers of the test decide. One
+/// thread.
 
 #include <cstdint>
 #include <deque>
@@ -16,7 +17,8 @@ class manual_reader final : public state_reader {
   manual_reader(const state_store& store, std::function<std::uint64_t()> random)
       : store_(store), random_(std::move(random)) {}
 
-  /// The store's own false positives depend on its cache and would not repeat, so they are replaced.
+  /// The store's own false positives depend on its cache and would not repeat, so they are
+  /// replaced.
   bool may_contain(family column_family, std::string_view key) override {
     if (random_() % 8 == 0) return true;
     return store_.may_contain(column_family, key) && store_.get(column_family, key).has_value();

@@ -141,7 +141,8 @@ struct simulated_node::running_node {
       return made;
     };
     ports.make_reader = [this, &node](const state_store& store) {
-      auto made = std::make_unique<manual_reader>(store, [&node] { return node.step_order_.next(); });
+      auto made =
+          std::make_unique<manual_reader>(store, [&node] { return node.step_order_.next(); });
       reader = made.get();
       return made;
     };
@@ -181,8 +182,8 @@ void simulated_node::crash() {
   env_ = std::move(disk);
 }
 
-/// Decides at random whether an actor, a read, the log writer or the applier runs next, so that the disk
-/// may be slow or fast.
+/// Decides at random whether an actor, a read, the log writer or the applier runs next, so that the
+/// disk may be slow or fast.
 bool simulated_node::step() {
   const auto turn = step_order_.next() % 8;
   if (turn == 0 && node_->applier->run_once()) return true;

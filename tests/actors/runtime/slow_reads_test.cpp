@@ -27,7 +27,8 @@ struct slow_reads_fixture : tally_fixture {
     advance(milliseconds{300});
     std::vector<std::string> texts;
     for (const auto& [ticket, outcome] : sink->all)
-      texts.emplace_back(outcome ? outcome->bytes : std::string(code_row_of(outcome.problem().code).name));
+      texts.emplace_back(outcome ? outcome->bytes
+                                 : std::string(code_row_of(outcome.problem().code).name));
     return texts;
   }
 

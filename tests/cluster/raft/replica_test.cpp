@@ -4,8 +4,8 @@
 
 #include <catch2/catch.hpp>
 
-#include "cluster/node/node_settings.hpp"
 #include "base/message_pack.hpp"
+#include "cluster/node/node_settings.hpp"
 #include "tests/support/manual_reader.hpp"
 #include "tests/support/simulated_node.hpp"
 
@@ -67,10 +67,20 @@ struct lone_replica {
              .founder = node == 1,
              .timing = node_options_of(options{}).actors.raft,
              .log_tail_bytes_max = 1u << 20},
-            {&writer, &applier, store.get(), {&reader, [](finished_read read) { read.deliver(); }}, &out, &entropy, &figures}, owner) {
+            {&writer,
+             &applier,
+             store.get(),
+             {&reader, [](finished_read read) { read.deliver(); }},
+             &out,
+             &entropy,
+             &figures},
+            owner) {
     stored_log log{};
     if (members) {
-      const committed_entries first{.partition = partition, .index = 1, .term = 1, .members = packed(*members)};
+      const committed_entries first{.partition = partition,
+                                    .index = 1,
+                                    .term = 1,
+                                    .members = packed(*members)};
       store->apply({&first, 1});
       log.member = make_member_number(node, 1);
     }
