@@ -414,6 +414,25 @@ std::string view_json(const state& s, const entity_id& viewer) {
   return to_json(v);
 }
 
+// -- public events --------------------------------------------------------------------------------
+
+constexpr auto user_events = make_event_types<event_data>({
+    {"user.registered", "A person created an account."},
+    {"user.updated", "A person edited their profile."},
+    {"user.password_changed", "A person changed their password."},
+    {"seller.activated", "A person opened their seller account."},
+});
+
+void add_feed_events(const state& s, const event& e, feed_writer& feed) {
+  const auto add = [&](event_name<event_data> type) {
+    feed.add(type, {.is_seller = s.is_seller}, {s.id});
+  };
+  if (std::holds_alternative<registered>(e)) add(user_events["user.registered"]);
+  if (std::holds_alternative<edited>(e)) add(user_events["user.updated"]);
+  if (std::holds_alternative<password_changed>(e)) add(user_events["user.password_changed"]);
+  if (std::holds_alternative<seller_opened>(e)) add(user_events["seller.activated"]);
+}
+
 // -- kind -----------------------------------------------------------------------------------------
 
 const entity_kind& kind() {
@@ -421,6 +440,7 @@ const entity_kind& kind() {
                                 .name = "user",
                                 .make_entity = make_entity<state, command, event, query>,
                                 .transitions = table.describe(),
+                                .event_types = describe_events(user_events),
                                 .hidden = {"password_hash"}};
   return made;
 }

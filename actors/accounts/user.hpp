@@ -305,6 +305,13 @@ RESALEHUB_DESCRIBE(cart_opened, cart_id)
 RESALEHUB_DESCRIBE(cart_closed)
 RESALEHUB_DESCRIBE(sale_recorded, order_id)
 
+// -- public events --------------------------------------------------------------------------------
+
+struct event_data {
+  bool is_seller;
+};
+RESALEHUB_DESCRIBE(event_data, is_seller)
+
 // -- queries --------------------------------------------------------------------------------------
 
 struct read {};  ///< Sent by the user. The reply is the `view` of the account.

@@ -453,13 +453,68 @@ void add_index_rows(const state& s, std::vector<index_row>& rows) {
   }
 }
 
+// -- public events --------------------------------------------------------------------------------
+
+constexpr auto listing_events = make_event_types<event_data>(
+    {
+        {"listing.created", "A seller created a draft."},
+        {"listing.published",
+         "A listing went on sale: at first, after a pause, or with new stock."},
+        {"listing.updated", "The seller edited a listing."},
+        {"listing.price_changed", "An edit set a new price. It follows `listing.updated`."},
+        {"listing.paused", "The seller paused a listing."},
+        {"listing.sold_out", "A listing has no stock left."},
+        {"listing.closed", "The seller ended the sale."},
+        {"listing.removed", "The seller removed a listing."},
+    },
+    R"({"title": "City bicycle", "category": "bikes.city", "status": "published"})");
+constexpr auto stock_events = make_event_types<stock_event_data>({
+    {"stock.adjusted", "The seller added or removed stock."},
+    {"reservation.held", "Stock was reserved for a buyer."},
+    {"reservation.released", "Reserved stock is available again."},
+    {"reservation.converted", "Reserved stock was sold."},
+});
+
+void add_feed_events(const state& s, const event& e, feed_writer& feed) {
+  const auto add = [&](event_name<event_data> type) {
+    feed.add(type,
+             {.seller_id = s.seller,
+              .title = s.details.title.value,
+              .category = s.details.category.value,
+              .price = s.details.price.value,
+              .status = s.phase},
+             {s.seller});
+  };
+  const auto add_stock = [&](event_name<stock_event_data> type) {
+    feed.add(type, {.available = s.available(), .reserved = s.held, .sold = s.sold}, {s.seller});
+  };
+  using std::holds_alternative;
+  if (holds_alternative<created>(e)) add(listing_events["listing.created"]);
+  if (holds_alternative<published>(e) || holds_alternative<resumed>(e) ||
+      holds_alternative<restocked>(e))
+    add(listing_events["listing.published"]);
+  if (const auto* edit = std::get_if<edited>(&e)) {
+    add(listing_events["listing.updated"]);
+    if (edit->changes.values.price == s.details.price) add(listing_events["listing.price_changed"]);
+  }
+  if (holds_alternative<paused>(e)) add(listing_events["listing.paused"]);
+  if (holds_alternative<stock_ran_out>(e)) add(listing_events["listing.sold_out"]);
+  if (holds_alternative<closed>(e)) add(listing_events["listing.closed"]);
+  if (holds_alternative<removed>(e)) add(listing_events["listing.removed"]);
+  if (holds_alternative<stock_adjusted>(e)) add_stock(stock_events["stock.adjusted"]);
+  if (holds_alternative<stock_reserved>(e)) add_stock(stock_events["reservation.held"]);
+  if (holds_alternative<reservation_released>(e)) add_stock(stock_events["reservation.released"]);
+  if (holds_alternative<reservation_converted>(e)) add_stock(stock_events["reservation.converted"]);
+}
+
 // -- kind -----------------------------------------------------------------------------------------
 
 const entity_kind& kind() {
   static const entity_kind made{.prefix = listing_id::kind,
                                 .name = "listing",
                                 .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe()};
+                                .transitions = table.describe(),
+                                .event_types = describe_events(listing_events, stock_events)};
   return made;
 }
 

@@ -222,6 +222,25 @@ RESALEHUB_DESCRIBE(stock_reserved, checkout, round, quantity, buyer)
 RESALEHUB_DESCRIBE(reservation_released, checkout)
 RESALEHUB_DESCRIBE(reservation_converted, checkout)
 
+// -- public events --------------------------------------------------------------------------------
+
+/// The data of `listing.*`: the listing after the change.
+struct event_data {
+  user_id seller_id;
+  std::string title;
+  std::string category;
+  money price;
+  phase status;
+};
+/// The data of `stock.*` and `reservation.*`: the stock after the change.
+struct stock_event_data {
+  std::int64_t available;
+  std::int64_t reserved;
+  std::int64_t sold;
+};
+RESALEHUB_DESCRIBE(event_data, seller_id, title, category, price, status)
+RESALEHUB_DESCRIBE(stock_event_data, available, reserved, sold)
+
 // -- queries --------------------------------------------------------------------------------------
 
 struct read {};  ///< The reply is the `view`. Only the seller can read a draft or removed listing.

@@ -116,11 +116,32 @@ void add_index_rows(const state& s, std::vector<index_row>& rows) {
                   .value = {}});
 }
 
+// -- public events --------------------------------------------------------------------------------
+
+constexpr auto question_events = make_event_types<event_data>({
+    {"question.approved", "A question about a listing passed its check and is public."},
+    {"question.rejected", "A question failed its check."},
+    {"question.answered", "The seller answered a question."},
+});
+
+void add_feed_events(const state& s, const event& e, feed_writer& feed) {
+  const event_data data{.listing_id = s.details.listing_id,
+                        .seller_id = s.details.seller_id,
+                        .author_id = s.details.author.id};
+  if (std::holds_alternative<approved>(e))
+    feed.add(question_events["question.approved"], data, {data.author_id, data.seller_id});
+  if (std::holds_alternative<rejected>(e))
+    feed.add(question_events["question.rejected"], data, {data.author_id});
+  if (std::holds_alternative<answered>(e))
+    feed.add(question_events["question.answered"], data, {data.author_id, data.seller_id});
+}
+
 const entity_kind& kind() {
   static const entity_kind made{.prefix = question_id::kind,
                                 .name = "question",
                                 .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe()};
+                                .transitions = table.describe(),
+                                .event_types = describe_events(question_events)};
   return made;
 }
 

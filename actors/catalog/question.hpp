@@ -83,6 +83,15 @@ RESALEHUB_DESCRIBE(approved)
 RESALEHUB_DESCRIBE(rejected)
 RESALEHUB_DESCRIBE(answered, text)
 
+// -- public events --------------------------------------------------------------------------------
+
+struct event_data {
+  resalehub::listing_id listing_id;
+  user_id seller_id;
+  user_id author_id;
+};
+RESALEHUB_DESCRIBE(event_data, listing_id, seller_id, author_id)
+
 // -- queries --------------------------------------------------------------------------------------
 
 struct read {};  ///< The reply is the `view` of the question.

@@ -294,13 +294,27 @@ result<answer> ask(const state& s, const query& q, const context& ctx) {
   return std::visit([&](const auto& one) { return answer_query(s, one, ctx); }, q);
 }
 
+// -- public events --------------------------------------------------------------------------------
+
+constexpr auto message_events = make_event_types<message_event_data>({
+    {"message.created", "A member posted a chat message."},
+});
+
+void add_feed_events(const state& s, const event& e, feed_writer& feed) {
+  if (const auto* one = std::get_if<posted>(&e))
+    feed.add(message_events["message.created"],
+             {.message_id = one->id, .sender_id = one->sender, .seq = one->seq},
+             {s.subject.buyer, s.subject.seller});
+}
+
 // -- kind -----------------------------------------------------------------------------------------
 
 const entity_kind& kind() {
   static const entity_kind made{.prefix = room_id::kind,
                                 .name = "room",
                                 .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe()};
+                                .transitions = table.describe(),
+                                .event_types = describe_events(message_events)};
   return made;
 }
 

@@ -166,6 +166,15 @@ RESALEHUB_DESCRIBE(read_marked, member, seq)
 RESALEHUB_DESCRIBE(reported, at)
 RESALEHUB_DESCRIBE(report_scheduled)
 
+// -- public events --------------------------------------------------------------------------------
+
+struct message_event_data {
+  resalehub::message_id message_id;
+  user_id sender_id;
+  std::uint64_t seq;
+};
+RESALEHUB_DESCRIBE(message_event_data, message_id, sender_id, seq)
+
 // -- queries of a member --------------------------------------------------------------------------
 
 struct read {};  ///< Sent by a member. The reply is the `view` of the room.
