@@ -16,6 +16,17 @@
 
 namespace resalehub {
 
+/// The body of a response that is sent in parts. The server calls it on the connection's loop.
+class body_stream {
+ public:
+  virtual ~body_stream() = default;
+  /// Waits for the next part; an empty one ends the body. Called when the previous part is written.
+  virtual task<std::string> next() = 0;
+  /// Makes the running or the following `next` return an empty part soon. Called at least once for
+  /// every stream whose `next` was called.
+  virtual void end() = 0;
+};
+
 /// Sends messages to one WebSocket client. Implemented by the server. Call it on the connection's
 /// loop only; other threads post to executor(). After the connection has ended, calls do nothing.
 class websocket_sender {

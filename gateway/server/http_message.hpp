@@ -3,6 +3,7 @@
 /// application (http_application.hpp) and gets the response back.
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -36,6 +37,8 @@ struct http_request {
   std::size_t header_count(std::string_view name) const;
 };
 
+class body_stream;
+
 struct http_response {
   int status = 200;
   std::string content_type = "application/json";
@@ -44,6 +47,8 @@ struct http_response {
   std::string body = {};
   bool close = false;            ///< close the connection after this response
   std::string_view route = "-";  ///< the route's path pattern, as a label of metrics
+  /// If set, this is sent instead of `body`, and then the connection is closed.
+  std::shared_ptr<body_stream> stream = {};
 };
 
 /// Returns the problem as application/problem+json (RFC 9457), with the request id, whether a retry

@@ -282,7 +282,28 @@ task<void> http_session::respond() {
     response = to_response(problem{code::internal, "The request could not be completed."},
                            workspace_->request);
   }
+  if (workspace_->request.method != http_method::head) stream_ = response->stream;
+  const bool is_chunked = workspace_->head.head().version_minor > 0;
   queue_response(std::move(*response));
+  if (stream_) co_await stream_body(is_chunked);
+}
+
+task<void> http_session::stream_body(bool is_chunked) {
+  if (loop_->stopping()) stream_->end();
+  // The client has nothing more to send, so a readable socket means that it has gone.
+  socket_.async_wait(tcp_socket::wait_read, [weak = std::weak_ptr{stream_}](boost::system::error_code) {
+    if (const auto stream = weak.lock()) stream->end();
+  });
+  // A failed write clears `lingers_`.
+  for (bool has_more = true; has_more && lingers_;) {
+    phase_ = phase::responding;
+    const auto part = co_await stream_->next();
+    has_more = !part.empty();
+    if (is_chunked) append_chunk(workspace_->out, part);
+    else workspace_->out += part;
+    co_await flush();
+  }
+  std::exchange(stream_, nullptr)->end();
 }
 
 task<void> http_session::upgrade() {
@@ -324,7 +345,7 @@ void http_session::queue_response(http_response&& response) {
   loop_->application().add_common_headers(work.request, response);
   const auto& head = work.head.head();
   ++requests_;
-  if (response.close || !head.keeps_alive || loop_->stopping() ||
+  if (response.close || response.stream || !head.keeps_alive || loop_->stopping() ||
       requests_ >= loop_->limits().requests_per_connection)
     open_ = false;
   lingers_ = !open_;
@@ -334,7 +355,8 @@ void http_session::queue_response(http_response&& response) {
                   {.date = loop_->date_header(),
                    .request_id = request.request_id,
                    .method = request.method,
-                   .connection = connection_header_of_response()});
+                   .connection = connection_header_of_response(),
+.is_chunked = head.version_minor > 0});
   loop_->application().on_response({
       .method = request.method,
       .path = request.path,
@@ -415,6 +437,7 @@ void http_session::check_timeouts(std::int64_t now_us) {
 }
 
 void http_session::drain() {
+  if (stream_) stream_->end();
   if (phase_ != phase::idle && phase_ != phase::tls_handshake) return;
   open_ = false;
   boost::system::error_code ignored;

@@ -50,9 +50,9 @@ std::string_view reason_phrase_of(int status) {
   }
 }
 
-void append_number(std::string& out, std::size_t value) {
+void append_number(std::string& out, std::size_t value, int base = 10) {
   std::array<char, 20> digits;
-  auto end = std::to_chars(digits.data(), digits.data() + digits.size(), value).ptr;
+  auto end = std::to_chars(digits.data(), digits.data() + digits.size(), value, base).ptr;
   out.append(digits.data(), end);
 }
 
@@ -79,8 +79,12 @@ void append_response(std::string& out, const http_response& response,
       out += "\r\nContent-Type: ";
       append_without_controls(out, response.content_type);
     }
+if (!response.stream) {
     out += "\r\nContent-Length: ";
     append_number(out, response.body.size());
+} else if (context.is_chunked) {
+ out += "\r\nTransfer-Encoding: chunked";
+}
   }
   out += "\r\nRequest-Id: ";
   out += context.request_id;
@@ -103,6 +107,11 @@ void append_response(std::string& out, const http_response& response,
   }
   out += "\r\n\r\n";
   if (!no_content && context.method != http_method::head) out += response.body;
+}
+
+void append_chunk(std::string& out, std::string_view bytes) {
+  append_number(out, bytes.size(), 16);
+  ((out += "\r\n") += bytes) += "\r\n";
 }
 
 std::string to_http_date(instant at) {
