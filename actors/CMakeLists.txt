@@ -58,6 +58,7 @@ add_library(resalehub_actors STATIC
   ${CMAKE_CURRENT_BINARY_DIR}/built_in_categories.cpp
   entity_kinds.cpp
   event_view.cpp
+  feed/consumer.cpp
   feed/event_log.cpp
   money/balance.cpp
   money/earning.cpp

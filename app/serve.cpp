@@ -176,7 +176,8 @@ void server::start_gateway(const secret_key& key) {
                             .clock = clock_,
                             .entropy = entropy_,
                             .node = monitor_,
-                            .cluster = &node_->admin()};
+                            .cluster = &node_->admin(),
+                            .partitions = node_->partitions()};
   gateway_ = std::make_unique<gateway>(gateway_options_of(options_), ports, key, executors);
   pushes_.target = &gateway_->pushes();
   gateway_->start();

@@ -32,7 +32,12 @@ add_library(resalehub_gateway STATIC
   api/carts.cpp
   api/checkouts.cpp
   api/cluster_admin.cpp
+  api/consumers.cpp
   api/documentation.cpp
+  api/event_catalog.cpp
+  api/event_reading.cpp
+  api/event_stream.cpp
+  api/events.cpp
   api/gateway.cpp
   api/listings.cpp
   api/live_connection.cpp

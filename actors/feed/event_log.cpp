@@ -125,6 +125,7 @@ void apply_event(state& s, const unsubscribed& e) { s.subscribers.erase(e.subscr
 
 void apply(state& s, const event& e) {
   std::visit([&](const auto& one) { apply_event(s, one); }, e);
+  ++s.version;
 }
 
 // -- ask ------------------------------------------------------------------------------------------

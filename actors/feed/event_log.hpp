@@ -30,8 +30,9 @@ struct state {
   std::map<entity_id, std::vector<std::string>> subscribers;  ///< with their patterns of types
   std::uint64_t unanswered = 0;     ///< number of running deliveries to subscribers
   std::vector<feed_event> waiting;  ///< the events for subscribers that arrived meanwhile
+  std::uint64_t version = 0;
 };
-RESALEHUB_DESCRIBE(state, last_seq, positions, subscribers, unanswered, waiting)
+RESALEHUB_DESCRIBE(state, last_seq, positions, subscribers, unanswered, waiting, version)
 
 // -- commands: the reply is empty -----------------------------------------------------------------
 

@@ -20,7 +20,7 @@ struct event_view {
   raw_json data;
 };
 RESALEHUB_DESCRIBE(event_source, type, id, version)
-RESALEHUB_DESCRIBE(event_view, id, type, occurred_at, seq, entity, data)
+RESALEHUB_DESCRIBE_GROUP(event_view, id, type, occurred_at, seq, entity, data)
 
 event_view view_of_event(const feed_event& event);
 std::string event_json(const feed_event& event);

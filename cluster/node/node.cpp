@@ -109,6 +109,7 @@ class real_node final : public node {
   result<done> open();
 
   entity_router& entities() override { return *actors_; }
+  std::uint32_t partitions() const override { return options_.actors.partitions; }
   cluster_admin& admin() override { return *actors_; }
   bool ready() const override { return actors_->ready(); }
   void hand_over_leadership() override;

@@ -55,6 +55,7 @@ class node {
   /// Returns the router that sends requests to any entity of the cluster.
   virtual entity_router& entities() = 0;
   virtual cluster_admin& admin() = 0;
+  virtual std::uint32_t partitions() const = 0;
 
   virtual bool ready() const = 0;  ///< returns true if this node should get client requests
   /// Transfers this node's leaderships to other nodes, as far as possible within

@@ -270,15 +270,6 @@ handler_result inspect_entity(request_context& context) {
   co_return json_response(200, std::move(response->bytes));
 }
 
-/// Makes a route of the admin listener. It needs no user and no rate limit, because the listener
-/// checks the admin token for all its routes.
-route admin_route(route row) {
-  row.caller = access::anonymous;
-  row.served_on = listener::admin;
-  row.rate = rate_class::none;
-  return row;
-}
-
 }  // namespace
 
 api_resource cluster_admin_routes() {

@@ -6,7 +6,8 @@ namespace resalehub {
 namespace {
 
 constexpr std::string_view allowed_request_headers =
-    "Authorization, Content-Type, Idempotency-Key, If-Match, If-None-Match, traceparent";
+    "Authorization, Content-Type, Idempotency-Key, If-Match, If-None-Match, Last-Event-ID, "
+    "traceparent";
 constexpr std::string_view exposed_headers =
     "ETag, Idempotent-Replayed, Link, RateLimit, RateLimit-Policy, Request-Id, Retry-After, "
     "traceparent";

@@ -49,14 +49,27 @@ task<std::vector<result<answer>>> entity_client::send_all(std::vector<request_en
 }
 
 task<result<std::vector<listed_row>>> entity_client::scan_index(scan request) {
-  result<std::vector<listed_row>> rows{std::vector<listed_row>{}};
+  std::vector<scan> requests;
+  requests.push_back(std::move(request));
+  auto rows = co_await scan_all(std::move(requests));
+  co_return std::move(rows.front());
+}
+
+task<std::vector<result<std::vector<listed_row>>>> entity_client::scan_all(
+    std::vector<scan> requests) {
+  std::vector<result<std::vector<listed_row>>> rows(requests.size(), std::vector<listed_row>{});
+  if (requests.empty()) co_return rows;
   awaitable_token token;
   co_await boost::asio::async_initiate<awaitable_token, void()>(
       [&](resume_callback next) {
-        request.ticket = ++last_ticket_;
-        request.sink = shared_from_this();
-        pending_scans_.emplace(last_ticket_, pending_scan{std::move(next), &rows});
-        entities_.list(std::move(request));
+        const auto group = std::make_shared<waiting_coroutine>(std::move(next));
+        group->missing = requests.size();
+        for (std::size_t i = 0; i < requests.size(); ++i) {
+          requests[i].ticket = ++last_ticket_;
+          requests[i].sink = shared_from_this();
+          pending_scans_.emplace(last_ticket_, pending_scan{group, &rows[i]});
+          entities_.list(std::move(requests[i]));
+        }
       },
       token);
   co_return rows;
@@ -89,7 +102,7 @@ void entity_client::complete_scan(scan_response& response) {
   auto node = pending_scans_.extract(response.ticket);
   if (node.empty()) return;
   *node.mapped().rows = std::move(response.outcome);
-  std::move(node.mapped().resume)();
+  if (auto& group = *node.mapped().group; --group.missing == 0) group.resume();
 }
 
 }  // namespace resalehub

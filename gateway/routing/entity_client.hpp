@@ -25,6 +25,7 @@ class entity_client final : public response_sink,
   /// Returns the responses in the order of the requests.
   task<std::vector<result<answer>>> send_all(std::vector<request_envelope> requests);
   task<result<std::vector<listed_row>>> scan_index(scan request);
+  task<std::vector<result<std::vector<listed_row>>>> scan_all(std::vector<scan> requests);
 
   void deliver(std::vector<response_envelope> batch) override;
   void deliver_scan(scan_response response) override;
@@ -45,7 +46,7 @@ class entity_client final : public response_sink,
     std::size_t index = 0;  ///< position of the request's response in the coroutine's `responses`
   };
   struct pending_scan {
-    resume_callback resume;
+    std::shared_ptr<waiting_coroutine> group;
     /// Points to the variable in which the waiting coroutine receives the scanned rows.
     result<std::vector<listed_row>>* rows = nullptr;
   };

@@ -31,6 +31,7 @@ struct gateway_ports {
   entropy_port& entropy;
   node_status& node;
   cluster_admin* cluster = nullptr;  ///< null: the node has no admin listener
+  std::uint32_t partitions = 1;      ///< number of partitions of the cluster
 };
 
 struct gateway_services {

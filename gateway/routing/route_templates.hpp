@@ -57,6 +57,15 @@ inline success_response_spec text_response_spec(std::string_view media_type,
           .example = example};
 }
 
+/// Makes a route of the admin listener. It needs no user and no rate limit, because the listener
+/// checks the admin token for all its routes.
+inline route admin_route(route row) {
+  row.caller = access::anonymous;
+  row.served_on = listener::admin;
+  row.rate = rate_class::none;
+  return row;
+}
+
 /// Routes that pass a command or query to an entity as it is and return the entity's response. The
 /// first parameter of the path names the entity, unless the route `addresses_caller`. Routes that
 /// need more than that have a handler of their own.

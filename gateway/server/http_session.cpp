@@ -291,9 +291,10 @@ task<void> http_session::respond() {
 task<void> http_session::stream_body(bool is_chunked) {
   if (loop_->stopping()) stream_->end();
   // The client has nothing more to send, so a readable socket means that it has gone.
-  socket_.async_wait(tcp_socket::wait_read, [weak = std::weak_ptr{stream_}](boost::system::error_code) {
-    if (const auto stream = weak.lock()) stream->end();
-  });
+  socket_.async_wait(tcp_socket::wait_read,
+                     [weak = std::weak_ptr{stream_}](boost::system::error_code) {
+                       if (const auto stream = weak.lock()) stream->end();
+                     });
   // A failed write clears `lingers_`.
   for (bool has_more = true; has_more && lingers_;) {
     phase_ = phase::responding;
@@ -356,7 +357,7 @@ void http_session::queue_response(http_response&& response) {
                    .request_id = request.request_id,
                    .method = request.method,
                    .connection = connection_header_of_response(),
-.is_chunked = head.version_minor > 0});
+                   .is_chunked = head.version_minor > 0});
   loop_->application().on_response({
       .method = request.method,
       .path = request.path,

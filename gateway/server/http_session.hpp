@@ -78,7 +78,7 @@ class http_session final : public server_session,
   connection_slot slot_;
   std::string remote_address_;
   std::unique_ptr<request_workspace> workspace_;  ///< null while no request is served
-  std::shared_ptr<body_stream> stream_;  ///< null unless a body is being streamed
+  std::shared_ptr<body_stream> stream_;           ///< null unless a body is being streamed
   std::int64_t deadline_us_ = 0;                  ///< when the current phase times out
   std::int64_t request_complete_us_ = 0;          ///< when the last byte of the request was parsed
   std::uint32_t requests_ = 0;                    ///< number of requests served on this connection

@@ -79,12 +79,12 @@ void append_response(std::string& out, const http_response& response,
       out += "\r\nContent-Type: ";
       append_without_controls(out, response.content_type);
     }
-if (!response.stream) {
-    out += "\r\nContent-Length: ";
-    append_number(out, response.body.size());
-} else if (context.is_chunked) {
- out += "\r\nTransfer-Encoding: chunked";
-}
+    if (!response.stream) {
+      out += "\r\nContent-Length: ";
+      append_number(out, response.body.size());
+    } else if (context.is_chunked) {
+      out += "\r\nTransfer-Encoding: chunked";
+    }
   }
   out += "\r\nRequest-Id: ";
   out += context.request_id;

@@ -81,7 +81,8 @@ target_link_libraries(simulation PRIVATE resalehub_simulation_main resalehub_sim
 # The same program with the broken variants of the product (base/bug.hpp). The libraries that
 # contain variants are compiled again with RESALEHUB_BROKEN_VARIANTS. As their sources are part of
 # the program itself, the linker takes nothing from these libraries.
-add_executable(simulation_breakable broken_variant_runner.cpp ../../actors/catalog/listing.cpp)
+add_executable(simulation_breakable broken_variant_runner.cpp ../../actors/catalog/listing.cpp
+  ../../actors/feed/event_log.cpp)
 foreach(library IN ITEMS resalehub_storage resalehub_runtime resalehub_cluster)
   get_target_property(sources ${library} SOURCES)
   get_target_property(folder ${library} SOURCE_DIR)

@@ -1,0 +1,29 @@
+#pragma once
+/// The documents about all types of public events, made from the declarations of the entity kinds.
+/// Any thread.
+
+#include <string>
+#include <vector>
+
+#include "base/described.hpp"
+#include "base/json.hpp"
+
+namespace resalehub {
+
+struct event_type_view {
+  std::string type;
+  std::string owner;  ///< the kind of entity that publishes the event
+  std::string summary;
+  raw_json schema;  ///< JSON Schema of the whole event, without references
+  raw_json example;
+};
+struct event_type_list {
+  std::vector<event_type_view> data;
+};
+RESALEHUB_DESCRIBE(event_type_view, type, owner, summary, schema, example)
+RESALEHUB_DESCRIBE(event_type_list, data)
+
+event_type_list describe_event_types();
+std::string asyncapi_document();
+
+}  // namespace resalehub

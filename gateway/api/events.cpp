@@ -1,0 +1,224 @@
+#include <algorithm>
+#include <charconv>
+
+#include "actors/entity/row_key.hpp"
+#include "actors/feed/event_log.hpp"
+#include "gateway/api/event_catalog.hpp"
+#include "gateway/api/event_reading.hpp"
+#include "gateway/api/event_stream.hpp"
+#include "gateway/routing/entity_lists.hpp"
+#include "gateway/routing/route_templates.hpp"
+
+namespace resalehub {
+namespace {
+
+/// A page with a filter reads this many events, so it can be short although there is a next one.
+constexpr std::size_t filtered_events_per_page = 1'000;
+
+constexpr parameter_spec after_event_parameter{.name = "after",
+                                               .kind = parameter_kind::integer,
+                                               .description = "Only events with a greater `seq`.",
+                                               .high = json_text::safe_integer_max};
+constexpr parameter_spec event_types_parameter{
+    .name = "types",
+    .description = "Only these types, separated by commas: `listing.*,order.placed`."};
+
+struct event_query {
+  page_request page;
+  std::uint64_t after;
+  std::vector<std::string> types;
+
+  /// One more than a page holds, to find out whether a next page exists.
+  std::size_t events_to_read() const {
+    return (types.empty() ? page.limit : filtered_events_per_page) + 1;
+  }
+};
+
+problem event_parameter_problem(const std::string& name, const std::string& sentence) {
+  return problem{code::invalid_parameter, sentence}.at("?" + name, code::invalid_parameter,
+                                                       sentence);
+}
+
+result<event_query> event_query_of(const request_context& context) {
+  const auto page = page_request_of(context);
+  if (!page) return page.problem();
+  const auto& given = context.query_parameters;
+  event_query query{.page = *page,
+                    .after = static_cast<std::uint64_t>(given.integer_value("after").value_or(0)),
+                    .types = {}};
+  for (auto rest = given.text_value("types").value_or(""); !rest.empty();) {
+    const auto& pattern = query.types.emplace_back(rest.substr(0, rest.find(',')));
+    if (!is_known_event_pattern(pattern))
+      return event_parameter_problem("types", "Name only types that /v1/event-types lists.");
+    rest.remove_prefix(std::min(rest.size(), pattern.size() + 1));
+  }
+  return query;
+}
+
+task<result<std::uint64_t>> read_last_event_seq(const request_context& context) {
+  auto request =
+      context.query<event_log::query>(event_log_of(context.user()), event_log::read_last_seq{});
+  co_return unpack_answer<std::uint64_t>(co_await context.send(std::move(request)));
+}
+
+/// The cursor is the `seq` with which the next page starts.
+handler_result list_account_events(request_context& context) {
+  const auto query = event_query_of(context);
+  if (!query) co_return query.problem();
+  auto first = row_key::leading_number(query->page.after.value_or(""));
+  auto range = account_event_range(context.user(), query->after, query->events_to_read());
+  const bool is_newest_first = context.query_parameters.text_value("sort") == "-seq";
+  if (is_newest_first) {
+    if (!first) {
+      const auto last = co_await read_last_event_seq(context);
+      if (!last) co_return last.problem();
+      first = std::max(*last, query->after);
+    }
+    range.limit = std::min(range.limit, *first - query->after);
+    range.after = *first - range.limit;
+  } else if (first) {
+    range.after = *first - 1;
+  }
+  auto events = co_await read_events(context.loop, range);
+  if (!events) co_return events.problem();
+  if (is_newest_first) std::reverse(events->begin(), events->end());
+  std::vector<std::string> items;
+  auto unread = query->events_to_read();
+  for (const auto& event : *events) {
+    const bool matches = matches_event_type(query->types, event.type);
+    if (--unread == 0 || (matches && items.size() == query->page.limit))
+      co_return list_response(context, items, row_key::ascending(event.seq));
+    if (matches) items.push_back(event_json(event));
+  }
+  co_return list_response(context, items, {});
+}
+
+/// The cursor is the partition and the `seq` with which the next page starts.
+handler_result list_feed_events(request_context& context) {
+  const auto query = event_query_of(context);
+  if (!query) co_return query.problem();
+  const auto only = context.query_parameters.integer_value("partition");
+  const std::int64_t partitions = context.services().ports.partitions;
+  if (only ? *only >= partitions : query->after > 0)
+    co_return event_parameter_problem("partition", "Name a partition of this cluster.");
+  auto partition = static_cast<std::uint16_t>(only.value_or(0));
+  auto after = query->after;
+  if (const auto& cursor = query->page.after) {
+    partition = static_cast<std::uint16_t>(*row_key::leading_number(*cursor));
+    after = *row_key::leading_number(cursor->substr(8)) - 1;
+  }
+  std::vector<std::string> items;
+  auto unread = query->events_to_read();
+  for (; partition <= only.value_or(partitions - 1); ++partition, after = 0) {
+    const auto range = feed_range(context.loop, partition, after, unread);
+    const auto events = co_await read_events(context.loop, range);
+    if (!events) co_return events.problem();
+    for (const auto& event : *events) {
+      const bool matches = matches_event_type(query->types, event.type);
+      if (--unread == 0 || (matches && items.size() == query->page.limit))
+        co_return list_response(context, items,
+                                row_key::ascending(partition) + row_key::ascending(event.seq));
+      if (matches)
+        items.push_back(
+            to_json(partition_event{.event = view_of_event(event), .partition = partition}));
+    }
+  }
+  co_return list_response(context, items, {});
+}
+
+handler_result stream_account_events(request_context& context) {
+  auto query = event_query_of(context);
+  if (!query) co_return query.problem();
+  const auto last = co_await read_last_event_seq(context);
+  if (!last) co_return last.problem();
+  auto after = context.query_parameters.text_value("after") ? query->after : *last;
+  if (const auto id = context.request.field("last-event-id").value_or(""); !id.empty()) {
+    const auto parsed = std::from_chars(id.data(), id.data() + id.size(), after);
+    if (parsed.ec != std::errc{} || parsed.ptr != id.data() + id.size() || after > *last)
+      co_return problem{code::malformed_request,
+                        "Last-Event-ID must be an id that this stream has sent."};
+  }
+  http_response response;
+  response.content_type = "text/event-stream";
+  response.fields.emplace_back("X-Accel-Buffering", "no");  // nginx would hold the events back
+  response.stream =
+      make_event_stream(context.loop, *context.caller, after, std::move(query->types));
+  co_return response;
+}
+
+handler_result list_event_types(request_context&) {
+  static const std::string document = to_json(describe_event_types());
+  co_return json_response(200, document);
+}
+
+handler_result read_asyncapi(request_context&) {
+  static const std::string document = asyncapi_document();
+  co_return json_response(200, document);
+}
+
+}  // namespace
+
+api_resource event_routes() {
+  using enum http_method;
+  return {
+      .name = "Events",
+      .description = "What has happened, in one order and without gaps.",
+      .example_values = event_example_values,
+      .routes = {
+          {.method = get,
+           .pattern = "/v1/events",
+           .summary = "Lists the events that concern your account.",
+           .description = "`seq` counts them from 1. An event is listed within a second.",
+           .parameters = {after_event_parameter,
+                          event_types_parameter,
+                          {.name = "sort",
+                           .kind = parameter_kind::choice,
+                           .description = "`-seq` lists the newest first.",
+                           .choices = "seq|-seq",
+                           .default_value = "seq"},
+                          limit_parameter,
+                          cursor_parameter},
+           .handler = list_account_events,
+           .responses = {page_response_spec<event_view>()}},
+          {.method = get,
+           .pattern = "/v1/events/stream",
+           .summary = "Sends your events as server-sent events.",
+           .description = "The stream starts after the `seq` in the header Last-Event-ID, or "
+                          "else in `after`, or else with the next event.",
+           .parameters = {after_event_parameter, event_types_parameter},
+           .handler = stream_account_events,
+           .responses = {text_response_spec("text/event-stream", "id: 7\ndata: {...}\n\n")}},
+          {.method = get,
+           .pattern = "/v1/event-types",
+           .summary = "Lists all types of events, each with its schema and an example.",
+           .caller = access::anonymous,
+           .served_on = listener::both,
+           .handler = list_event_types,
+           .responses = {json_response_spec<event_type_list>()},
+           .example_values = R"({"owner": "listing", "summary": "A listing went on sale."})"},
+          {.method = get,
+           .pattern = "/v1/asyncapi.json",
+           .summary = "Describes the events as an AsyncAPI 3.0 document.",
+           .caller = access::anonymous,
+           .served_on = listener::both,
+           .handler = read_asyncapi,
+           .responses = {json_response_spec<raw_json>()}},
+          admin_route({.method = get,
+                       .pattern = "/admin/events",
+                       .summary = "Lists all events, one partition after the other.",
+                       .description =
+                           "`seq` counts the events of a partition, so `after` needs `partition`.",
+                       .parameters = {{.name = "partition",
+                                       .kind = parameter_kind::integer,
+                                       .description = "Only the events of this partition.",
+                                       .high = slots_max - 1},
+                                      after_event_parameter,
+                                      event_types_parameter,
+                                      limit_parameter,
+                                      cursor_parameter},
+                       .handler = list_feed_events,
+                       .responses = {page_response_spec<partition_event>()}}),
+      }};
+}
+
+}  // namespace resalehub
