@@ -51,8 +51,10 @@ add_library(resalehub_actors STATIC
   accounts/user.cpp
   catalog/category_tree.cpp
   catalog/listing.cpp
+  catalog/listing_batch.cpp
   catalog/question.cpp
   catalog/question_check.cpp
+  catalog/vacation.cpp
   community/room.cpp
   community/room_list.cpp
   ${CMAKE_CURRENT_BINARY_DIR}/built_in_categories.cpp
@@ -68,7 +70,11 @@ add_library(resalehub_actors STATIC
   trade/cart.cpp
   trade/checkout.cpp
   trade/checkout_saga.cpp
+  trade/coupon.cpp
+  trade/coupon_counter.cpp
+  trade/offer.cpp
   trade/order.cpp
+  trade/pricing.cpp
   trade/sale_line.cpp
 )
 target_link_libraries(resalehub_actors PUBLIC resalehub_entity)

@@ -33,6 +33,7 @@ add_library(resalehub_gateway STATIC
   api/checkouts.cpp
   api/cluster_admin.cpp
   api/consumers.cpp
+  api/coupons.cpp
   api/documentation.cpp
   api/event_catalog.cpp
   api/event_reading.cpp
@@ -45,6 +46,7 @@ add_library(resalehub_gateway STATIC
   api/live_session.cpp
   api/monitoring.cpp
   api/node_monitor.cpp
+  api/offers.cpp
   api/orders.cpp
   api/pages.cpp
   api/questions.cpp
@@ -53,6 +55,7 @@ add_library(resalehub_gateway STATIC
   api/sandbox_payments.cpp
   api/sessions.cpp
   api/users.cpp
+  api/vacations.cpp
   auth/access_token.cpp
   auth/base64url.cpp
   auth/password_hasher.cpp

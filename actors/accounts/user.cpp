@@ -16,6 +16,14 @@ user_id id_for_signup(std::string_view idempotency_key, std::string_view email) 
 
 std::string sales_index(const user_id& seller) { return "sales/" + to_text(seller); }
 
+std::optional<problem> check_address(const address& checked, const std::string& pointer) {
+  const auto& country = checked.country.value;
+  if (std::all_of(country.begin(), country.end(), [](char l) { return l >= 'A' && l <= 'Z'; }))
+    return std::nullopt;
+  return invalid_field(pointer + "/country", code::validation_failed,
+                       "must be the two capital letters of a country, such as DE");
+}
+
 void apply(state& s, const event& e);
 std::string view_json(const state& s, const entity_id& viewer);
 
@@ -197,10 +205,7 @@ decision_result handle(const state& s, const change_password& c, const context& 
 
 decision_result handle(const state& s, const save_address& c, const context& ctx) {
   if (ctx.caller != s.id) return entity_not_found();
-  const auto& country = c.address.country.value;
-  if (!std::all_of(country.begin(), country.end(), [](char l) { return l >= 'A' && l <= 'Z'; }))
-    return invalid_field("/country", code::validation_failed,
-                         "must be the two capital letters of a country, such as DE");
+  if (auto refusal = check_address(c.address, "")) return *std::move(refusal);
   const auto found = s.addresses.find(c.id);
   const bool is_new = found == s.addresses.end();
   if (is_new && s.addresses.size() >= addresses_max)

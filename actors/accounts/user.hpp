@@ -58,6 +58,9 @@ struct address {
 };
 RESALEHUB_DESCRIBE_GROUP(address, name, line1, line2, postal_code, city, country, phone)
 
+/// Refuses an address whose country is malformed. `pointer` is its place in the request body.
+std::optional<problem> check_address(const address& checked, const std::string& pointer);
+
 /// The program with which a person signs in, as the gateway sees it.
 struct client {
   std::string user_agent;    ///< printable ASCII

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/catalog/listing_batch.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
@@ -38,6 +39,10 @@ constexpr auto table = make_state_machine<phase>({
     {phase::paused, action<adjust_stock>, role::seller, phase::paused},
     {phase::paused, action<remove>, role::seller, phase::removed},
     {phase::closed, action<remove>, role::seller, phase::removed},
+    // The seller's vacation begins or ends.
+    {phase::published, action<paused>, role::system, phase::paused},
+    {phase::sold_out, action<paused>, role::system, phase::paused},
+    {phase::paused, action<resumed>, role::system, phase::published},
     // A checkout can buy the stock that it has reserved, even if the seller pauses, closes or
     // removes the listing.
     {phase::published, action<release>, role::saga, phase::published},
@@ -61,6 +66,27 @@ void add_sold_out_or_restocked_event(phase after, std::int64_t stock, std::vecto
   if (after == phase::sold_out && stock > 0) events.push_back(restocked{});
 }
 
+shipping_options shipping_options_of(const details& of) {
+  return of.shipping_options.value_or(shipping_options{});
+}
+
+/// Express shipping needs standard shipping, so that any listings of a seller can be sent or picked
+/// up together.
+std::optional<problem> check_shipping_options(const details& of) {
+  const auto invalid = [](const char* why) {
+    return invalid_field("/shipping_options", code::validation_failed, why);
+  };
+  std::set<shipping_method> methods;
+  for (const auto& option : shipping_options_of(of)) {
+    if (!methods.insert(option.method).second) return invalid("must have each method only once");
+    if (option.price.value.currency != of.price.value.currency)
+      return invalid("must have the currency of the price");
+  }
+  if (methods.contains(shipping_method::express) && !methods.contains(shipping_method::standard))
+    return invalid("must have standard shipping if they have express shipping");
+  return std::nullopt;
+}
+
 decision_result handle(const state& s, const create& c, const context& ctx) {
   if (s.phase != phase::absent) {
     if (s.seller == ctx.caller && s.creation_request == ctx.request) return decision<event>{};
@@ -70,6 +96,7 @@ decision_result handle(const state& s, const create& c, const context& ctx) {
     return entity_not_found();
   if (!c.seller.is_seller)
     return problem{code::seller_not_ready, "open your seller account before you list something"};
+  if (auto refusal = check_shipping_options(c.body.details)) return *refusal;
   return decision<event>{.events = {created{.id = listing_id{ctx.self},
                                             .seller = c.seller.user_id,
                                             .creation_request = ctx.request,
@@ -84,6 +111,9 @@ decision_result handle(const state& s, const edit& c, const context& ctx) {
   edited e{.changes = c.body, .at = ctx.now};
   e.changes.remove_unchanged(s.details);
   if (e.changes.is_empty()) return decision<event>{};
+  auto after = s.details;
+  e.changes.apply_to(after);
+  if (auto refusal = check_shipping_options(after)) return *refusal;
   return decision<event>{.events = {std::move(e)}};
 }
 
@@ -101,9 +131,15 @@ decision_result decide_phase_change(const state& s, const Command& c, phase targ
 }
 
 decision_result handle(const state& s, const publish& c, const context& ctx) {
-  return decide_phase_change(s, c, phase::published, published{ctx.now});
+  auto d = decide_phase_change(s, c, phase::published, published{ctx.now});
+  if (d && s.phase == phase::draft)
+    d->effects.push_back(send_to<std::variant<vacation::add_listing>>(vacation::derive_id(s.seller),
+                                                                      vacation::add_listing{}));
+  return d;
 }
 decision_result handle(const state& s, const pause& c, const context& ctx) {
+  // The seller wants this listing to stay paused after the vacation.
+  if (s.is_paused_for_vacation) return decision<event>{.events = {paused{ctx.now}}};
   return decide_phase_change(s, c, phase::paused, paused{ctx.now});
 }
 decision_result handle(const state& s, const resume& c, const context& ctx) {
@@ -142,9 +178,9 @@ decision_result reply_with_availability(std::int64_t available, std::vector<even
                          .reply = {.content = reply_bytes{packed(availability{available})}}};
 }
 
-/// Returns the reservation of this checkout and round, or the end iterator if there is none.
-auto find_reservation(const state& s, const entity_id& checkout, std::uint32_t round) {
-  const auto found = s.holds.find(checkout_id{checkout});
+/// Returns the reservation of this holder and round, or the end iterator if there is none.
+auto find_reservation(const state& s, const entity_id& holder, std::uint32_t round) {
+  const auto found = s.holds.find(holder);
   return found != s.holds.end() && found->second.round == round ? found : s.holds.end();
 }
 
@@ -171,8 +207,8 @@ problem stock_shortage_problem(const state& s, const hold& c, const checkout_id&
 }
 
 decision_result handle(const state& s, const hold& c, const context& ctx) {
-  const checkout_id checkout{ctx.caller};
-  const auto earlier = s.holds.find(checkout);
+  const bool is_offer = offer_id::has_same_kind(ctx.caller);
+  const auto earlier = s.holds.find(ctx.caller);
   const bool replaces = earlier != s.holds.end();
   if (replaces && earlier->second.round >= c.round) return reply_with_availability(s.available());
   if (s.phase == phase::draft || s.phase == phase::removed) return entity_not_found();
@@ -183,14 +219,18 @@ decision_result handle(const state& s, const hold& c, const context& ctx) {
         "from", std::string{name_of(s.phase)});
   if (c.quantity < 1) return problem{code::out_of_range, "the quantity must be at least 1"};
   const auto& price = s.details.price.value;
-  if (c.unit_price != price) return price_changed_problem(c.unit_price, price);
+  if (!is_offer && c.unit_price != price) return price_changed_problem(c.unit_price, price);
+  if (!is_offer && c.shipping_options != shipping_options_of(s.details))
+    return problem{code::price_changed, "the shipping options have changed since they were shown"};
   // An earlier round may still have a reservation, made by a late retry. The new reservation
   // replaces it.
   const auto available = s.available() + (replaces ? earlier->second.quantity : 0);
-  if (c.quantity > available) return stock_shortage_problem(s, c, checkout, available);
+  if (c.quantity > available)
+    return is_offer ? not_enough_stock(available)
+                    : stock_shortage_problem(s, c, checkout_id{ctx.caller}, available);
   std::vector<event> events;
-  if (replaces) events.push_back(reservation_released{checkout});
-  events.push_back(stock_reserved{.checkout = checkout,
+  if (replaces) events.push_back(reservation_released{ctx.caller});
+  events.push_back(stock_reserved{.holder = ctx.caller,
                                   .round = c.round,
                                   .quantity = c.quantity,
                                   .buyer = c.buyer});
@@ -216,17 +256,74 @@ decision_result handle(const state& s, const convert& c, const context& ctx) {
   return reply_with_availability(s.available(), std::move(events));
 }
 
+// -- decide: offers and the seller's vacation -----------------------------------------------------
+
+send supersede_offer(const offer_id& offer) {
+  return send_to<std::variant<supersede>>(offer, supersede{});
+}
+
+bool ends_offers(const event& e) {
+  return std::holds_alternative<stock_ran_out>(e) || std::holds_alternative<closed>(e) ||
+         std::holds_alternative<removed>(e);
+}
+
+decision_result handle(const state& s, const add_offer& c, const context& ctx) {
+  const offer_id id{ctx.caller};
+  const auto own = std::find_if(s.offers.begin(), s.offers.end(),
+                                [&](const known_offer& one) { return one.buyer == c.buyer; });
+  const bool is_outdated = own != s.offers.end() && own->made_at > c.made_at;
+  if (is_outdated || (s.phase != phase::published && s.phase != phase::paused))
+    return decision<event>{.reply = empty_reply(), .effects = {supersede_offer(id)}};
+  offer_added e{.offer = {.id = id, .buyer = c.buyer, .made_at = c.made_at}, .replaced = {}};
+  if (own != s.offers.end()) e.replaced = own->id;
+  else if (s.offers.size() >= offers_max) e.replaced = s.offers.front().id;
+  decision<event> d{.events = {e}, .reply = empty_reply()};
+  if (e.replaced) d.effects.push_back(supersede_offer(*e.replaced));
+  return d;
+}
+
+decision_result handle(const state& s, const vacation::notice& c, const context& ctx) {
+  decision<event> d{.reply = empty_reply()};
+  if (c.number <= s.vacation_notice || s.phase == phase::closed || s.phase == phase::removed)
+    return d;
+  d.events.push_back(vacation_noted{c.number});
+  const paused away{.at = ctx.now, .for_vacation = true};
+  if (c.is_away && table.next(s.phase, away, role::system)) d.events.push_back(away);
+  if (!c.is_away && s.is_paused_for_vacation) {
+    d.events.push_back(resumed{ctx.now});
+    add_sold_out_or_restocked_event(phase::published, s.stock(), d.events);
+  }
+  return d;
+}
+
 template <class Command>
 inline constexpr bool is_checkout_command =
     std::is_same_v<Command, hold> || std::is_same_v<Command, release> ||
     std::is_same_v<Command, convert>;
+
+template <class Command>
+bool may_send_listing_command(const state& s, const entity_id& caller) {
+  if (std::is_same_v<Command, vacation::notice>)
+    return listing_batch::listing_batch_id::has_same_kind(caller);
+  if (std::is_same_v<Command, add_offer>) return offer_id::has_same_kind(caller);
+  if (is_checkout_command<Command>)
+    return checkout_id::has_same_kind(caller) || offer_id::has_same_kind(caller);
+  return caller == s.seller;
+}
+
+/// Returns true for events that change nothing that clients see.
+bool is_internal(const event& e) {
+  return std::holds_alternative<offer_added>(e) || std::holds_alternative<vacation_noted>(e);
+}
 
 bool is_seen_by_everybody(const state& s) {
   return s.published_at && s.phase != phase::absent && s.phase != phase::removed;
 }
 
 /// A purchase turns reserved into sold stock: what is available stays the same.
-bool changes_view(const event& e) { return !std::holds_alternative<reservation_converted>(e); }
+bool changes_view(const event& e) {
+  return !std::holds_alternative<reservation_converted>(e) && !is_internal(e);
+}
 
 }  // namespace
 
@@ -235,14 +332,13 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
       [&]<class Command>(const Command& one) -> decision_result {
         if constexpr (!std::is_same_v<Command, create>) {
           if (s.phase == phase::absent) return entity_not_found();
-          const bool is_allowed = is_checkout_command<Command>
-                                      ? checkout_id::has_same_kind(ctx.caller)
-                                      : ctx.caller == s.seller;
-          if (!is_allowed) return entity_not_found();
+          if (!may_send_listing_command<Command>(s, ctx.caller)) return entity_not_found();
         }
         return handle(s, one, ctx);
       },
       c);
+  if (made && std::any_of(made->events.begin(), made->events.end(), ends_offers))
+    for (const auto& offer : s.offers) made->effects.push_back(supersede_offer(offer.id));
   // Show the new price and stock to everybody who is looking at the listing.
   if (made && is_seen_by_everybody(s) &&
       std::any_of(made->events.begin(), made->events.end(), changes_view))
@@ -255,15 +351,17 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
 
 namespace {
 
-void add_buyer_reservation(state& s, const checkout_id& checkout,
+void add_buyer_reservation(state& s, const entity_id& holder,
                            const stock_reservation& reservation) {
+  if (!checkout_id::has_same_kind(holder)) return;
   auto& own = s.holds_by_buyer[reservation.buyer];
-  if (own.checkouts.insert(checkout).second) own.quantity += reservation.quantity;
+  if (own.checkouts.insert(checkout_id{holder}).second) own.quantity += reservation.quantity;
 }
-void remove_buyer_reservation(state& s, const checkout_id& checkout,
+void remove_buyer_reservation(state& s, const entity_id& holder,
                               const stock_reservation& reservation) {
+  if (!checkout_id::has_same_kind(holder)) return;
   auto& own = s.holds_by_buyer[reservation.buyer];
-  if (own.checkouts.erase(checkout) > 0) own.quantity -= reservation.quantity;
+  if (own.checkouts.erase(checkout_id{holder}) > 0) own.quantity -= reservation.quantity;
   if (own.checkouts.empty()) s.holds_by_buyer.erase(reservation.buyer);
 }
 
@@ -286,9 +384,13 @@ void apply_event(state& s, const published& e) {
 }
 void set_phase(state& s, phase to, instant at) {
   s.phase = to;
+  s.is_paused_for_vacation = false;
   s.updated_at = at;
 }
-void apply_event(state& s, const paused& e) { set_phase(s, phase::paused, e.at); }
+void apply_event(state& s, const paused& e) {
+  set_phase(s, phase::paused, e.at);
+  s.is_paused_for_vacation = e.for_vacation;
+}
 void apply_event(state& s, const resumed& e) { set_phase(s, phase::published, e.at); }
 void apply_event(state& s, const closed& e) { set_phase(s, phase::closed, e.at); }
 void apply_event(state& s, const removed& e) { set_phase(s, phase::removed, e.at); }
@@ -298,23 +400,28 @@ void apply_event(state& s, const stock_adjusted& e) {
 }
 void apply_event(state& s, const stock_ran_out&) { s.phase = phase::sold_out; }
 void apply_event(state& s, const restocked&) { s.phase = phase::published; }
+void apply_event(state& s, const offer_added& e) {
+  std::erase_if(s.offers, [&](const known_offer& one) { return one.id == e.replaced; });
+  s.offers.push_back(e.offer);
+}
+void apply_event(state& s, const vacation_noted& e) { s.vacation_notice = e.notice; }
 void apply_event(state& s, const stock_reserved& e) {
   const stock_reservation reservation{.round = e.round, .quantity = e.quantity, .buyer = e.buyer};
-  if (!s.holds.emplace(e.checkout, reservation).second) return;
+  if (!s.holds.emplace(e.holder, reservation).second) return;
   s.held += e.quantity;
-  add_buyer_reservation(s, e.checkout, reservation);
+  add_buyer_reservation(s, e.holder, reservation);
 }
 void apply_event(state& s, const reservation_released& e) {
-  const auto found = s.holds.find(e.checkout);
+  const auto found = s.holds.find(e.holder);
   if (found == s.holds.end()) return;
-  remove_buyer_reservation(s, e.checkout, found->second);
+  remove_buyer_reservation(s, e.holder, found->second);
   s.held -= found->second.quantity;
   if (!has_bug(bug::reservation_released_twice)) s.holds.erase(found);
 }
 void apply_event(state& s, const reservation_converted& e) {
-  const auto found = s.holds.find(e.checkout);
+  const auto found = s.holds.find(e.holder);
   if (found == s.holds.end()) return;
-  remove_buyer_reservation(s, e.checkout, found->second);
+  remove_buyer_reservation(s, e.holder, found->second);
   s.held -= found->second.quantity;
   s.sold += found->second.quantity;
   s.holds.erase(found);
@@ -324,16 +431,16 @@ void apply_event(state& s, const reservation_converted& e) {
 
 void apply(state& s, const event& e) {
   std::visit([&](const auto& one) { apply_event(s, one); }, e);
+  if (ends_offers(e)) s.offers.clear();
   ++s.version;
   const bool is_by_buyer = std::holds_alternative<stock_reserved>(e) ||
                            std::holds_alternative<reservation_released>(e) ||
                            std::holds_alternative<reservation_converted>(e);
-  if (!is_by_buyer) s.version_for_clients = s.version;
+  if (!is_by_buyer && !is_internal(e)) s.version_for_clients = s.version;
 }
 
 void rebuild_lookups(state& s) {
-  for (const auto& [checkout, reservation] : s.holds)
-    add_buyer_reservation(s, checkout, reservation);
+  for (const auto& [holder, reservation] : s.holds) add_buyer_reservation(s, holder, reservation);
 }
 
 // -- ask, show ------------------------------------------------------------------------------------
@@ -394,7 +501,9 @@ result<answer> answer_query(const state& s, const read_quote&, const context& ct
                 .unit_price = s.details.price.value,
                 .available = s.available() + quantity_reserved_by_buyer(s, ctx.caller),
                 .sale_status = sale_status_of(s.phase),
-                .version = s.version};
+                .version = s.version,
+                .shipping_options = shipping_options_of(s.details),
+                .allows_offers = s.details.allow_offers.value_or(true)};
   return answer{.bytes = packed(q), .version = s.version};
 }
 

@@ -1,10 +1,10 @@
 #pragma once
-/// An offer for sale and its stock. The seller creates, edits and publishes it; checkouts reserve
+/// An item for sale and its stock. The seller creates, edits and publishes it; checkouts reserve
 /// stock and buy or release it. `available()` is never negative.
 ///
 /// A reservation belongs to one round of a checkout. The checkout releases a round only after its
 /// `hold` was answered, and releases again what a late retry has reserved, so the listing need not
-/// remember reservations that have ended.
+/// remember reservations that have ended. An accepted offer reserves stock in the same way.
 
 #include <map>
 #include <optional>
@@ -16,6 +16,8 @@
 
 #include "actors/accounts/person.hpp"
 #include "actors/accounts/user.hpp"
+#include "actors/catalog/shipping.hpp"
+#include "actors/catalog/vacation.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
 #include "base/bounded.hpp"
@@ -25,6 +27,8 @@ namespace resalehub::listing {
 
 /// Limit of the total quantity that is ever added to a listing.
 inline constexpr std::int64_t quantity_max = 1'000'000'000;
+/// Number of offers that a listing remembers. A further one supersedes the oldest.
+inline constexpr std::size_t offers_max = 100;
 
 enum class condition { new_, like_new, good, fair, poor };
 BOOST_DESCRIBE_ENUM(condition, new_, like_new, good, fair, poor)
@@ -39,8 +43,11 @@ struct details {
   text<1, 64, text_form::printable_ascii> category;  ///< an id of the category_tree
   listing::condition condition;
   resalehub::price price;
+  std::optional<resalehub::shipping_options> shipping_options = {};
+  std::optional<bool> allow_offers = {};  ///< empty counts as true
 };
-RESALEHUB_DESCRIBE_GROUP(details, title, description, category, condition, price)
+RESALEHUB_DESCRIBE_GROUP(details, title, description, category, condition, price, shipping_options,
+                         allow_offers)
 
 // -- request bodies -------------------------------------------------------------------------------
 
@@ -72,6 +79,13 @@ struct buyer_reservations {
   std::set<checkout_id> checkouts;
 };
 
+struct known_offer {
+  offer_id id;
+  user_id buyer;
+  instant made_at;
+};
+RESALEHUB_DESCRIBE(known_offer, id, buyer, made_at)
+
 struct state {
   listing_id id;
   user_id seller;
@@ -79,10 +93,13 @@ struct state {
   listing::details details;
   std::int64_t quantity = 0;  ///< total quantity added so far, including sold items
   std::int64_t sold = 0;
-  std::int64_t held = 0;  ///< total quantity of the reservations in `holds`
-  std::map<checkout_id, stock_reservation> holds;
-  /// The reservations by buyer, to avoid searching thousands of `holds`. Not stored in snapshots.
+  std::int64_t held = 0;                         ///< total quantity of the reservations in `holds`
+  std::map<entity_id, stock_reservation> holds;  ///< by checkout or offer
+  /// The checkouts' reservations by buyer, to avoid searching thousands of `holds`. Not stored.
   std::map<user_id, buyer_reservations> holds_by_buyer;
+  std::vector<known_offer> offers;    ///< the latest offer of each buyer, oldest first
+  std::uint64_t vacation_notice = 0;  ///< number of the latest notice
+  bool is_paused_for_vacation = false;
   listing::phase phase = phase::absent;
   instant created_at;
   instant updated_at;
@@ -96,7 +113,8 @@ struct state {
   std::int64_t available() const { return quantity - sold - held; }
 };
 RESALEHUB_DESCRIBE(state, id, seller, creation_request, details, quantity, sold, held, holds, phase,
-                   created_at, updated_at, published_at, version, version_for_clients)
+                   created_at, updated_at, published_at, version, version_for_clients, offers,
+                   vacation_notice, is_paused_for_vacation)
 
 // -- commands of the seller: the reply is the view ------------------------------------------------
 
@@ -122,12 +140,14 @@ struct adjust_stock {
 /// Sent by a checkout to reserve stock. The reply is an `availability`. Refused with
 /// insufficient_stock (meta: available; your_checkout_id, if another checkout of the same buyer has
 /// reserved what is missing), price_changed (meta: old, new), invalid_transition, not_found, or
-/// forbidden if the buyer is the seller.
+/// forbidden if the buyer is the seller. The prices of an offer are agreed, so they are not
+/// checked.
 struct hold {
   std::uint32_t round;
   user_id buyer;
   std::int64_t quantity;
   money unit_price;
+  resalehub::shipping_options shipping_options = {};
 };
 /// Sent by a checkout to end its reservation of this round, if there is one. The reply is an
 /// `availability`.
@@ -139,8 +159,22 @@ struct release {
 struct convert {
   std::uint32_t round;
 };
+/// The commands that listings and accepted offers have in common.
+using reservation_command = std::variant<hold, release, convert>;
+
+// -- commands between offers and their listing: the reply is empty --------------------------------
+
+struct add_offer {  ///< Sent by a new offer.
+  user_id buyer;
+  instant made_at;
+};
+/// Sent to an offer that can no longer be accepted. An accepted or ended offer ignores it.
+struct supersede {};
+RESALEHUB_DESCRIBE(add_offer, buyer, made_at)
+RESALEHUB_DESCRIBE(supersede)
+
 using command = std::variant<create, edit, publish, pause, resume, close, remove, adjust_stock,
-                             hold, release, convert>;
+                             hold, release, convert, add_offer, vacation::notice>;
 RESALEHUB_DESCRIBE(create, body, seller)
 RESALEHUB_DESCRIBE(edit, body)
 RESALEHUB_DESCRIBE(publish)
@@ -149,7 +183,7 @@ RESALEHUB_DESCRIBE(resume)
 RESALEHUB_DESCRIBE(close)
 RESALEHUB_DESCRIBE(remove)
 RESALEHUB_DESCRIBE(adjust_stock, body)
-RESALEHUB_DESCRIBE(hold, round, buyer, quantity, unit_price)
+RESALEHUB_DESCRIBE(hold, round, buyer, quantity, unit_price, shipping_options)
 RESALEHUB_DESCRIBE(release, round)
 RESALEHUB_DESCRIBE(convert, round)
 
@@ -172,6 +206,7 @@ struct published {
 };
 struct paused {
   instant at;
+  bool for_vacation = false;
 };
 struct resumed {
   instant at;
@@ -191,36 +226,48 @@ struct stock_adjusted {
 struct stock_ran_out {};  ///< the phase changes from published to sold_out
 struct restocked {};      ///< the phase changes from sold_out back to published
 struct stock_reserved {
-  checkout_id checkout;
+  entity_id holder;
   std::uint32_t round;
   std::int64_t quantity;
   user_id buyer;
   static constexpr bool changes_index_rows = false;
 };
 struct reservation_released {
-  checkout_id checkout;
+  entity_id holder;
   static constexpr bool changes_index_rows = false;
 };
 struct reservation_converted {
-  checkout_id checkout;
+  entity_id holder;
   static constexpr bool changes_index_rows = false;
 };
-using event = std::variant<created, edited, published, paused, resumed, closed, removed,
-                           stock_adjusted, stock_ran_out, restocked, stock_reserved,
-                           reservation_released, reservation_converted>;
+struct offer_added {
+  known_offer offer;
+  std::optional<offer_id> replaced;
+  static constexpr bool changes_index_rows = false;
+};
+struct vacation_noted {
+  std::uint64_t notice;
+  static constexpr bool changes_index_rows = false;
+};
+using event =
+    std::variant<created, edited, published, paused, resumed, closed, removed, stock_adjusted,
+                 stock_ran_out, restocked, stock_reserved, reservation_released,
+                 reservation_converted, offer_added, vacation_noted>;
 RESALEHUB_DESCRIBE(created, id, seller, creation_request, details, quantity, at)
 RESALEHUB_DESCRIBE(edited, changes, at)
 RESALEHUB_DESCRIBE(published, at)
-RESALEHUB_DESCRIBE(paused, at)
+RESALEHUB_DESCRIBE(paused, at, for_vacation)
 RESALEHUB_DESCRIBE(resumed, at)
 RESALEHUB_DESCRIBE(closed, at)
 RESALEHUB_DESCRIBE(removed, at)
 RESALEHUB_DESCRIBE(stock_adjusted, delta, reason, at)
 RESALEHUB_DESCRIBE(stock_ran_out)
 RESALEHUB_DESCRIBE(restocked)
-RESALEHUB_DESCRIBE(stock_reserved, checkout, round, quantity, buyer)
-RESALEHUB_DESCRIBE(reservation_released, checkout)
-RESALEHUB_DESCRIBE(reservation_converted, checkout)
+RESALEHUB_DESCRIBE(offer_added, offer, replaced)
+RESALEHUB_DESCRIBE(vacation_noted, notice)
+RESALEHUB_DESCRIBE(stock_reserved, holder, round, quantity, buyer)
+RESALEHUB_DESCRIBE(reservation_released, holder)
+RESALEHUB_DESCRIBE(reservation_converted, holder)
 
 // -- public events --------------------------------------------------------------------------------
 
@@ -295,8 +342,11 @@ struct quote {
   std::int64_t available;
   listing::sale_status sale_status;
   std::uint64_t version;
+  resalehub::shipping_options shipping_options = {};
+  bool allows_offers = true;
 };
-RESALEHUB_DESCRIBE(quote, listing_id, seller_id, title, unit_price, available, sale_status, version)
+RESALEHUB_DESCRIBE(quote, listing_id, seller_id, title, unit_price, available, sale_status, version,
+                   shipping_options, allows_offers)
 
 struct availability {
   std::int64_t available;

@@ -11,16 +11,41 @@
 namespace resalehub::checkout {
 
 std::optional<problem> check_field_combination(const start_body& body) {
-  if (body.cart_id.has_value() == body.listing_id.has_value())
-    return invalid_field("", code::validation_failed, "either cart_id, or listing_id and quantity");
-  if (body.cart_id && body.quantity)
-    return invalid_field("/quantity", code::unknown_field, "is not allowed with cart_id");
+  if (body.cart_id.has_value() + body.listing_id.has_value() + body.offer_id.has_value() != 1)
+    return invalid_field("", code::validation_failed, "one of cart_id, listing_id and offer_id");
+  if (!body.listing_id && body.quantity)
+    return invalid_field("/quantity", code::unknown_field, "is only allowed with listing_id");
+  if (body.cart_id && body.coupon_codes)
+    return invalid_field("/coupon_codes", code::unknown_field, "add coupons to the cart instead");
+  if (body.coupon_codes && body.coupon_codes->size() > pricing::coupons_max)
+    return invalid_field("/coupon_codes", code::out_of_range, "has too many codes");
   if (body.listing_id && !body.quantity)
     return invalid_field("/quantity", code::validation_failed, "is required with listing_id");
   return std::nullopt;
 }
 
 std::string buyer_checkouts_index(const user_id& buyer) { return "checkouts/" + to_text(buyer); }
+
+pricing::purchase_price price_of(const purchase& contents) {
+  return pricing::price_purchase(contents.lines, contents.coupons, contents.shipments,
+                                 contents.total.currency);
+}
+
+std::map<std::uint32_t, coupon_limit> coupon_limits_of(const purchase& contents) {
+  std::map<std::uint32_t, coupon_limit> limits;
+  auto line = static_cast<std::uint32_t>(contents.lines.size());
+  for (const auto& [rules, seller] : contents.coupons) {
+    const auto& name = rules.code.value;
+    limits[++line] = {.code = name,
+                      .counter = coupon::derive_id(name),
+                      .uses_max = rules.uses_max.value_or(coupon::uses_limit_max).value};
+    if (rules.uses_per_person_max)
+      limits[++line] = {.code = name,
+                        .counter = coupon_counter::derive_id(name, contents.buyer),
+                        .uses_max = rules.uses_per_person_max->value};
+  }
+  return limits;
+}
 
 // -- decide: start --------------------------------------------------------------------------------
 
@@ -70,6 +95,40 @@ std::vector<sale_line> sale_lines_of(const std::vector<wanted_line>& wanted) {
   return lines;
 }
 
+/// Adds a shipment, with its first option, for each seller whose listings have shipping options.
+void add_shipments(purchase& contents, const std::vector<wanted_line>& wanted) {
+  std::map<user_id, std::vector<shipping_options>> by_seller;
+  for (const auto& [number, item] : contents.lines) {
+    const auto& options = wanted[number - 1].listing.shipping_options;
+    by_seller[item.seller_id].push_back(options);
+    if (!options.empty()) contents.line_shipping[number] = options;
+  }
+  for (const auto& [seller, all] : by_seller) {
+    if (std::all_of(all.begin(), all.end(), [](const auto& one) { return one.empty(); })) continue;
+    const auto options = pricing::combine_shipping_options(all, contents.total.currency);
+    contents.shipments.push_back(
+        {.seller_id = seller, .options = options, .method = options.front().method});
+  }
+}
+
+/// Adds the coupons that lower the price, so that no use of a coupon is spent for nothing.
+std::optional<problem> add_coupons(purchase& contents, const std::vector<coupon::terms>& wanted) {
+  if (wanted.empty()) return std::nullopt;
+  std::set<std::optional<user_id>> issuers;
+  for (const auto& one : wanted)
+    if (!issuers.insert(one.seller_id).second)
+      return invalid_field("/coupon_codes", code::validation_failed,
+                           "may have one coupon of the seller and one of the marketplace");
+  const auto priced = pricing::price_purchase(contents.lines, wanted, {}, contents.total.currency);
+  for (std::size_t i = 0; i < wanted.size(); ++i) {
+    if (priced.coupons[i].amount.amount > 0) contents.coupons.push_back(wanted[i]);
+    else if (!contents.cart)
+      return coupon_problem(coupon_refusal::not_applicable)
+          .with("coupon_code", priced.coupons[i].code);
+  }
+  return std::nullopt;
+}
+
 decision_result handle(const state& s, const start& c, const context& ctx) {
   const auto& purchase = s.purchase;
   if (s.phase != phase::absent) {
@@ -84,19 +143,24 @@ decision_result handle(const state& s, const start& c, const context& ctx) {
   const auto total = sum_line_totals(lines);
   if (!total) return problem{code::out_of_range, "the total is out of range"};
   if (auto to = table.next(s.phase, c, role::buyer); !to) return to.problem();
+  checkout::purchase contents{.buyer = buyer,
+                              .creation_request = ctx.request,
+                              .cart = c.cart,
+                              .lines = std::move(lines),
+                              .total = *total,
+                              .started_at = ctx.now,
+                              .offer = c.offer};
+  if (auto refused = add_coupons(contents, c.coupons)) return *refused;
+  add_shipments(contents, c.lines);
+  contents.total = price_of(contents).totals.total;
   // The row never changes. With `add_index_rows`, every step of the saga would compute it twice.
   store_row row{.index = buyer_checkouts_index(buyer),
                 .key = row_key::newest_first(ctx.now, checkout_id{ctx.self}),
                 .value = {}};
-  return decision<event>{.events = {started{.id = checkout_id{ctx.self},
-                                            .purchase = {.buyer = buyer,
-                                                         .creation_request = ctx.request,
-                                                         .cart = c.cart,
-                                                         .lines = std::move(lines),
-                                                         .total = *total,
-                                                         .started_at = ctx.now}}},
-                         .reply = {.created = true},
-                         .effects = {std::move(row)}};
+  return decision<event>{
+      .events = {started{.id = checkout_id{ctx.self}, .purchase = std::move(contents)}},
+      .reply = {.created = true},
+      .effects = {std::move(row)}};
 }
 
 // -- decide: reserve, complete, cancel ------------------------------------------------------------
@@ -124,6 +188,45 @@ std::optional<problem> check_not_ended(const state& s, const context& ctx) {
   return std::nullopt;
 }
 
+bool lacks_address(const purchase& contents) {
+  return !contents.address &&
+         std::any_of(contents.shipments.begin(), contents.shipments.end(),
+                     [](const auto& one) { return one.method != shipping_method::pickup; });
+}
+
+decision_result handle(const state& s, const update& c, const context& ctx) {
+  if (auto refused = check_not_ended(s, ctx)) return *refused;
+  if (auto to = table.next(s.phase, c, role::buyer); !to) return to.problem();
+  auto after = s.purchase;
+  if (c.body.address) {
+    if (auto refused = user::check_address(*c.body.address, "/address")) return *refused;
+    after.address = c.body.address;
+  }
+  for (const auto& choice : c.body.shipments.value_or(std::vector<shipping_choice>{})) {
+    const auto seller = id_from_text<user_id>(choice.seller_id.value);
+    const auto found = std::find_if(after.shipments.begin(), after.shipments.end(),
+                                    [&](const auto& one) { return one.seller_id == seller; });
+    if (found == after.shipments.end() || !pricing::find_option(found->options, choice.method))
+      return invalid_field("/shipments", code::validation_failed,
+                           "must name shipments of this checkout and one of their options");
+    found->method = choice.method;
+  }
+  if (after == s.purchase) return decision<event>{};
+  return decision<event>{.events = {updated{.address = after.address,
+                                            .shipments = after.shipments,
+                                            .total = price_of(after).totals.total}}};
+}
+
+decision_result handle(const state& s, const extend& c, const context& ctx) {
+  if (auto refused = check_not_ended(s, ctx)) return *refused;
+  if (auto to = table.next(s.phase, c, role::buyer); !to) return to.problem();
+  const auto until = std::min(ctx.now, s.reserving_since + c.reservation_ms) + c.reservation_ms;
+  if (until <= *s.expires_at) return decision<event>{};
+  saga d{s, ctx};
+  d.extend_reservation(until);
+  return std::move(d).take_decision();
+}
+
 decision_result handle(const state& s, const reserve& c, const context& ctx) {
   if (is_request_in_progress(s, ctx.request)) return decision<event>{.reply = reply_later};
   if (auto refused = check_not_ended(s, ctx)) return *refused;
@@ -144,6 +247,9 @@ decision_result handle(const state& s, const complete& c, const context& ctx) {
   if (auto refused = payment::check_payment_method(method); refused && c.payment_method)
     return *refused;
   if (auto to = table.next(s.phase, c, role::buyer); !to) return to.problem();
+  if (lacks_address(s.purchase))
+    return invalid_field("/address", code::validation_failed,
+                         "set the address of the checkout first");
   saga d{s, ctx};
   const deferred_request asked{.request = ctx.request, .by = ctx.caller};
   if (s.phase == phase::reserved) d.pay(asked, method);
@@ -194,7 +300,8 @@ decision_result handle(const state& s, const Command& c, const context& ctx) {
 template <class Command>
 inline constexpr bool is_buyer_command =
     std::is_same_v<Command, reserve> || std::is_same_v<Command, complete> ||
-    std::is_same_v<Command, cancel>;
+    std::is_same_v<Command, cancel> || std::is_same_v<Command, update> ||
+    std::is_same_v<Command, extend>;
 
 template <class Command>
 bool may_send_checkout_command(const state& s, const Command& c, const entity_id& caller) {
@@ -240,6 +347,15 @@ void apply_event(state& s, const started& e) {
   s.purchase = e.purchase;
   s.phase = phase::open;
 }
+void apply_event(state& s, const updated& e) {
+  s.purchase.address = e.address;
+  s.purchase.shipments = e.shipments;
+  s.purchase.total = e.total;
+}
+void apply_event(state& s, const extended& e) {
+  s.expires_at = e.expires_at;
+  ++s.round;  // the former timer may be under way
+}
 void apply_event(state& s, const reserving_started& e) {
   s.phase = phase::reserving;
   s.release_target = release_target::open;
@@ -250,9 +366,10 @@ void apply_event(state& s, const reserving_started& e) {
   s.payment_method = e.payment_method;
   ++s.round;
   ++s.last_hold;
-  for (const auto& line : s.purchase.lines) {
-    s.holds[line.number] = s.last_hold;
-    s.pending_steps.insert(s.make_step_for_line(step_kind::hold, line.number));
+  const auto lines = s.purchase.lines.size() + coupon_limits_of(s.purchase).size();
+  for (std::uint32_t line = 1; line <= lines; ++line) {
+    s.holds[line] = s.last_hold;
+    s.pending_steps.insert(s.make_step_for_line(step_kind::hold, line));
   }
 }
 void apply_event(state& s, const line_held& e) {
@@ -354,10 +471,16 @@ void apply(state& s, const event& e) {
 // -- ask, show ------------------------------------------------------------------------------------
 
 std::string view_json(const state& s, const entity_id&) {
+  auto priced = price_of(s.purchase);
   view v{.id = s.id,
          .status = s.phase,
          .lines = make_line_views(s.purchase.lines),
-         .totals = {.items = s.purchase.total, .total = s.purchase.total},
+         .offer_id = s.purchase.offer,
+         .coupons = std::move(priced.coupons),
+         .shipments = s.purchase.shipments,
+         .address = s.purchase.address,
+         .requirements = {},
+         .totals = priced.totals,
          .reservation_expires_at = s.expires_at,
          .order_group_id = s.group,
          .order_ids = {},
@@ -365,6 +488,7 @@ std::string view_json(const state& s, const entity_id&) {
          .version = s.version,
          .allowed_actions = table.allowed_actions(s.phase, role::buyer)};
   for (const auto& one : s.orders) v.order_ids.push_back(one.order_id);
+  if (lacks_address(s.purchase)) v.requirements.emplace_back("address");
   return to_json(v);
 }
 
@@ -373,13 +497,48 @@ result<answer> ask(const state& s, const query&, const context& ctx) {
   return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
 }
 
+// -- feed -----------------------------------------------------------------------------------------
+
+constexpr auto checkout_events = make_event_types<event_data>({
+    {"checkout.started", "A buyer started a checkout."},
+    {"checkout.completed", "A checkout is paid, and its orders are placed."},
+    {"checkout.abandoned", "A checkout was cancelled or has expired."},
+    {"reservation.extended", "A buyer extended the reservation of a checkout."},
+    {"reservation.expired", "A checkout was not paid before its reservation ended."},
+});
+constexpr auto order_group_events = make_event_types<order_group_data>(
+    {{"order_group.created", "A buyer has paid for a purchase, which has one order per seller."}},
+    R"({"title": "City bicycle, 28 inches"})");
+
+void add_feed_events(const state& s, const event& e, feed_writer& feed) {
+  const auto& buyer = s.purchase.buyer;
+  const event_data data{.buyer_id = buyer, .amount = s.purchase.total};
+  if (std::holds_alternative<started>(e)) feed.add(checkout_events["checkout.started"], data, {});
+  if (std::holds_alternative<extended>(e))
+    feed.add(checkout_events["reservation.extended"], data, {buyer});
+  if (std::holds_alternative<expired>(e))
+    feed.add(checkout_events["reservation.expired"], data, {buyer});
+  if (std::holds_alternative<expired>(e) || std::holds_alternative<cancelled>(e))
+    feed.add(checkout_events["checkout.abandoned"], data, {buyer});
+  if (!std::holds_alternative<completed>(e)) return;
+  feed.add(checkout_events["checkout.completed"], data, {buyer});
+  feed.add(order_group_events["order_group.created"],
+           {.order_group_id = *s.group,
+            .buyer_id = buyer,
+            .title = s.purchase.lines.front().item.title,
+            .amount = s.purchase.total},
+           {buyer});
+}
+
 // -- kind -----------------------------------------------------------------------------------------
 
 const entity_kind& kind() {
-  static const entity_kind made{.prefix = checkout_id::kind,
-                                .name = "checkout",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe()};
+  static const entity_kind made{
+      .prefix = checkout_id::kind,
+      .name = "checkout",
+      .make_entity = make_entity<state, command, event, query>,
+      .transitions = table.describe(),
+      .event_types = describe_events(checkout_events, order_group_events)};
   return made;
 }
 

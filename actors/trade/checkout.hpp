@@ -14,27 +14,41 @@
 #include "actors/catalog/listing.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
+#include "actors/trade/pricing.hpp"
 #include "actors/trade/sale_line.hpp"
 
 namespace resalehub::checkout {
 
 // -- request bodies -------------------------------------------------------------------------------
 
-/// The body names either a cart, or a listing with a quantity. `check_field_combination` checks
-/// that.
+/// The body names a cart, a listing with a quantity, or an accepted offer.
 struct start_body {
   std::optional<id_text> cart_id = {};
   std::optional<id_text> listing_id = {};
   std::optional<bounded_integer<1, line_quantity_max>> quantity = {};
+  std::optional<id_text> offer_id = {};
+  /// Not with `cart_id`: a cart has its own coupons.
+  std::optional<std::vector<coupon::code_text>> coupon_codes = {};
+};
+struct shipping_choice {
+  id_text seller_id;
+  shipping_method method;
+};
+/// What the body leaves out stays as it is.
+struct update_body {
+  std::optional<user::address> address = {};
+  std::optional<std::vector<shipping_choice>> shipments = {};
 };
 struct complete_body {
   /// A payment method is required unless the checkout's total is 0.
   std::optional<text<1, 200, text_form::printable_ascii>> payment_method = {};
 };
-RESALEHUB_DESCRIBE(start_body, cart_id, listing_id, quantity)
+RESALEHUB_DESCRIBE(start_body, cart_id, listing_id, quantity, offer_id, coupon_codes)
+RESALEHUB_DESCRIBE(shipping_choice, seller_id, method)
+RESALEHUB_DESCRIBE(update_body, address, shipments)
 RESALEHUB_DESCRIBE(complete_body, payment_method)
 
-/// Returns a problem unless the body names either a cart, or a listing with a quantity.
+/// Returns a problem unless the body names exactly one of cart, listing and offer.
 std::optional<problem> check_field_combination(const start_body& body);
 
 /// Returns the name of the index that lists a buyer's checkouts, newest first. Its rows have no
@@ -105,7 +119,8 @@ struct seller_order {
 };
 RESALEHUB_DESCRIBE(seller_order, order_id, seller)
 
-/// The contents of the purchase. They never change after the start.
+/// The contents of the purchase. Only the address and the shipping methods, and with them the
+/// total, change after the start, and never during a payment.
 struct purchase {
   user_id buyer;
   request_id creation_request;
@@ -113,8 +128,26 @@ struct purchase {
   std::vector<sale_line> lines;  ///< one line for each listing
   money total;
   instant started_at;
+  std::optional<offer_id> offer = {};  ///< if set, the only line is reserved there
+  std::vector<coupon::terms> coupons = {};
+  /// The options of the listings that have some, by line. The listings check that they still apply.
+  std::map<std::uint32_t, shipping_options> line_shipping = {};
+  std::vector<pricing::shipment> shipments = {};  ///< one for each seller of these lines
+  std::optional<user::address> address = {};
 };
-RESALEHUB_DESCRIBE_GROUP(purchase, buyer, creation_request, cart, lines, total, started_at)
+RESALEHUB_DESCRIBE_GROUP(purchase, buyer, creation_request, cart, lines, total, started_at, offer,
+                         coupons, line_shipping, shipments, address)
+
+pricing::purchase_price price_of(const purchase& contents);
+
+/// One limit of a coupon. The saga reserves a use like the stock of a line, under a line number
+/// after those of the real lines.
+struct coupon_limit {
+  std::string code;
+  entity_id counter;  ///< the coupon, or the buyer's coupon_counter
+  std::int64_t uses_max;
+};
+std::map<std::uint32_t, coupon_limit> coupon_limits_of(const purchase& contents);
 
 struct state {
   checkout_id id;
@@ -123,7 +156,7 @@ struct state {
   checkout::release_target release_target = release_target::open;
   std::set<std::uint32_t> held_lines;  ///< numbers of the lines whose stock is reserved
   std::set<step> pending_steps;        ///< steps that have not been answered yet
-  std::uint32_t round = 0;             ///< How often the checkout has started to reserve its stock.
+  std::uint32_t round = 0;             ///< how often the reservation was started or extended
   /// Sequence number of the latest reservation request (`hold`) sent to a listing.
   std::uint32_t last_hold = 0;
   /// For each line the number of its latest `hold`. A repeated `hold` has a new number, so that the
@@ -164,9 +197,19 @@ struct wanted_line {
 struct start {
   std::optional<cart_id> cart = {};
   std::vector<wanted_line> lines = {};
+  std::optional<offer_id> offer = {};
+  /// A coupon that lowers no price is refused, or left out if it comes from a cart.
+  std::vector<coupon::terms> coupons = {};
+};
+struct update {
+  update_body body;
 };
 struct reserve {
   milliseconds reservation_ms;  ///< how long the stock is reserved
+};
+/// Makes the reservation last `reservation_ms` from now, but at most twice that from its beginning.
+struct extend {
+  milliseconds reservation_ms;
 };
 /// Sent by the buyer to pay. Reserves the stock first if necessary. The reply is the `view`.
 struct complete {
@@ -194,10 +237,12 @@ struct expire_reservation {
 struct retry_step {
   checkout::step step;
 };
-using command = std::variant<start, reserve, complete, cancel, give_way, expire_reservation,
-                             retry_step, receive_answer>;
+using command = std::variant<start, update, reserve, extend, complete, cancel, give_way,
+                             expire_reservation, retry_step, receive_answer>;
 RESALEHUB_DESCRIBE(wanted_line, listing, quantity)
-RESALEHUB_DESCRIBE(start, cart, lines)
+RESALEHUB_DESCRIBE(start, cart, lines, offer, coupons)
+RESALEHUB_DESCRIBE(update, body)
+RESALEHUB_DESCRIBE(extend, reservation_ms)
 RESALEHUB_DESCRIBE(reserve, reservation_ms)
 RESALEHUB_DESCRIBE(complete, payment_method, reservation_ms)
 RESALEHUB_DESCRIBE(cancel)
@@ -210,6 +255,14 @@ RESALEHUB_DESCRIBE(retry_step, step)
 struct started {
   checkout_id id;
   checkout::purchase purchase;
+};
+struct updated {
+  std::optional<user::address> address;
+  std::vector<pricing::shipment> shipments;
+  money total;
+};
+struct extended {
+  instant expires_at;
 };
 struct reserving_started {
   deferred_request waiting;
@@ -285,12 +338,14 @@ struct orphan_reservation_released {
 struct cart_emptied {};  ///< everything in the cart was bought; the next step is `close_cart`
 struct completed {};
 using event =
-    std::variant<started, reserving_started, line_held, line_refused, take_over_started,
-                 take_over_finished, reserved, payment_started, cart_claimed, payment_refused,
-                 voiding_started, payment_captured, cancel_requested, releasing_started,
-                 line_released, reopened, expired, cancelled, step_finished, step_refused,
-                 step_retried, orphan_reservation_released, cart_emptied, completed>;
+    std::variant<started, updated, extended, reserving_started, line_held, line_refused,
+                 take_over_started, take_over_finished, reserved, payment_started, cart_claimed,
+                 payment_refused, voiding_started, payment_captured, cancel_requested,
+                 releasing_started, line_released, reopened, expired, cancelled, step_finished,
+                 step_refused, step_retried, orphan_reservation_released, cart_emptied, completed>;
 RESALEHUB_DESCRIBE(started, id, purchase)
+RESALEHUB_DESCRIBE(updated, address, shipments, total)
+RESALEHUB_DESCRIBE(extended, expires_at)
 RESALEHUB_DESCRIBE(reserving_started, waiting, at, expires_at, payment_method)
 RESALEHUB_DESCRIBE(line_held, line)
 RESALEHUB_DESCRIBE(line_refused, line, why)
@@ -323,15 +378,26 @@ RESALEHUB_DESCRIBE(read)
 
 // -- answers --------------------------------------------------------------------------------------
 
-struct totals_view {
-  money items;
-  money total;
+struct event_data {  ///< The data of the public events.
+  user_id buyer_id;
+  money amount;
+};
+struct order_group_data {
+  resalehub::order_group_id order_group_id;
+  user_id buyer_id;
+  std::string title;  ///< of the first line
+  money amount;
 };
 struct view {
   checkout_id id;
   phase status;
   std::vector<line_view> lines;
-  totals_view totals;
+  std::optional<resalehub::offer_id> offer_id;
+  std::vector<pricing::discount_view> coupons;
+  std::vector<pricing::shipment> shipments;
+  std::optional<user::address> address;
+  std::vector<std::string> requirements;  ///< what the buyer must provide before paying
+  pricing::totals_view totals;
   std::optional<instant> reservation_expires_at;
   std::optional<resalehub::order_group_id> order_group_id;
   std::vector<order_id> order_ids;
@@ -339,8 +405,10 @@ struct view {
   std::uint64_t version;
   std::vector<std::string> allowed_actions;
 };
-RESALEHUB_DESCRIBE(totals_view, items, total)
-RESALEHUB_DESCRIBE(view, id, status, lines, totals, reservation_expires_at, order_group_id,
-                   order_ids, created_at, version, allowed_actions)
+RESALEHUB_DESCRIBE(event_data, buyer_id, amount)
+RESALEHUB_DESCRIBE(order_group_data, order_group_id, buyer_id, title, amount)
+RESALEHUB_DESCRIBE(view, id, status, lines, offer_id, coupons, shipments, address, requirements,
+                   totals, reservation_expires_at, order_group_id, order_ids, created_at, version,
+                   allowed_actions)
 
 }  // namespace resalehub::checkout

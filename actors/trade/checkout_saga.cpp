@@ -28,13 +28,45 @@ std::string retry_timer_name(const step& which) {
          std::to_string(which.number);
 }
 
-const line_item& item_of_line(const state& s, std::uint32_t line_number) {
-  const auto& lines = s.purchase.lines;
-  const auto found = std::find_if(lines.begin(), lines.end(), [&](const sale_line& line) {
-    return line.number == line_number;
-  });
-  check(found != lines.end(), "a step refers to a line of its checkout");
-  return found->item;
+/// Returns null if the number stands for a coupon's limit.
+const line_item* item_of_line(const state& s, std::uint32_t line) {
+  return line <= s.purchase.lines.size() ? &s.purchase.lines.at(line - 1).item : nullptr;
+}
+
+/// Sends a command to the entity at which a line is reserved: a listing, an offer or the counter of
+/// a coupon. Commands are encoded by name, so all three read it.
+template <class Command>
+send send_for_line(const state& s, std::uint32_t line, Command c, std::string tag = {}) {
+  entity_id to;
+  if (const auto* item = item_of_line(s, line); !item)
+    to = coupon_limits_of(s.purchase).at(line).counter;
+  else if (s.purchase.offer) to = *s.purchase.offer;
+  else to = item->listing_id;
+  return send_to<std::variant<Command>>(to, std::move(c), std::move(tag));
+}
+
+send make_hold_effect(const state& s, const step& which) {
+  const auto* item = item_of_line(s, which.number);
+  if (!item) {
+    const coupon_counter::hold use{.round = which.attempt,
+                                   .buyer = s.purchase.buyer,
+                                   .limit = coupon_limits_of(s.purchase).at(which.number).uses_max};
+    return send_for_line(s, which.number, use, packed(which));
+  }
+  listing::hold stock{.round = which.attempt,
+                      .buyer = s.purchase.buyer,
+                      .quantity = item->quantity,
+                      .unit_price = item->unit_price};
+  const auto& shipping = s.purchase.line_shipping;
+  if (shipping.contains(which.number)) stock.shipping_options = shipping.at(which.number);
+  return send_for_line(s, which.number, std::move(stock), packed(which));
+}
+
+/// Adds to a refusal which listing or coupon it concerns.
+problem name_refused_line(const state& s, std::uint32_t line, problem why) {
+  if (const auto* item = item_of_line(s, line))
+    return std::move(why).with("listing_id", to_text(item->listing_id));
+  return std::move(why).with("coupon_code", coupon_limits_of(s.purchase).at(line).code);
 }
 
 std::vector<cart::bought_line> bought_lines(const state& s) {
@@ -54,7 +86,7 @@ order::place make_place_order_command(const state& s, const user_id& seller) {
                          .placed_at = s.captured_at};
   for (const auto& line : s.purchase.lines)
     if (line.item.seller_id == seller) details.lines.push_back(line);
-  details.total = sum_line_totals(details.lines).value();
+  details.total = price_of(s.purchase).orders.at(seller).total;
   return {std::move(details)};
 }
 
@@ -63,10 +95,6 @@ order::place make_place_order_command(const state& s, const user_id& seller) {
 /// while the step is pending.
 effect make_step_effect(const state& s, const step& which) {
   const auto tag = packed(which);
-  const auto to_listing = [&](auto command) {
-    return send_to<listing::command>(item_of_line(s, which.number).listing_id, std::move(command),
-                                     tag);
-  };
   const auto to_cart = [&](auto command) {
     return send_to<cart::command>(*s.purchase.cart, std::move(command), tag);
   };
@@ -78,14 +106,9 @@ effect make_step_effect(const state& s, const step& which) {
                      .tag = tag};
   };
   switch (which.kind) {
-    case step_kind::hold: {
-      const auto& item = item_of_line(s, which.number);
-      return to_listing(listing::hold{.round = which.attempt,
-                                      .buyer = s.purchase.buyer,
-                                      .quantity = item.quantity,
-                                      .unit_price = item.unit_price});
-    }
-    case step_kind::release: return to_listing(listing::release{which.attempt});
+    case step_kind::hold: return make_hold_effect(s, which);
+    case step_kind::release:
+      return send_for_line(s, which.number, listing::release{which.attempt}, tag);
     case step_kind::claim_cart:
       return to_cart(cart::claim{.attempt = which.attempt, .wanted = bought_lines(s)});
     case step_kind::complete_cart: return to_cart(cart::complete{bought_lines(s)});
@@ -161,6 +184,11 @@ void saga::reserve(const deferred_request& asked, milliseconds reservation_ms,
   send_pending_steps();
 }
 
+void saga::extend_reservation(instant expires_at) {
+  add_event(extended{expires_at});
+  add_effect(set_timer_at<command>(hold_timer, expires_at, expire_reservation{current_.round}));
+}
+
 /// Claims the cart, if there is one, then charges the buyer. apply_event(payment_started) in
 /// checkout.cpp sets the first step.
 void saga::pay(const deferred_request& asked, const std::string& payment_method) {
@@ -218,8 +246,7 @@ void saga::on_unexpected_answer(const step& done, const receive_answer& c) {
         (current_.held_lines.contains(done.number) || current_.phase == phase::completed);
     if (is_needed) return;
     add_event(orphan_reservation_released{.round = done.attempt, .line = done.number});
-    add_effect(send_to<listing::command>(item_of_line(current_, done.number).listing_id,
-                                         listing::release{done.attempt}));
+    add_effect(send_for_line(current_, done.number, listing::release{done.attempt}));
   } else if (done.kind == step_kind::claim_cart) {
     const bool is_needed =
         done.attempt == current_.attempt &&
@@ -232,9 +259,8 @@ void saga::on_unexpected_answer(const step& done, const receive_answer& c) {
 void saga::on_hold_answer(const step& done, const receive_answer& c) {
   if (c.refused && take_over_buyers_other_reservation(done, *c.refused)) return;
   if (c.refused) {
-    const auto& listing = item_of_line(current_, done.number).listing_id;
     add_event(line_refused{.line = done.number,
-                           .why = problem{*c.refused}.with("listing_id", to_text(listing))});
+                           .why = name_refused_line(current_, done.number, *c.refused)});
   } else {
     add_event(line_held{done.number});
   }
@@ -397,9 +423,8 @@ void saga::on_payment_captured(const std::optional<charge_id>& charge) {
   add_effect(cancel_timer{hold_timer});
   // The buyer does not wait for the listings: only this checkout can end its reservations, so they
   // cannot refuse, and the outbox delivers the commands in any case.
-  for (const auto& [number, item] : current_.purchase.lines)
-    add_effect(
-        send_to<listing::command>(item.listing_id, listing::convert{current_.holds.at(number)}));
+  for (const auto& [line, round] : current_.holds)
+    add_effect(send_for_line(current_, line, listing::convert{round}));
   send_pending_steps();
 }
 

@@ -34,11 +34,14 @@ inline constexpr auto table = make_state_machine<phase>({
     {phase::open, action<reserve>, role::buyer, phase::reserving},
     {phase::open, action<complete>, role::buyer, phase::reserving},
     {phase::open, action<cancel>, role::buyer, phase::cancelled},
+    {phase::open, action<update>, role::buyer, phase::open},
     {phase::reserving, action<cancel>, role::buyer, phase::reserving},
     {phase::reserving, action<reserved>, role::system, phase::reserved},
     {phase::reserving, action<releasing_started>, role::system, phase::releasing},
     {phase::reserved, action<complete>, role::buyer, phase::awaiting_payment},
     {phase::reserved, action<cancel>, role::buyer, phase::releasing},
+    {phase::reserved, action<update>, role::buyer, phase::reserved},
+    {phase::reserved, action<extend>, role::buyer, phase::reserved},
     {phase::reserved, action<payment_started>, role::system, phase::awaiting_payment},
     {phase::reserved, action<releasing_started>, role::system, phase::releasing},
     {phase::awaiting_payment, action<cancel>, role::buyer, phase::voiding},
@@ -76,6 +79,7 @@ class saga {
   /// Reserves the stock of all lines. If there is a `payment_method`, the payment follows.
   void reserve(const deferred_request& asked, milliseconds reservation_ms,
                std::optional<std::string> payment_method);
+  void extend_reservation(instant expires_at);
   /// Starts the payment for the reserved stock.
   void pay(const deferred_request& asked, const std::string& payment_method);
   /// Cancels the payment and releases the stock. The reply follows when the checkout is cancelled.

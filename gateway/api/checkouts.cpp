@@ -1,5 +1,6 @@
 #include "actors/trade/cart.hpp"
 #include "actors/trade/checkout.hpp"
+#include "actors/trade/offer.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/listing_quotes.hpp"
 #include "gateway/routing/route_templates.hpp"
@@ -42,12 +43,26 @@ task<result<checkout::start>> make_command_from_listing(const request_context& c
   co_return out;
 }
 
+task<result<checkout::start>> make_command_from_offer(const request_context& context, offer_id id) {
+  auto query = context.query<offer::query>(id, offer::read_quote{});
+  const auto quote = unpack_answer<listing::quote>(co_await context.send(std::move(query)));
+  if (!quote) co_return quote.problem();
+  checkout::start out{.offer = id};
+  out.lines.push_back({.listing = *quote, .quantity = quote->available});
+  co_return out;
+}
+
 task<result<checkout::start>> make_start_command(const request_context& context) {
   const auto& body = context.body<checkout::start_body>();
   if (body.cart_id) {
     const auto id = parse_id<cart_id>(*body.cart_id);
     if (!id) co_return id.problem();
     co_return co_await make_command_from_cart(context, *id);
+  }
+  if (body.offer_id) {
+    const auto id = parse_id<offer_id>(*body.offer_id);
+    if (!id) co_return id.problem();
+    co_return co_await make_command_from_offer(context, *id);
   }
   const auto id = parse_id<listing_id>(*body.listing_id);
   if (!id) co_return id.problem();
@@ -57,7 +72,13 @@ task<result<checkout::start>> make_start_command(const request_context& context)
 handler_result start_checkout(request_context& context) {
   if (auto refusal = checkout::check_field_combination(context.body<checkout::start_body>()))
     co_return *std::move(refusal);
-  const auto start = co_await make_start_command(context);
+  auto start = co_await make_start_command(context);
+  const auto& codes = context.body<checkout::start_body>().coupon_codes;
+  for (std::size_t i = 0; start && codes && i < codes->size(); ++i) {
+    const auto terms = co_await fetch_coupon(context, (*codes)[i].value);
+    if (terms) start->coupons.push_back(*terms);
+    else start = terms.problem();
+  }
   const checkout_id id{context.user().slot, context.ulid_from_idempotency_key("checkout")};
   // Send the command even if the cart or listing could not be read: a retry still gets its first
   // response, and a first attempt without lines changes nothing.
@@ -74,6 +95,11 @@ handler_result reserve_checkout(request_context& context) {
   return send_to_entity(
       context, checkout_id::kind, request_mode::command,
       packed(checkout::command{checkout::reserve{reservation_duration(context)}}));
+}
+
+handler_result extend_checkout(request_context& context) {
+  return send_to_entity(context, checkout_id::kind, request_mode::command,
+                        packed(checkout::command{checkout::extend{reservation_duration(context)}}));
 }
 
 handler_result complete_checkout(request_context& context) {
@@ -101,7 +127,8 @@ api_resource checkout_routes() {
   return {
       .name = "Checkouts",
       .description =
-          "A checkout buys the items of a cart, or one listing: start it, reserve the "
+          "A checkout buys the items of a cart, one listing, or an accepted offer: start it, "
+          "reserve the "
           "items, pay.",
       .path_parameters = {{"id", "The id of the checkout."}},
       .example_values = R"({
@@ -109,8 +136,8 @@ api_resource checkout_routes() {
         "id": "1",
         "title": "City bicycle, 28 inches",
         "display_name": "Mara",
-        "order_ids": [],
-        "allowed_actions": ["reserve", "complete", "cancel"],
+        "order_ids": [], "coupons": [], "requirements": [],
+        "allowed_actions": ["reserve", "complete", "cancel", "update"],
         "cart_id": "crt_VF413HFM8DKN4HV8VW6KXXS31Z5N3",
         "payment_method": "pm_card_visa"
       })",
@@ -119,14 +146,15 @@ api_resource checkout_routes() {
            .pattern = "/v1/checkouts",
            .summary = "Starts a checkout.",
            .description =
-               "Send either `cart_id`, or `listing_id` and `quantity`. Nothing is reserved "
+               "Send `cart_id`, `offer_id`, or `listing_id` and `quantity`. Nothing is reserved "
                "yet.",
            .key = idempotency_key_rule::required,
            .body = &json_body<checkout::start_body>,
            .handler = start_checkout,
            .responses = {json_response_spec<checkout::view>(201)},
            .problems = {code::not_found, code::forbidden, code::insufficient_stock,
-                        code::currency_mismatch, code::invalid_transition, code::already_exists}},
+                        code::currency_mismatch, code::invalid_transition, code::already_exists,
+                        code::coupon_unavailable, code::reservation_expired}},
           {.method = get,
            .pattern = "/v1/checkouts",
            .summary = "Lists your checkouts, newest first.",
@@ -137,6 +165,18 @@ api_resource checkout_routes() {
                                       .pattern = "/v1/checkouts/{id}",
                                       .summary = "Returns a checkout.",
                                       .description = "Only the buyer can see it."}),
+          api::command<checkout::update, checkout::update_body>(
+              {.method = patch,
+               .pattern = "/v1/checkouts/{id}",
+               .summary = "Sets the address and the shipping methods of a checkout.",
+               .description = "The items of one seller are one shipment. While `requirements` has "
+                              "`address`, the checkout cannot be paid.",
+               .problems = {code::reservation_expired, code::checkout_completed,
+                            code::invalid_transition},
+               .example_values = R"({
+                 "address": {"name": "Mara Example", "line1": "Harbour Street 5", "line2": null,
+                   "postal_code": "20095", "city": "Hamburg", "country": "DE", "phone": null}
+               })"}),
           {.method = post,
            .pattern = "/v1/checkouts/{id}/reserve",
            .summary = "Reserves the items of a checkout.",
@@ -150,11 +190,27 @@ api_resource checkout_routes() {
            .handler = reserve_checkout,
            .responses = {json_response_spec<checkout::view>()},
            .problems = {code::insufficient_stock, code::price_changed, code::reservation_expired,
-                        code::checkout_completed, code::invalid_transition, code::forbidden},
+                        code::checkout_completed, code::invalid_transition, code::forbidden,
+                        code::coupon_unavailable},
            .example_values = R"({
              "status": "reserved",
              "reservation_expires_at": "2027-03-01T12:15:00.000Z",
-             "allowed_actions": ["complete", "cancel"]
+             "allowed_actions": ["complete", "cancel", "update", "extend"]
+           })"},
+          {.method = post,
+           .pattern = "/v1/checkouts/{id}/extend",
+           .summary = "Extends the reservation of a checkout.",
+           .description = "The reservation time starts again. In total a reservation lasts at most "
+                          "twice that time.",
+           .body = &json_body<empty_body>,
+           .handler = extend_checkout,
+           .responses = {json_response_spec<checkout::view>()},
+           .problems = {code::reservation_expired, code::checkout_completed,
+                        code::invalid_transition},
+           .example_values = R"({
+             "status": "reserved",
+             "reservation_expires_at": "2027-03-01T12:25:00.000Z",
+             "allowed_actions": ["complete", "cancel", "update", "extend"]
            })"},
           {.method = post,
            .pattern = "/v1/checkouts/{id}/complete",
@@ -170,7 +226,8 @@ api_resource checkout_routes() {
            .responses = {json_response_spec<checkout::view>()},
            .problems = {code::payment_declined, code::payment_action_required, code::provider_error,
                         code::insufficient_stock, code::price_changed, code::reservation_expired,
-                        code::checkout_completed, code::invalid_transition, code::forbidden},
+                        code::checkout_completed, code::invalid_transition, code::forbidden,
+                        code::coupon_unavailable},
            .example_values = R"({
              "status": "completed",
              "order_group_id": "grp_VF413HFM8DKN4HV8VW6KXXS31Z5N3",

@@ -25,4 +25,20 @@ task<result<std::vector<std::optional<listing::quote>>>> fetch_quotes(
   co_return out;
 }
 
+task<result<coupon::terms>> fetch_coupon(const request_context& context,
+                                         std::string_view written_code) {
+  const auto name = coupon::normalize_code(written_code);
+  std::vector<request_envelope> queries;
+  queries.push_back(context.query<coupon::query>(coupon::derive_id(name), coupon::read_terms{}));
+  queries.push_back(context.query<coupon_counter::query>(
+      coupon_counter::derive_id(name, context.user()), coupon_counter::read_used{}));
+  auto responses = co_await context.loop.entities->send_all(std::move(queries));
+  auto terms = unpack_answer<coupon::terms>(std::move(responses[0]));
+  const auto used = unpack_answer<std::int64_t>(std::move(responses[1]));
+  if (terms && used && *used >= terms->rules.uses_per_person_max.value_or(INT64_MAX).value)
+    terms = coupon_problem(coupon_refusal::used_by_you);
+  if (terms || terms.problem().code != code::coupon_unavailable) co_return terms;
+  co_return problem{terms.problem()}.with("coupon_code", name);
+}
+
 }  // namespace resalehub

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "actors/catalog/listing.hpp"
+#include "actors/trade/coupon.hpp"
 #include "actors/trade/sale_line.hpp"
 #include "gateway/routing/request_context.hpp"
 
@@ -19,6 +20,11 @@ task<result<listing::quote>> fetch_quote(const request_context& context, listing
 /// exists.
 task<result<std::vector<std::optional<listing::quote>>>> fetch_quotes(
     const request_context& context, const std::vector<sale_line>& lines);
+
+/// Reads the terms of a coupon. Fails with not_found, or with coupon_unavailable if the caller can
+/// no longer use it. This is an early warning: the limits are enforced when a checkout reserves.
+task<result<coupon::terms>> fetch_coupon(const request_context& context,
+                                         std::string_view written_code);
 
 /// Chooses the response to a command that was sent even if its quote could not be read. `facts` is
 /// the quote or the problem. A retry gets its stored response in any case; a first attempt without

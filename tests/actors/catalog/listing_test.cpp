@@ -41,7 +41,7 @@ created made(std::int64_t quantity) {
           .at = noon};
 }
 stock_reserved reserved(std::uint32_t round, std::int64_t quantity) {
-  return {.checkout = purchase, .round = round, .quantity = quantity, .buyer = bob};
+  return {.holder = purchase, .round = round, .quantity = quantity, .buyer = bob};
 }
 stock_adjusted adjusted(std::int64_t delta, const std::string& reason = {}) {
   return {.delta = delta, .reason = reason, .at = noon};

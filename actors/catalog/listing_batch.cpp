@@ -1,0 +1,43 @@
+#include "actors/catalog/listing_batch.hpp"
+
+#include "actors/entity/refusals.hpp"
+#include "actors/entity/typed_entity.hpp"
+
+namespace resalehub::listing_batch {
+
+constexpr auto table =
+    make_state_machine<phase>({{phase::active, action<update>, role::saga, phase::active}});
+
+result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+  if (!vacation::vacation_id::has_same_kind(ctx.caller)) return entity_not_found();
+  const auto& [received, new_listing] = std::get<update>(c);
+  const bool is_newer = received.number > s.notice.number;
+  const auto latest = is_newer ? received : s.notice;
+  decision<event> d{.events = {updated{.notice = latest, .new_listing = new_listing}},
+                    .reply = empty_reply()};
+  const auto notify = [&](const listing_id& listing) {
+    d.effects.push_back(send_to<std::variant<vacation::notice>>(listing, latest));
+  };
+  if (is_newer) std::for_each(s.listings.begin(), s.listings.end(), notify);
+  if (new_listing && latest.is_away) notify(*new_listing);
+  return d;
+}
+
+void apply(state& s, const event& e) {
+  const auto& [notice, new_listing] = std::get<updated>(e);
+  s.notice = notice;
+  if (new_listing) s.listings.push_back(*new_listing);
+  ++s.version;
+}
+
+result<answer> ask(const state&, const query&, const context&) { return entity_not_found(); }
+
+const entity_kind& kind() {
+  static const entity_kind made{.prefix = listing_batch_id::kind,
+                                .name = "listing_batch",
+                                .make_entity = make_entity<state, command, event, query>,
+                                .transitions = table.describe()};
+  return made;
+}
+
+}  // namespace resalehub::listing_batch

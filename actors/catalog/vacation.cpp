@@ -1,0 +1,108 @@
+#include "actors/catalog/vacation.hpp"
+
+#include "actors/catalog/listing_batch.hpp"
+#include "actors/entity/refusals.hpp"
+#include "actors/entity/typed_entity.hpp"
+#include "base/json.hpp"
+
+namespace resalehub::vacation {
+
+namespace {
+
+constexpr auto table = make_state_machine<phase>({
+    {phase::selling, action<start>, role::seller, phase::away},
+    {phase::away, action<start>, role::seller, phase::away},
+    {phase::away, action<end>, role::seller, phase::selling},
+    {phase::away, action<expire>, role::system, phase::selling},
+});
+
+constexpr const char* end_timer = "end";
+
+phase phase_of(const state& s) { return s.notice.is_away ? phase::away : phase::selling; }
+
+bool is_seller(const context& ctx) { return ctx.caller == user_id{ctx.self.slot, ctx.self.unique}; }
+
+send update_batch(const context& ctx, std::uint64_t number, const listing_batch::update& update) {
+  const listing_batch::listing_batch_id batch{
+      ctx.self.slot, derive_ulid("batch", to_text(ctx.self), std::to_string(number))};
+  return send_to<listing_batch::command>(batch, update);
+}
+
+result<decision<event>> switch_to(const state& s, const result<phase>& to,
+                                  std::optional<instant> until, const context& ctx) {
+  if (!to) return to.problem();
+  const notice next{.number = s.notice.number + 1, .is_away = *to == phase::away};
+  decision<event> d{.events = {switched{.notice = next, .until = until}}};
+  if (until) d.effects.push_back(set_timer_at<command>(end_timer, *until, expire{next.number}));
+  else d.effects.push_back(cancel_timer{end_timer});
+  for (std::uint64_t batch = 0; batch * listings_per_batch < s.listings; ++batch)
+    d.effects.push_back(update_batch(ctx, batch, {.notice = next}));
+  return d;
+}
+
+result<decision<event>> handle(const state& s, const start& c, const context& ctx) {
+  if (!is_seller(ctx)) return entity_not_found();
+  if (c.body.until && *c.body.until <= ctx.now)
+    return invalid_field("/until", code::out_of_range, "must be in the future");
+  if (s.notice.is_away && s.until == c.body.until) return decision<event>{};
+  return switch_to(s, table.next(phase_of(s), c, role::seller), c.body.until, ctx);
+}
+
+result<decision<event>> handle(const state& s, const end& c, const context& ctx) {
+  if (!is_seller(ctx)) return entity_not_found();
+  if (!s.notice.is_away) return decision<event>{};
+  return switch_to(s, table.next(phase_of(s), c, role::seller), {}, ctx);
+}
+
+result<decision<event>> handle(const state& s, const expire& c, const context& ctx) {
+  if (ctx.caller != ctx.self) return entity_not_found();
+  if (c.notice != s.notice.number) return decision<event>{};
+  return switch_to(s, table.next(phase_of(s), c, role::system), {}, ctx);
+}
+
+result<decision<event>> handle(const state& s, const add_listing&, const context& ctx) {
+  if (!listing_id::has_same_kind(ctx.caller)) return entity_not_found();
+  return decision<event>{
+      .events = {listing_counted{}},
+      .reply = empty_reply(),
+      .effects = {update_batch(ctx, s.listings / listings_per_batch,
+                               {.notice = s.notice, .new_listing = listing_id{ctx.caller}})}};
+}
+
+}  // namespace
+
+result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
+}
+
+void apply(state& s, const event& e) {
+  if (const auto* change = std::get_if<switched>(&e)) {
+    s.notice = change->notice;
+    s.until = change->until;
+  } else {
+    ++s.listings;
+  }
+  ++s.version;
+}
+
+std::string view_json(const state& s, const entity_id&) {
+  return to_json(view{.status = phase_of(s),
+                      .vacation_until = s.until,
+                      .version = s.version,
+                      .allowed_actions = table.allowed_actions(phase_of(s), role::seller)});
+}
+
+result<answer> ask(const state& s, const query&, const context& ctx) {
+  if (!is_seller(ctx)) return entity_not_found();
+  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+}
+
+const entity_kind& kind() {
+  static const entity_kind made{.prefix = vacation_id::kind,
+                                .name = "vacation",
+                                .make_entity = make_entity<state, command, event, query>,
+                                .transitions = table.describe()};
+  return made;
+}
+
+}  // namespace resalehub::vacation

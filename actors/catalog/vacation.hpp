@@ -1,0 +1,85 @@
+#pragma once
+/// The switch with which a seller pauses all listings. Each listing reports here when it is
+/// published, and is assigned to a listing_batch, so that no entity grows with the number of
+/// listings. Every change of the switch is a numbered notice that the batches pass on; deliveries
+/// are not ordered, so the highest number counts.
+
+#include <optional>
+#include <variant>
+
+#include "actors/entity/entity.hpp"
+#include "actors/entity/ids.hpp"
+
+namespace resalehub::vacation {
+
+using vacation_id = id<kind_prefix{"vac"}.packed>;
+inline vacation_id derive_id(const user_id& seller) { return {seller.slot, seller.unique}; }
+
+inline constexpr std::uint64_t listings_per_batch = 128;
+
+/// The position of the switch. A listing receives it as a command; the reply is empty.
+struct notice {
+  std::uint64_t number = 0;
+  bool is_away = false;
+};
+RESALEHUB_DESCRIBE(notice, number, is_away)
+
+struct start_body {
+  std::optional<instant> until = {};  ///< empty: until the seller ends the vacation
+};
+RESALEHUB_DESCRIBE(start_body, until)
+
+// -- state ----------------------------------------------------------------------------------------
+
+enum class phase { selling, away };
+BOOST_DESCRIBE_ENUM(phase, selling, away)
+
+struct state {
+  vacation::notice notice;
+  std::optional<instant> until;
+  std::uint64_t listings = 0;  ///< how many listings the seller has ever published
+  std::uint64_t version = 0;
+};
+RESALEHUB_DESCRIBE(state, notice, until, listings, version)
+
+// -- commands -------------------------------------------------------------------------------------
+
+struct start {  ///< Sent by the seller, also to change the end. The reply is the `view`.
+  start_body body;
+};
+struct end {};          ///< Sent by the seller. The reply is the `view`.
+struct add_listing {};  ///< Sent by a listing when it is published. The reply is empty.
+struct expire {         ///< Sent by the timer of the notice with this number.
+  std::uint64_t notice;
+};
+using command = std::variant<start, end, add_listing, expire>;
+RESALEHUB_DESCRIBE(start, body)
+RESALEHUB_DESCRIBE(end)
+RESALEHUB_DESCRIBE(add_listing)
+RESALEHUB_DESCRIBE(expire, notice)
+
+// -- events ---------------------------------------------------------------------------------------
+
+struct switched {
+  vacation::notice notice;
+  std::optional<instant> until;
+};
+struct listing_counted {};
+using event = std::variant<switched, listing_counted>;
+RESALEHUB_DESCRIBE(switched, notice, until)
+RESALEHUB_DESCRIBE(listing_counted)
+
+// -- queries --------------------------------------------------------------------------------------
+
+struct read {};  ///< Sent by the seller. The reply is the `view`.
+using query = std::variant<read>;
+
+struct view {
+  phase status;
+  std::optional<instant> vacation_until;
+  std::uint64_t version;
+  std::vector<std::string> allowed_actions;
+};
+RESALEHUB_DESCRIBE(view, status, vacation_until, version, allowed_actions)
+
+}  // namespace resalehub::vacation

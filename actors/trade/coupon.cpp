@@ -1,0 +1,148 @@
+#include "actors/trade/coupon.hpp"
+
+#include "actors/entity/refusals.hpp"
+#include "actors/entity/row_key.hpp"
+#include "actors/entity/typed_entity.hpp"
+#include "base/json.hpp"
+
+namespace resalehub::coupon {
+
+std::string normalize_code(std::string_view written) {
+  std::string out{written};
+  for (auto& c : out)
+    if (c >= 'a' && c <= 'z') c = static_cast<char>(c - 'a' + 'A');
+  return out;
+}
+
+coupon_id derive_id(std::string_view written_code) {
+  const auto normal = normalize_code(written_code);
+  return {derive_slot("coupon", normal), derive_ulid("coupon", normal)};
+}
+
+std::string issuer_index(const entity_id& issuer) { return "coupons/" + to_text(issuer); }
+
+namespace {
+
+constexpr auto table = make_state_machine<phase>({
+    {phase::absent, action<create>, role::owner, phase::active},
+    {phase::active, action<disable>, role::owner, phase::disabled},
+});
+
+entity_id issuer_of(const state& s) { return s.terms.seller_id.value_or(user_id{}); }
+
+bool is_issuer(const state& s, const context& ctx) {
+  return s.phase != phase::absent && ctx.caller == issuer_of(s);
+}
+
+std::optional<problem> check_rules(const create_body& rules, instant now) {
+  if (rules.code.value.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_") !=
+      std::string::npos)
+    return invalid_field("/code", code::validation_failed, "may have letters, digits, - and _");
+  if (rules.percent_off.has_value() == rules.amount_off.has_value())
+    return invalid_field("", code::validation_failed, "either percent_off or amount_off");
+  if (rules.amount_off && rules.amount_off->value.amount == 0)
+    return invalid_field("/amount_off", code::out_of_range, "must be more than zero");
+  if (rules.amount_off && rules.minimum_spend &&
+      rules.amount_off->value.currency != rules.minimum_spend->value.currency)
+    return invalid_field("/minimum_spend", code::validation_failed,
+                         "must have the currency of amount_off");
+  if (rules.expires_at && *rules.expires_at <= now)
+    return invalid_field("/expires_at", code::out_of_range, "must be in the future");
+  return std::nullopt;
+}
+
+std::optional<problem> check_usable(const state& s, instant now) {
+  const auto& rules = s.terms.rules;
+  if (s.phase == phase::absent)
+    return problem{code::not_found, "there is no coupon with this code"};
+  if (s.phase == phase::disabled || (rules.expires_at && now >= *rules.expires_at))
+    return coupon_problem(coupon_refusal::ended);
+  if (rules.uses_max && s.uses.used >= rules.uses_max->value)
+    return coupon_problem(coupon_refusal::used_up);
+  return std::nullopt;
+}
+
+result<decision<event>> handle(const state& s, const create& c, const context& ctx) {
+  terms wanted{.rules = c.body};
+  wanted.rules.code = normalize_code(c.body.code.value);
+  if (!ctx.caller.is_none()) wanted.seller_id = user_id{ctx.caller};
+  if (s.phase == phase::active && s.terms == wanted) return decision<event>{};
+  if (auto refusal = check_rules(wanted.rules, ctx.now)) return *refusal;
+  if (!table.next(s.phase, c, role::owner))
+    return problem{code::already_exists, "this code is taken"};
+  return decision<event>{.events = {created{.terms = std::move(wanted), .at = ctx.now}},
+                         .reply = {.created = true}};
+}
+
+result<decision<event>> handle(const state& s, const disable& c, const context& ctx) {
+  if (!is_issuer(s, ctx)) return entity_not_found();
+  if (s.phase == phase::disabled) return decision<event>{};
+  if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
+  return decision<event>{.events = {disabled{}}};
+}
+
+result<decision<event>> handle(const state& s, const coupon_counter::command& c,
+                               const context& ctx) {
+  if (std::holds_alternative<coupon_counter::hold>(c))
+    if (auto refusal = check_usable(s, ctx.now)) return *refusal;
+  const auto made = coupon_counter::decide(s.uses, c, ctx);
+  if (!made) return made.problem();
+  decision<event> d{.reply = empty_reply()};
+  for (const auto& change : made->events) d.events.push_back(counted{change});
+  return d;
+}
+
+void apply_event(state& s, const created& e) {
+  s.terms = e.terms;
+  s.created_at = e.at;
+  s.phase = phase::active;
+}
+void apply_event(state& s, const disabled&) { s.phase = phase::disabled; }
+void apply_event(state& s, const counted& e) { coupon_counter::apply(s.uses, e.change); }
+
+}  // namespace
+
+result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
+}
+
+void apply(state& s, const event& e) {
+  std::visit([&](const auto& one) { apply_event(s, one); }, e);
+  ++s.version;
+}
+
+std::string view_json(const state& s, const entity_id&) {
+  return to_json(view{.terms = s.terms,
+                      .status = s.phase,
+                      .used = s.uses.used,
+                      .reserved = std::ssize(s.uses.holds),
+                      .created_at = s.created_at,
+                      .version = s.version,
+                      .allowed_actions = table.allowed_actions(s.phase, role::owner)});
+}
+
+result<answer> ask(const state& s, const query& q, const context& ctx) {
+  if (std::holds_alternative<read_terms>(q)) {
+    if (auto refusal = check_usable(s, ctx.now)) return *refusal;
+    return answer{.bytes = packed(s.terms), .version = s.version};
+  }
+  if (!is_issuer(s, ctx)) return entity_not_found();
+  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+}
+
+void add_index_rows(const state& s, std::vector<index_row>& rows) {
+  if (s.phase == phase::absent) return;
+  rows.push_back({.index = issuer_index(issuer_of(s)),
+                  .key = row_key::newest_first(s.created_at, derive_id(s.terms.rules.code.value)),
+                  .value = {}});
+}
+
+const entity_kind& kind() {
+  static const entity_kind made{.prefix = coupon_id::kind,
+                                .name = "coupon",
+                                .make_entity = make_entity<state, command, event, query>,
+                                .transitions = table.describe()};
+  return made;
+}
+
+}  // namespace resalehub::coupon

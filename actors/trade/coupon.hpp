@@ -1,0 +1,111 @@
+#pragma once
+/// A code that lowers the price of a purchase. A seller's coupon applies to that seller's items;
+/// the marketplace's coupon, which an operator creates, applies to all items. The id is derived
+/// from the code, so a code exists once. The terms never change, so carts and checkouts keep a
+/// copy; the coupon itself decides whether a checkout may reserve a use.
+
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "actors/trade/coupon_counter.hpp"
+
+namespace resalehub::coupon {
+
+using coupon_id = id<kind_prefix{"cpn"}.packed>;
+using code_text = text<3, 32, text_form::printable_ascii>;
+
+/// Returns a code in capital letters, as it is stored.
+std::string normalize_code(std::string_view written);
+coupon_id derive_id(std::string_view written_code);
+
+/// Returns the name of the index that lists the coupons of a seller, or those of the marketplace
+/// for the id "none", newest first. Its rows are spread over all partitions and have no value.
+std::string issuer_index(const entity_id& issuer);
+
+inline constexpr std::int64_t uses_limit_max = 1'000'000'000;
+
+/// What the issuer chooses. Exactly one of `percent_off` and `amount_off` is set.
+struct create_body {
+  code_text code;
+  std::optional<bounded_integer<1, 100>> percent_off = {};
+  std::optional<price> amount_off = {};
+  /// The items to which the coupon applies must cost at least this much, before any discount.
+  std::optional<price> minimum_spend = {};
+  std::optional<bounded_integer<1, uses_limit_max>> uses_max = {};
+  std::optional<bounded_integer<1, 1000>> uses_per_person_max = {};
+  std::optional<instant> expires_at = {};
+};
+RESALEHUB_DESCRIBE_GROUP(create_body, code, percent_off, amount_off, minimum_spend, uses_max,
+                         uses_per_person_max, expires_at)
+
+struct terms {
+  create_body rules;
+  std::optional<user_id> seller_id = {};  ///< empty: the marketplace pays the discount
+};
+RESALEHUB_DESCRIBE_GROUP(terms, rules, seller_id)
+
+// -- state ----------------------------------------------------------------------------------------
+
+enum class phase { absent, active, disabled };
+BOOST_DESCRIBE_ENUM(phase, absent, active, disabled)
+
+struct state {
+  coupon::terms terms;
+  coupon::phase phase = phase::absent;
+  coupon_counter::state uses;
+  instant created_at;
+  std::uint64_t version = 0;
+};
+RESALEHUB_DESCRIBE(state, terms, phase, uses, created_at, version)
+
+// -- commands -------------------------------------------------------------------------------------
+
+/// Sent by a seller, or without a caller for the marketplace. The reply is the `view`. A repetition
+/// with the same terms changes nothing.
+struct create {
+  create_body body;
+};
+/// Sent by the issuer. Checkouts that have reserved a use keep it. The reply is the `view`.
+struct disable {};
+using command =
+    std::variant<create, disable, coupon_counter::hold, listing::release, listing::convert>;
+RESALEHUB_DESCRIBE(create, body)
+RESALEHUB_DESCRIBE(disable)
+
+// -- events ---------------------------------------------------------------------------------------
+
+struct created {
+  coupon::terms terms;
+  instant at;
+};
+struct disabled {};
+struct counted {
+  coupon_counter::event change;
+  static constexpr bool changes_index_rows = false;
+};
+using event = std::variant<created, disabled, counted>;
+RESALEHUB_DESCRIBE(created, terms, at)
+RESALEHUB_DESCRIBE(disabled)
+RESALEHUB_DESCRIBE(counted, change)
+
+// -- queries --------------------------------------------------------------------------------------
+
+struct read {};  ///< Sent by the issuer. The reply is the `view`.
+/// Sent by a buyer. The reply is the encoded `terms`, or coupon_unavailable.
+struct read_terms {};
+using query = std::variant<read, read_terms>;
+
+struct view {
+  coupon::terms terms;
+  phase status;
+  std::int64_t used;      ///< by paid checkouts
+  std::int64_t reserved;  ///< by checkouts that are not paid yet
+  instant created_at;
+  std::uint64_t version;
+  std::vector<std::string> allowed_actions;
+};
+RESALEHUB_DESCRIBE(view, terms, status, used, reserved, created_at, version, allowed_actions)
+
+}  // namespace resalehub::coupon

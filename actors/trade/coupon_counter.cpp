@@ -1,0 +1,101 @@
+#include "actors/trade/coupon_counter.hpp"
+
+#include "actors/entity/refusals.hpp"
+#include "actors/entity/typed_entity.hpp"
+
+namespace resalehub {
+
+problem coupon_problem(coupon_refusal reason) {
+  const auto make = [&](const char* detail) -> problem {
+    return problem{code::coupon_unavailable, detail}.with("reason", std::string{name_of(reason)});
+  };
+  switch (reason) {
+    case coupon_refusal::ended: return make("this coupon is no longer valid");
+    case coupon_refusal::used_up: return make("this coupon is used up");
+    case coupon_refusal::used_by_you: return make("you have used this coupon as often as you may");
+    case coupon_refusal::not_applicable: break;
+  }
+  return make("this coupon is for other items, another currency or a larger purchase");
+}
+
+}  // namespace resalehub
+
+namespace resalehub::coupon_counter {
+
+coupon_counter_id derive_id(std::string_view coupon_code, const user_id& buyer) {
+  return {buyer.slot, derive_ulid("coupon_counter", coupon_code, to_text(buyer))};
+}
+
+namespace {
+
+constexpr auto table = make_state_machine<phase>({
+    {phase::active, action<hold>, role::saga, phase::active},
+    {phase::active, action<release>, role::saga, phase::active},
+    {phase::active, action<convert>, role::saga, phase::active},
+});
+
+problem limit_reached_problem(const state& s, const user_id& buyer, const context& ctx) {
+  const bool is_personal = coupon_counter_id::has_same_kind(ctx.self);
+  auto refusal =
+      coupon_problem(is_personal ? coupon_refusal::used_by_you : coupon_refusal::used_up);
+  for (const auto& [checkout, reservation] : s.holds)
+    if (reservation.buyer == buyer)
+      return std::move(refusal).with("your_checkout_id", to_text(checkout));
+  return refusal;
+}
+
+result<decision<event>> handle(const state& s, const hold& c, const context& ctx) {
+  const checkout_id checkout{ctx.caller};
+  // A reservation of an earlier round, made by a late retry, is replaced.
+  if (const auto earlier = s.holds.find(checkout); earlier != s.holds.end()) {
+    if (earlier->second.round >= c.round) return decision<event>{.reply = empty_reply()};
+  } else if (s.used + std::ssize(s.holds) >= c.limit || s.holds.size() >= holds_max) {
+    return limit_reached_problem(s, c.buyer, ctx);
+  }
+  return decision<event>{
+      .events = {use_reserved{.checkout = checkout,
+                              .reservation = {.round = c.round, .buyer = c.buyer}}},
+      .reply = empty_reply()};
+}
+
+template <class ReleaseOrConvert>
+result<decision<event>> handle(const state& s, const ReleaseOrConvert& c, const context& ctx) {
+  decision<event> d{.reply = empty_reply()};
+  const auto found = s.holds.find(checkout_id{ctx.caller});
+  if (found != s.holds.end() && found->second.round == c.round)
+    d.events.push_back(
+        use_ended{.checkout = found->first, .is_paid = std::is_same_v<ReleaseOrConvert, convert>});
+  return d;
+}
+
+void apply_event(state& s, const use_reserved& e) { s.holds[e.checkout] = e.reservation; }
+void apply_event(state& s, const use_ended& e) {
+  s.holds.erase(e.checkout);
+  if (e.is_paid) ++s.used;
+}
+
+}  // namespace
+
+result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+  if (!checkout_id::has_same_kind(ctx.caller)) return entity_not_found();
+  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
+}
+
+void apply(state& s, const event& e) {
+  std::visit([&](const auto& one) { apply_event(s, one); }, e);
+  ++s.version;
+}
+
+result<answer> ask(const state& s, const query&, const context&) {
+  return answer{.bytes = packed(s.used), .version = s.version};
+}
+
+const entity_kind& kind() {
+  static const entity_kind made{.prefix = coupon_counter_id::kind,
+                                .name = "coupon_counter",
+                                .make_entity = make_entity<state, command, event, query>,
+                                .transitions = table.describe()};
+  return made;
+}
+
+}  // namespace resalehub::coupon_counter

@@ -1,0 +1,82 @@
+#pragma once
+/// Counts the uses of a coupon against a limit. A checkout reserves a use before the payment, and
+/// converts or releases it exactly like the stock of a listing, so reserved and paid uses together
+/// never exceed the limit. The coupon contains the counter for all buyers. The counter of one buyer
+/// is an entity in that buyer's slot, so that the coupon does not grow with the number of buyers.
+
+#include <map>
+#include <string>
+#include <variant>
+
+#include "actors/catalog/listing.hpp"
+
+namespace resalehub {
+
+enum class coupon_refusal { ended, used_up, used_by_you, not_applicable };
+BOOST_DESCRIBE_ENUM(coupon_refusal, ended, used_up, used_by_you, not_applicable)
+
+/// Returns the problem coupon_unavailable with this `reason` in its meta.
+problem coupon_problem(coupon_refusal reason);
+
+}  // namespace resalehub
+
+namespace resalehub::coupon_counter {
+
+using coupon_counter_id = id<kind_prefix{"cpc"}.packed>;
+coupon_counter_id derive_id(std::string_view coupon_code, const user_id& buyer);
+
+/// Limit of the checkouts that reserve one coupon at the same time.
+inline constexpr std::size_t holds_max = 10'000;
+
+enum class phase { active };
+BOOST_DESCRIBE_ENUM(phase, active)
+
+struct use_reservation {
+  std::uint32_t round;
+  user_id buyer;
+};
+struct state {
+  std::int64_t used = 0;
+  std::map<checkout_id, use_reservation> holds;
+  std::uint64_t version = 0;
+};
+RESALEHUB_DESCRIBE(use_reservation, round, buyer)
+RESALEHUB_DESCRIBE(state, used, holds, version)
+
+// -- commands of a checkout: the reply is empty ---------------------------------------------------
+
+/// Reserves one use. Refused with coupon_unavailable (meta: reason; your_checkout_id, if another
+/// checkout of the same buyer has reserved a use).
+struct hold {
+  std::uint32_t round;
+  user_id buyer;
+  std::int64_t limit;  ///< from the terms of the coupon, which never change
+};
+using listing::convert;
+using listing::release;
+using command = std::variant<hold, release, convert>;
+RESALEHUB_DESCRIBE(hold, round, buyer, limit)
+
+// -- events ---------------------------------------------------------------------------------------
+
+struct use_reserved {
+  checkout_id checkout;
+  use_reservation reservation;
+};
+struct use_ended {
+  checkout_id checkout;
+  bool is_paid;
+};
+using event = std::variant<use_reserved, use_ended>;
+RESALEHUB_DESCRIBE(use_reserved, checkout, reservation)
+RESALEHUB_DESCRIBE(use_ended, checkout, is_paid)
+
+/// Sent by the gateway. The reply is the number of paid uses, as an encoded std::int64_t.
+struct read_used {};
+using query = std::variant<read_used>;
+
+// The coupon calls these rules for its own counter.
+result<decision<event>> decide(const state& s, const command& c, const context& ctx);
+void apply(state& s, const event& e);
+
+}  // namespace resalehub::coupon_counter

@@ -1,0 +1,408 @@
+#include "actors/trade/offer.hpp"
+
+#include "actors/entity/channels.hpp"
+#include "actors/entity/refusals.hpp"
+#include "actors/entity/row_key.hpp"
+#include "actors/entity/typed_entity.hpp"
+#include "base/json.hpp"
+
+namespace resalehub::offer {
+
+std::string person_offers_index(const user_id& person) { return "offers/" + to_text(person); }
+
+namespace {
+
+constexpr auto table = make_state_machine<phase>({
+    {phase::absent, action<make>, role::buyer, phase::pending_seller},
+    {phase::pending_seller, action<accept>, role::seller, phase::accepting},
+    {phase::pending_seller, action<counter>, role::seller, phase::pending_buyer},
+    {phase::pending_seller, action<reject>, role::seller, phase::rejected},
+    {phase::pending_seller, action<withdraw>, role::buyer, phase::withdrawn},
+    {phase::pending_seller, action<expire>, role::system, phase::expired},
+    {phase::pending_seller, action<supersede>, role::saga, phase::superseded},
+    {phase::pending_buyer, action<accept>, role::buyer, phase::accepting},
+    {phase::pending_buyer, action<counter>, role::buyer, phase::pending_seller},
+    {phase::pending_buyer, action<reject>, role::buyer, phase::rejected},
+    {phase::pending_buyer, action<withdraw>, role::buyer, phase::withdrawn},
+    {phase::pending_buyer, action<withdraw>, role::seller, phase::withdrawn},
+    {phase::pending_buyer, action<expire>, role::system, phase::expired},
+    {phase::pending_buyer, action<supersede>, role::saga, phase::superseded},
+    {phase::accepting, action<accepted>, role::system, phase::accepted},
+    {phase::accepting, action<returned_to_seller>, role::system, phase::pending_seller},
+    {phase::accepting, action<returned_to_buyer>, role::system, phase::pending_buyer},
+    {phase::accepting, action<expire>, role::system, phase::expired},
+    {phase::accepting, action<supersede>, role::saga, phase::superseded},
+    {phase::accepted, action<withdraw>, role::buyer, phase::withdrawn},
+    {phase::accepted, action<expire>, role::system, phase::expired},
+    {phase::accepted, action<hold>, role::saga, phase::checking_out},
+    {phase::checking_out, action<hold>, role::saga, phase::checking_out},
+    {phase::checking_out, action<release>, role::saga, phase::accepted},
+    {phase::checking_out, action<convert>, role::saga, phase::ordered},
+});
+
+using decision_result = result<decision<event>>;
+
+constexpr const char* expiry_timer = "expiry";
+
+role role_of(const state& s, const entity_id& caller) {
+  if (s.phase == phase::absent) return role::anyone;
+  if (caller == s.subject.buyer) return role::buyer;
+  if (caller == s.subject.listing.seller_id) return role::seller;
+  if (caller == s.subject.id) return role::system;
+  const bool is_saga = checkout_id::has_same_kind(caller) || caller == s.subject.listing.listing_id;
+  return is_saga ? role::saga : role::anyone;
+}
+
+bool is_party(role who) { return who == role::buyer || who == role::seller; }
+
+/// Returns the side that can accept the latest proposal.
+role responder(const state& s) {
+  return s.proposals.back().by == role::buyer ? role::seller : role::buyer;
+}
+
+/// Returns the phase, in which a passed deadline counts even if its timer is late.
+phase phase_at(const state& s, instant now) {
+  const bool is_due = now >= s.expires_at && table.next(s.phase, expire{}, role::system).ok();
+  return is_due ? phase::expired : s.phase;
+}
+
+set_timer expire_at(instant at) { return set_timer_at<command>(expiry_timer, at, expire{at}); }
+
+send to_listing(const state& s, const listing::reservation_command& c, std::string tag = {}) {
+  return {.to = s.subject.listing.listing_id, .command = packed(c), .tag = std::move(tag)};
+}
+
+deferred_reply reply_to_accept(const state& s, decltype(deferred_reply::content) content) {
+  return {.request = s.waiting,
+          .by = responder(s) == role::buyer ? s.subject.buyer : s.subject.listing.seller_id,
+          .content = std::move(content)};
+}
+
+/// Enters a final phase, and releases or converts the reserved stock. In the phase `accepting` the
+/// stock is released when the listing's answer arrives.
+decision<event> end_offer(const state& s, phase to, role by) {
+  decision<event> d{.events = {ended{.phase = to, .by = by}},
+                    .effects = {cancel_timer{expiry_timer}}};
+  if (to == phase::ordered) d.effects.push_back(to_listing(s, convert{s.attempt}));
+  if (s.phase == phase::accepted) d.effects.push_back(to_listing(s, release{s.attempt}));
+  if (s.phase == phase::accepting)
+    d.deferred_replies.push_back(
+        reply_to_accept(s, invalid_transition_problem(action<accept>, name_of(to), {})));
+  return d;
+}
+
+// -- decide: buyer and seller ---------------------------------------------------------------------
+
+std::optional<problem> check_amount(const money& amount, const money& list_price) {
+  if (amount.currency != list_price.currency)
+    return problem{code::currency_mismatch, "an offer has the currency of its listing"};
+  if (amount.amount < 1 || amount.amount > list_price.amount)
+    return invalid_field("/amount", code::out_of_range,
+                         "must be more than zero and at most the price of the listing");
+  return std::nullopt;
+}
+
+decision_result handle(const state& s, const make& c, const context& ctx) {
+  if (role_of(s, ctx.caller) == role::buyer) return decision<event>{};  // a retry
+  const auto& quote = c.listing;
+  if (!table.next(s.phase, c, role::buyer) || !user_id::has_same_kind(ctx.caller) ||
+      quote.sale_status == listing::sale_status::off_sale)
+    return entity_not_found();
+  if (quote.seller_id == ctx.caller)
+    return problem{code::forbidden, "sellers cannot make offers for their own listings"};
+  if (!quote.allows_offers) return problem{code::forbidden, "this listing has a fixed price"};
+  if (auto refusal = check_amount(c.body.amount.value, quote.unit_price)) return *refusal;
+  const auto quantity = c.body.quantity.value_or(1).value;
+  if (quote.available < quantity) return not_enough_stock(quote.available);
+  const user_id buyer{ctx.caller};
+  return decision<event>{
+      .events = {made{
+          .subject = {.id = offer_id{ctx.self},
+                      .buyer = buyer,
+                      .listing = quote,
+                      .quantity = quantity,
+                      .durations = c.durations},
+          .proposal = {.by = role::buyer, .amount = c.body.amount.value, .at = ctx.now}}},
+      .reply = {.created = true},
+      .effects = {expire_at(ctx.now + c.durations.response_ms),
+                  send_to<std::variant<listing::add_offer>>(
+                      quote.listing_id, listing::add_offer{.buyer = buyer, .made_at = ctx.now})}};
+}
+
+decision_result handle(const state& s, const counter& c, const context& ctx) {
+  const proposal next{.by = role_of(s, ctx.caller), .amount = c.body.amount.value, .at = ctx.now};
+  const bool is_pending = s.phase == phase::pending_buyer || s.phase == phase::pending_seller;
+  const auto& last = s.proposals.back();
+  if (is_pending && last.by == next.by && last.amount == next.amount) return decision<event>{};
+  if (auto to = table.next(phase_at(s, ctx.now), c, next.by); !to) return to.problem();
+  if (s.proposals.size() >= rounds_max)
+    return problem{code::limit_exceeded, "this is the last round: accept or reject"}.with(
+        "max", std::int64_t{rounds_max});
+  if (auto refusal = check_amount(next.amount, s.subject.listing.unit_price)) return *refusal;
+  return decision<event>{.events = {countered{next}},
+                         .effects = {expire_at(ctx.now + s.subject.durations.response_ms)}};
+}
+
+decision_result handle(const state& s, const accept& c, const context& ctx) {
+  const auto who = role_of(s, ctx.caller);
+  const reply later{.content = reply_deferred{}};
+  if (who == responder(s) && s.phase == phase::accepted) return decision<event>{};
+  if (who == responder(s) && s.phase == phase::accepting) {
+    if (ctx.request == s.waiting) return decision<event>{.reply = later};
+    return problem{code::idempotency_in_progress, "this offer is being accepted"};
+  }
+  if (auto to = table.next(phase_at(s, ctx.now), c, who); !to) return to.problem();
+  const hold stock{.round = s.attempt + 1,
+                   .buyer = s.subject.buyer,
+                   .quantity = s.subject.quantity,
+                   .unit_price = s.proposals.back().amount};
+  return decision<event>{.events = {accepting_started{ctx.request}},
+                         .reply = later,
+                         .effects = {to_listing(s, stock, packed(stock.round))}};
+}
+
+template <class Command>
+decision_result end_by_party(const state& s, const Command& c, phase target, const context& ctx) {
+  if (s.phase == target) return decision<event>{};
+  const auto who = role_of(s, ctx.caller);
+  if (auto to = table.next(phase_at(s, ctx.now), c, who); !to) return to.problem();
+  return end_offer(s, target, who);
+}
+decision_result handle(const state& s, const reject& c, const context& ctx) {
+  return end_by_party(s, c, phase::rejected, ctx);
+}
+decision_result handle(const state& s, const withdraw& c, const context& ctx) {
+  return end_by_party(s, c, phase::withdrawn, ctx);
+}
+
+// -- decide: the timer and the listing ------------------------------------------------------------
+
+decision_result handle(const state& s, const expire& c, const context&) {
+  const auto to = table.next(s.phase, c, role::system);
+  return to && c.at == s.expires_at ? end_offer(s, *to, role::system) : decision<event>{};
+}
+
+decision_result handle(const state& s, const supersede& c, const context&) {
+  const auto to = table.next(s.phase, c, role::saga);
+  return to ? end_offer(s, *to, role::system) : decision<event>{};
+}
+
+/// Handles the listing's answer to `hold`. A retried hold may succeed after its first attempt was
+/// refused, or after the offer has ended; such a reservation is released.
+decision_result handle(const state& s, const receive_answer& c, const context& ctx) {
+  std::uint32_t round = 0;
+  check(unpack(c.tag, round), "the tag of an answer is a packed round");
+  if (s.phase != phase::accepting || round != s.attempt) {
+    const bool is_needed = round == s.attempt && (s.phase == phase::accepted || s.checkout);
+    if (c.refused || is_needed) return decision<event>{};
+    return decision<event>{.effects = {to_listing(s, release{round})}};
+  }
+  if (c.refused)
+    return decision<event>{.events = {responder(s) == role::buyer ? event{returned_to_buyer{}}
+                                                                  : event{returned_to_seller{}}},
+                           .deferred_replies = {reply_to_accept(s, *c.refused)}};
+  const auto expires_at = ctx.now + s.subject.durations.reservation_ms;
+  return decision<event>{.events = {accepted{expires_at}},
+                         .effects = {expire_at(expires_at)},
+                         .deferred_replies = {reply_to_accept(s, reply_view{})}};
+}
+
+// -- decide: checkouts ----------------------------------------------------------------------------
+
+std::optional<problem> check_purchasable(const state& s, instant now) {
+  if (s.phase != phase::expired && !table.next(s.phase, hold{}, role::saga))
+    return invalid_transition_problem("buy", name_of(s.phase),
+                                      table.allowed_actions(s.phase, role::buyer));
+  if (s.phase == phase::expired || now >= s.expires_at)
+    return problem{code::reservation_expired, "the offer has expired"};
+  return std::nullopt;
+}
+
+bool is_held_by_caller(const state& s, std::uint32_t round, const context& ctx) {
+  return s.checkout == checkout_id{ctx.caller} && s.checkout_round == round;
+}
+
+decision_result handle(const state& s, const hold& c, const context& ctx) {
+  const checkout_id checkout{ctx.caller};
+  if (c.buyer != s.subject.buyer) return entity_not_found();
+  if (auto refusal = check_purchasable(s, ctx.now)) return *refusal;
+  if (s.checkout == checkout && s.checkout_round >= c.round) return decision<event>{};
+  if (s.checkout && s.checkout != checkout)
+    return not_enough_stock(0).with("your_checkout_id", to_text(*s.checkout));
+  return decision<event>{.events = {checkout_attached{.checkout = checkout, .round = c.round}}};
+}
+
+decision_result handle(const state& s, const release& c, const context& ctx) {
+  if (!table.next(s.phase, c, role::saga) || !is_held_by_caller(s, c.round, ctx))
+    return decision<event>{};
+  // The timer may have fired without effect while the checkout held the offer.
+  return decision<event>{.events = {checkout_detached{}}, .effects = {expire_at(s.expires_at)}};
+}
+
+decision_result handle(const state& s, const convert& c, const context& ctx) {
+  const auto to = table.next(s.phase, c, role::saga);
+  if (!to) return to.problem();
+  if (!is_held_by_caller(s, c.round, ctx)) return entity_not_found();
+  return end_offer(s, *to, role::buyer);
+}
+
+template <class... Command>
+bool is_any_of(const command& c) {
+  return (std::holds_alternative<Command>(c) || ...);
+}
+
+bool may_send(const command& c, role who) {
+  if (is_any_of<make>(c)) return true;
+  if (is_any_of<counter, accept, reject, withdraw>(c)) return is_party(who);
+  return who == (is_any_of<expire, receive_answer>(c) ? role::system : role::saga);
+}
+
+}  // namespace
+
+result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+  if (!may_send(c, role_of(s, ctx.caller))) return entity_not_found();
+  auto d = std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
+  if (d && !user_id::has_same_kind(ctx.caller)) d->reply = empty_reply();
+  if (!d || d->events.empty()) return d;
+  const auto* first = std::get_if<made>(&d->events.front());
+  const auto& about = first ? first->subject : s.subject;
+  for (const auto& party : {about.buyer, about.listing.seller_id})
+    d->effects.push_back(push{.channel = user_channel(party), .type = "offer.updated", .body = {}});
+  return d;
+}
+
+// -- apply ----------------------------------------------------------------------------------------
+
+namespace {
+
+void apply_event(state& s, const countered& e) {
+  s.proposals.push_back(e.proposal);
+  s.expires_at = e.proposal.at + s.subject.durations.response_ms;
+  s.phase = e.proposal.by == role::buyer ? phase::pending_seller : phase::pending_buyer;
+}
+void apply_event(state& s, const made& e) {
+  s.subject = e.subject;
+  apply_event(s, countered{e.proposal});
+}
+void apply_event(state& s, const accepting_started& e) {
+  s.phase = phase::accepting;
+  s.waiting = e.waiting;
+  ++s.attempt;
+}
+void apply_event(state& s, const accepted& e) {
+  s.phase = phase::accepted;
+  s.expires_at = e.expires_at;
+}
+void apply_event(state& s, const returned_to_seller&) { s.phase = phase::pending_seller; }
+void apply_event(state& s, const returned_to_buyer&) { s.phase = phase::pending_buyer; }
+void apply_event(state& s, const checkout_attached& e) {
+  s.phase = phase::checking_out;
+  s.checkout = e.checkout;
+  s.checkout_round = e.round;
+}
+void apply_event(state& s, const checkout_detached&) {
+  s.phase = phase::accepted;
+  s.checkout.reset();
+}
+void apply_event(state& s, const ended& e) { s.phase = e.phase; }
+
+summary summary_of(const state& s) {
+  return {.listing_id = s.subject.listing.listing_id,
+          .buyer_id = s.subject.buyer,
+          .seller_id = s.subject.listing.seller_id,
+          .title = s.subject.listing.title,
+          .amount = s.proposals.back().amount,
+          .quantity = s.subject.quantity,
+          .expires_at = s.expires_at};
+}
+
+}  // namespace
+
+void apply(state& s, const event& e) {
+  std::visit([&](const auto& one) { apply_event(s, one); }, e);
+  ++s.version;
+}
+
+// -- ask, show, index, feed -----------------------------------------------------------------------
+
+std::string view_json(const state& s, const entity_id& viewer) {
+  if (s.phase == phase::absent) return {};
+  const auto who = role_of(s, viewer);
+  auto actions = table.allowed_actions(s.phase, who);
+  if (s.proposals.size() >= rounds_max) std::erase(actions, action<counter>);
+  return to_json(view{.id = s.subject.id,
+                      .summary = summary_of(s),
+                      .buyer = {.id = s.subject.buyer},
+                      .seller = {.id = s.subject.listing.seller_id},
+                      .list_price = s.subject.listing.unit_price,
+                      .status = s.phase,
+                      .round = s.proposals.size(),
+                      .proposals = s.proposals,
+                      .checkout_id = who == role::buyer ? s.checkout : std::nullopt,
+                      .version = s.version,
+                      .allowed_actions = std::move(actions)});
+}
+
+std::string push_body_json(const state& s) {
+  return to_json(offer_updated{.offer_id = s.subject.id, .status = s.phase});
+}
+
+result<answer> ask(const state& s, const query& q, const context& ctx) {
+  const auto who = role_of(s, ctx.caller);
+  if (std::holds_alternative<read>(q) && is_party(who))
+    return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  if (who != role::buyer) return entity_not_found();
+  if (auto refusal = check_purchasable(s, ctx.now)) return *refusal;
+  auto quote = s.subject.listing;
+  quote.unit_price = s.proposals.back().amount;
+  quote.available = s.subject.quantity;
+  return answer{.bytes = packed(quote), .version = s.version};
+}
+
+void add_index_rows(const state& s, std::vector<index_row>& rows) {
+  if (s.phase == phase::absent) return;
+  for (const auto& party : {s.subject.buyer, s.subject.listing.seller_id})
+    rows.push_back({.index = person_offers_index(party),
+                    .key = row_key::newest_first(s.proposals.front().at, s.subject.id),
+                    .value = std::string{name_of(role_of(s, party))}});
+}
+
+constexpr auto offer_events = make_event_types<event_data>(
+    {
+        {"offer.made", "A buyer proposed a price."},
+        {"offer.countered", "One side proposed another price."},
+        {"offer.accepted", "Both sides agreed on a price, and the items are reserved."},
+        {"offer.rejected", "One side declined the proposal of the other."},
+        {"offer.withdrawn", "One side took its offer back."},
+        {"offer.expired", "An offer was not answered, or not paid, in time."},
+        {"offer.superseded", "The listing is sold or closed, or a newer offer replaced this one."},
+    },
+    R"({"title": "City bicycle, 28 inches", "by": "buyer"})");
+
+void add_feed_events(const state& s, const event& e, feed_writer& feed) {
+  const auto add = [&](event_name<event_data> type, role by) {
+    feed.add(type, {.summary = summary_of(s), .by = by},
+             {s.subject.buyer, s.subject.listing.seller_id});
+  };
+  if (std::holds_alternative<made>(e)) add(offer_events["offer.made"], role::buyer);
+  if (std::holds_alternative<countered>(e))
+    add(offer_events["offer.countered"], s.proposals.back().by);
+  if (std::holds_alternative<accepted>(e)) add(offer_events["offer.accepted"], responder(s));
+  const auto* end = std::get_if<ended>(&e);
+  if (!end) return;
+  if (s.phase == phase::rejected) add(offer_events["offer.rejected"], end->by);
+  if (s.phase == phase::withdrawn) add(offer_events["offer.withdrawn"], end->by);
+  if (s.phase == phase::expired) add(offer_events["offer.expired"], end->by);
+  if (s.phase == phase::superseded) add(offer_events["offer.superseded"], end->by);
+}
+
+const entity_kind& kind() {
+  static const entity_kind offers{.prefix = offer_id::kind,
+                                  .name = "offer",
+                                  .make_entity = make_entity<state, command, event, query>,
+                                  .transitions = table.describe(),
+                                  .event_types = describe_events(offer_events)};
+  return offers;
+}
+
+}  // namespace resalehub::offer

@@ -1,0 +1,212 @@
+#pragma once
+/// A negotiation about the price of a listing: buyer and seller propose amounts in turn, until one
+/// of them accepts or ends it. The offer has the slot of its listing.
+///
+/// An accepted offer reserves the stock at the listing. For a checkout it then takes the place of
+/// the listing: it answers `hold`, `release` and `convert`, for one checkout at a time. The stock
+/// therefore never changes its holder, and stays reserved if a checkout ends unpaid. The offer does
+/// not expire while a checkout holds it, because the payment may succeed.
+
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "actors/catalog/listing.hpp"
+#include "actors/entity/state_machine.hpp"
+#include "actors/trade/sale_line.hpp"
+
+namespace resalehub::offer {
+
+/// Limit of the proposals of both sides together.
+inline constexpr std::size_t rounds_max = 5;
+
+/// Returns the name of the index that lists a person's offers, newest first. The value of a row is
+/// the name of the person's role. The rows are in the slots of the sellers.
+std::string person_offers_index(const user_id& person);
+
+// -- request bodies -------------------------------------------------------------------------------
+
+struct make_body {
+  price amount;  ///< for one piece
+  std::optional<bounded_integer<1, line_quantity_max>> quantity = {};
+};
+struct counter_body {
+  price amount;
+};
+RESALEHUB_DESCRIBE(make_body, amount, quantity)
+RESALEHUB_DESCRIBE(counter_body, amount)
+
+// -- state ----------------------------------------------------------------------------------------
+
+enum class phase {
+  absent,
+  pending_seller,
+  pending_buyer,
+  accepting,     ///< waits until the listing has reserved the stock
+  accepted,      ///< the buyer can buy at the agreed price until `expires_at`
+  checking_out,  ///< a checkout holds the offer
+  ordered,
+  rejected,
+  withdrawn,
+  expired,
+  superseded,  ///< the listing is sold or closed, or a newer offer has replaced this one
+};
+BOOST_DESCRIBE_ENUM(phase, absent, pending_seller, pending_buyer, accepting, accepted, checking_out,
+                    ordered, rejected, withdrawn, expired, superseded)
+
+struct durations {
+  milliseconds response_ms;     ///< how long a proposal can be accepted
+  milliseconds reservation_ms;  ///< how long the accepted offer can be bought
+};
+/// The facts that are fixed when the offer is made.
+struct subject {
+  offer_id id;
+  user_id buyer;
+  listing::quote listing;
+  std::int64_t quantity;
+  offer::durations durations;
+};
+struct proposal {
+  role by;
+  money amount;
+  instant at;
+};
+RESALEHUB_DESCRIBE(durations, response_ms, reservation_ms)
+RESALEHUB_DESCRIBE_GROUP(subject, id, buyer, listing, quantity, durations)
+RESALEHUB_DESCRIBE(proposal, by, amount, at)
+
+struct state {
+  offer::subject subject;
+  offer::phase phase = phase::absent;
+  std::vector<proposal> proposals;  ///< the last one counts
+  instant expires_at;
+  std::uint32_t attempt = 0;  ///< round of the latest `hold` that was sent to the listing
+  request_id waiting;         ///< in the phase `accepting`: the request whose reply is deferred
+  std::optional<checkout_id> checkout;  ///< the checkout that holds or has bought the offer
+  std::uint32_t checkout_round = 0;
+  std::uint64_t version = 0;
+};
+RESALEHUB_DESCRIBE(state, subject, phase, proposals, expires_at, attempt, waiting, checkout,
+                   checkout_round, version)
+
+// -- commands of buyer and seller: the reply is the view ------------------------------------------
+
+struct make {
+  make_body body;
+  listing::quote listing;
+  offer::durations durations;
+};
+struct counter {
+  counter_body body;
+};
+/// The reply is deferred until the listing has answered. If it refuses to reserve the stock, the
+/// reply is its problem, and the offer is pending again.
+struct accept {};
+struct reject {};
+struct withdraw {};
+
+// -- other commands: the reply is empty -----------------------------------------------------------
+
+struct expire {
+  instant at;  ///< the value of `expires_at` for which the timer was set
+};
+using listing::convert;
+using listing::hold;
+using listing::release;
+using listing::supersede;
+
+using command = std::variant<make, counter, accept, reject, withdraw, expire, supersede, hold,
+                             release, convert, receive_answer>;
+RESALEHUB_DESCRIBE(make, body, listing, durations)
+RESALEHUB_DESCRIBE(counter, body)
+RESALEHUB_DESCRIBE(accept)
+RESALEHUB_DESCRIBE(reject)
+RESALEHUB_DESCRIBE(withdraw)
+RESALEHUB_DESCRIBE(expire, at)
+
+// -- events ---------------------------------------------------------------------------------------
+
+struct made {
+  offer::subject subject;
+  offer::proposal proposal;
+};
+struct countered {
+  offer::proposal proposal;
+};
+struct accepting_started {
+  request_id waiting;
+};
+struct accepted {
+  instant expires_at;
+};
+struct returned_to_seller {};  ///< the stock could not be reserved when the seller accepted
+struct returned_to_buyer {};   ///< the stock could not be reserved when the buyer accepted
+struct checkout_attached {
+  checkout_id checkout;
+  std::uint32_t round;
+};
+struct checkout_detached {};
+struct ended {
+  offer::phase phase;
+  role by;
+};
+using event = std::variant<made, countered, accepting_started, accepted, returned_to_seller,
+                           returned_to_buyer, checkout_attached, checkout_detached, ended>;
+RESALEHUB_DESCRIBE(made, subject, proposal)
+RESALEHUB_DESCRIBE(countered, proposal)
+RESALEHUB_DESCRIBE(accepting_started, waiting)
+RESALEHUB_DESCRIBE(accepted, expires_at)
+RESALEHUB_DESCRIBE(returned_to_seller)
+RESALEHUB_DESCRIBE(returned_to_buyer)
+RESALEHUB_DESCRIBE(checkout_attached, checkout, round)
+RESALEHUB_DESCRIBE(checkout_detached)
+RESALEHUB_DESCRIBE(ended, phase, by)
+
+// -- queries --------------------------------------------------------------------------------------
+
+struct read {};  ///< Sent by the buyer or the seller. The reply is the `view`.
+/// Sent by the buyer of an accepted offer. The reply is an encoded `listing::quote` with the agreed
+/// price, in which the agreed quantity is available.
+struct read_quote {};
+using query = std::variant<read, read_quote>;
+
+struct summary {
+  resalehub::listing_id listing_id;
+  user_id buyer_id;
+  user_id seller_id;
+  std::string title;
+  money amount;  ///< the latest proposal, for one piece
+  std::int64_t quantity;
+  instant expires_at;
+};
+RESALEHUB_DESCRIBE_GROUP(summary, listing_id, buyer_id, seller_id, title, amount, quantity,
+                         expires_at)
+
+struct view {
+  offer_id id;
+  offer::summary summary;
+  person buyer;
+  person seller;
+  money list_price;
+  phase status;
+  std::uint64_t round;
+  std::vector<proposal> proposals;
+  std::optional<resalehub::checkout_id> checkout_id;
+  std::uint64_t version;
+  std::vector<std::string> allowed_actions;
+};
+struct offer_updated {  ///< Body of the live message "offer.updated".
+  resalehub::offer_id offer_id;
+  phase status;
+};
+struct event_data {  ///< The data of the public events.
+  offer::summary summary;
+  role by;
+};
+RESALEHUB_DESCRIBE(view, id, summary, buyer, seller, list_price, status, round, proposals,
+                   checkout_id, version, allowed_actions)
+RESALEHUB_DESCRIBE(offer_updated, offer_id, status)
+RESALEHUB_DESCRIBE(event_data, summary, by)
+
+}  // namespace resalehub::offer

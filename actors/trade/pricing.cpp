@@ -1,0 +1,116 @@
+#include "actors/trade/pricing.hpp"
+
+#include <algorithm>
+
+#include "actors/money/ledger.hpp"
+
+namespace resalehub::pricing {
+
+// No sum in this file overflows, even with the most expensive shipping for every line.
+static_assert(money_amount_max * (line_quantity_max + 1) <
+              INT64_MAX / std::int64_t{sale_lines_max});
+
+const shipping_option* find_option(const shipping_options& options, shipping_method method) {
+  const auto found = std::find_if(options.begin(), options.end(),
+                                  [&](const shipping_option& one) { return one.method == method; });
+  return found != options.end() ? &*found : nullptr;
+}
+
+shipping_options combine_shipping_options(const std::vector<shipping_options>& of_listings,
+                                          const currency& in) {
+  using enum shipping_method;
+  shipping_options combined;
+  for (const auto method : {standard, express, pickup}) {
+    std::size_t offered = 0;
+    std::int64_t highest = 0;
+    for (const auto& options : of_listings) {
+      const auto* option = find_option(options, method);
+      if (option) highest = std::max(highest, option->price.value.amount);
+      if (option || (options.empty() && method == standard)) ++offered;
+    }
+    if (method == pickup ? offered > 0 : offered == of_listings.size())
+      combined.push_back({.method = method, .price = money{highest, in}});
+  }
+  return combined;
+}
+
+namespace {
+
+std::int64_t list_amount(const line_price& one) {
+  return one.line.item.unit_price.amount * one.line.item.quantity;
+}
+
+/// Returns the discount on items that are `listed` at one amount, of which `left` is still to pay.
+/// A percentage is rounded down.
+std::int64_t discount_of(const coupon::create_body& rules, const money& listed, std::int64_t left) {
+  if (const auto& minimum = rules.minimum_spend)
+    if (minimum->value.currency != listed.currency || listed.amount < minimum->value.amount)
+      return 0;
+  if (const auto& percent = rules.percent_off)
+    return left / 100 * percent->value + left % 100 * percent->value / 100;
+  const auto& fixed = rules.amount_off->value;
+  return fixed.currency == listed.currency ? std::min(fixed.amount, left) : 0;
+}
+
+/// Spreads the discount of a coupon over its lines, and returns it.
+money apply_coupon(const coupon::terms& terms, std::vector<line_price>& lines, const currency& in) {
+  std::vector<line_price*> covered;
+  std::vector<std::int64_t> weights;
+  money listed{0, in};
+  std::int64_t left = 0;
+  for (auto& one : lines) {
+    if (terms.seller_id && terms.seller_id != one.line.item.seller_id) continue;
+    covered.push_back(&one);
+    listed.amount += list_amount(one);
+    left += weights.emplace_back(list_amount(one) - one.seller_discount);
+  }
+  const money discount{discount_of(terms.rules, listed, left), in};
+  if (discount.amount == 0) return discount;
+  const auto parts = ledger::split(discount.amount, weights);
+  for (std::size_t i = 0; i < covered.size(); ++i)
+    (terms.seller_id ? covered[i]->seller_discount : covered[i]->marketplace_discount) = parts[i];
+  return discount;
+}
+
+}  // namespace
+
+purchase_price price_purchase(const std::vector<sale_line>& lines,
+                              const std::vector<coupon::terms>& coupons,
+                              const std::vector<shipment>& shipments, const currency& in) {
+  const money zero{0, in};
+  purchase_price out{.orders = {},
+                     .coupons = std::vector<discount_view>(coupons.size()),
+                     .totals = {.items = zero, .discount = zero, .shipping = zero, .total = zero}};
+  std::vector<line_price> priced;
+  for (const auto& line : lines) priced.push_back({.line = line});
+  for (const bool of_seller : {true, false})
+    for (std::size_t i = 0; i < coupons.size(); ++i)
+      if (coupons[i].seller_id.has_value() == of_seller)
+        out.coupons[i] = {.code = coupons[i].rules.code.value,
+                          .amount = apply_coupon(coupons[i], priced, in)};
+
+  const order_price empty{.lines = {},
+                          .method = shipping_method::standard,
+                          .shipping = zero,
+                          .total = zero};
+  auto& totals = out.totals;
+  for (auto& one : priced) {
+    auto& order = out.orders.try_emplace(one.line.item.seller_id, empty).first->second;
+    const auto discount = one.seller_discount + one.marketplace_discount;
+    totals.items.amount += list_amount(one);
+    totals.discount.amount += discount;
+    order.total.amount += list_amount(one) - discount;
+    order.lines.push_back(std::move(one));
+  }
+  for (const auto& [seller, options, method] : shipments) {
+    auto& order = out.orders.at(seller);
+    order.method = method;
+    order.shipping = find_option(options, method)->price.value;
+    order.total.amount += order.shipping.amount;
+    totals.shipping.amount += order.shipping.amount;
+  }
+  totals.total.amount = totals.items.amount - totals.discount.amount + totals.shipping.amount;
+  return out;
+}
+
+}  // namespace resalehub::pricing

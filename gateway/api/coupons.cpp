@@ -1,0 +1,92 @@
+// Sellers manage their coupons on the public listener. The same handlers serve the marketplace's
+// coupons on the admin listener, where a request has no caller.
+
+#include "actors/trade/coupon.hpp"
+#include "gateway/routing/entity_lists.hpp"
+#include "gateway/routing/route_templates.hpp"
+
+namespace resalehub {
+namespace {
+
+handler_result create_coupon(request_context& context) {
+  if (context.caller) {
+    auto query = context.query<user::query>(context.user(), user::read_seller_status{});
+    const auto seller = unpack_answer<user::seller_status>(co_await context.send(std::move(query)));
+    if (!seller) co_return seller.problem();
+    if (!seller->is_seller)
+      co_return problem{code::seller_not_ready, "Open your seller account first."};
+  }
+  const coupon::create command{context.body<coupon::create_body>()};
+  auto request =
+      context.command<coupon::command>(coupon::derive_id(command.body.code.value), command);
+  co_return to_http_response(co_await context.send(std::move(request)));
+}
+
+handler_result list_coupons(request_context& context) {
+  return respond_with_entity_list(context, {.index = coupon::issuer_index(context.caller_id()),
+                                            .kind = coupon::coupon_id::kind,
+                                            .query = packed(coupon::query{coupon::read{}})});
+}
+
+handler_result disable_coupon(request_context& context) {
+  auto request = context.command<coupon::command>(coupon::derive_id(context.path_parameters.at(0)),
+                                                  coupon::disable{});
+  co_return to_http_response(co_await context.send(std::move(request)));
+}
+
+void add_coupon_routes(std::vector<route>& routes, listener served_on, std::string_view all,
+                       std::string_view one) {
+  const auto caller = served_on == listener::admin ? access::anonymous : access::signed_in;
+  routes.push_back(
+      {.method = http_method::post,
+       .pattern = all,
+       .summary = "Creates a coupon.",
+       .description = "Send either `percent_off` or `amount_off`. A code exists once in the whole "
+                      "marketplace, in any case of its letters. The terms cannot be changed later.",
+       .caller = caller,
+       .served_on = served_on,
+       .body = &json_body<coupon::create_body>,
+       .handler = create_coupon,
+       .responses = {json_response_spec<coupon::view>(201),
+                     json_response_spec<coupon::view>(200, "You have this coupon already.")},
+       .problems = {code::seller_not_ready, code::already_exists}});
+  routes.push_back({.method = http_method::get,
+                    .pattern = all,
+                    .summary = "Lists your coupons, newest first.",
+                    .description = "A new coupon appears here within a second.",
+                    .caller = caller,
+                    .served_on = served_on,
+                    .parameters = {limit_parameter, cursor_parameter},
+                    .handler = list_coupons,
+                    .responses = {page_response_spec<coupon::view>()}});
+  routes.push_back({.method = http_method::del,
+                    .pattern = one,
+                    .summary = "Disables a coupon.",
+                    .description = "Checkouts that have reserved it can still be paid.",
+                    .caller = caller,
+                    .served_on = served_on,
+                    .handler = disable_coupon,
+                    .responses = {json_response_spec<coupon::view>()},
+                    .example_values = R"({"status": "disabled", "allowed_actions": []})"});
+}
+
+}  // namespace
+
+api_resource coupon_routes() {
+  api_resource coupons{
+      .name = "Coupons",
+      .description =
+          "A seller's coupon applies to that seller's items and lowers the seller's earning. The "
+          "marketplace's coupon applies to all items and is paid from the commission.",
+      .path_parameters = {{"code", "The code of the coupon."}},
+      .example_values = R"({
+        "code": "SPRING10", "percent_off": 10, "uses_max": 100, "uses_per_person_max": 1,
+        "status": "active", "allowed_actions": ["disable"]
+      })"};
+  add_coupon_routes(coupons.routes, listener::public_api, "/v1/me/seller/coupons",
+                    "/v1/me/seller/coupons/{code}");
+  add_coupon_routes(coupons.routes, listener::admin, "/admin/coupons", "/admin/coupons/{code}");
+  return coupons;
+}
+
+}  // namespace resalehub
