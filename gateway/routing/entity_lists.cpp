@@ -85,6 +85,7 @@ class index_row_reader {
   static constexpr std::size_t scan_rows_max = 1'000;
 
   bool is_scan_budget_used_up() const {
+    if (rows_read_ == 0) return false;  // without a first scan, the list would seem to have ended
     return rows_read_ >= context_.services().options.list_rows_max ||
            context_.services().ports.clock.steady_now() >= stop_at_;
   }
@@ -145,18 +146,21 @@ handler_result respond_with_index_rows(const request_context& context, list_quer
                                        result<std::string> (*to_item)(listed_row& row)) {
   auto wanted = page_request_of(context);
   if (!wanted) co_return std::move(wanted).problem();
-  auto rows = co_await context.loop.entities->scan_index(
-      make_scan_after_key(context, list, wanted->after, wanted->limit + 1));
+  index_row_reader reader{context, list, std::move(wanted->after)};
+  auto rows = co_await reader.next(wanted->limit + 1);
   if (!rows) co_return std::move(rows).problem();
-  const bool more = rows->size() > wanted->limit;
-  if (more) rows->resize(wanted->limit);
+  auto last_key = reader.has_more() ? reader.last_key().value_or("") : std::string{};
+  if (rows->size() > wanted->limit) {
+    rows->pop_back();
+    last_key = rows->back().key;
+  }
   std::vector<std::string> items;
   for (auto& row : *rows) {
     auto item = to_item(row);
     if (!item) co_return std::move(item).problem();
     items.push_back(*std::move(item));
   }
-  co_return list_response(context, items, more ? rows->back().key : std::string{});
+  co_return list_response(context, items, last_key);
 }
 
 }  // namespace resalehub

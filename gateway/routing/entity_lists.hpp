@@ -31,7 +31,7 @@ struct list_query {
   std::string to{};    ///< index key before which reading stops; empty: to the end of the index
   bool descending = false;
   std::optional<slot_number> slot{};  ///< slot that stores the index; empty: merge all partitions
-  // Only respond_with_entity_list() uses the following members.
+  // Only respond_with_entity_list() uses `kind`, `query` and `matches_entity`.
   kind_prefix kind{};   ///< each key ends with the id of an entity of this kind
   std::string query{};  ///< packed query that each entity answers with its JSON
   /// Return whether an index row, or an entity's JSON, belongs to the list. Empty: all do.
