@@ -67,6 +67,7 @@ add_library(resalehub_actors STATIC
   money/ledger.cpp
   money/payout.cpp
   money/payout_account.cpp
+  feed/webhook_endpoint.cpp
   trade/cart.cpp
   trade/checkout.cpp
   trade/checkout_saga.cpp

@@ -13,7 +13,7 @@ target_link_libraries(resalehub_commands
 
 add_executable(resalehub external_services.cpp main.cpp serve.cpp up_command.cpp)
 set_target_properties(resalehub PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
-target_link_libraries(resalehub PRIVATE resalehub_commands resalehub_gateway)
+target_link_libraries(resalehub PRIVATE resalehub_commands resalehub_drivers resalehub_gateway)
 if(NOT RESALEHUB_SANITIZE)  # sanitizers have an allocator of their own
   find_library(TCMALLOC tcmalloc_minimal REQUIRED)
   target_link_libraries(resalehub PRIVATE ${TCMALLOC})

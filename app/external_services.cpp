@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "actors/ports/payment.hpp"
+#include "actors/ports/webhook.hpp"
+#include "gateway/providers/webhook_sender.hpp"
 #include "actors/runtime/sandbox_payment_port.hpp"
 
 namespace resalehub {
@@ -12,12 +14,17 @@ namespace {
 /// `start` attaches a driver to each of these.
 constexpr std::string_view external_port_names[] = {
     payment::port,
+    webhook::port,
 };
 
 }  // namespace
 
 result<done> external_services::start(entity_router& entities, const secret_key& cluster_secret) {
   attach(payment::port, make_sandbox_payment_port(entities));
+  attach(webhook::port, make_webhook_sender({.keys = derive_secrets(cluster_secret),
+                                             .timeout = *options_.webhooks_timeout_ms,
+                                             .first_retry = *options_.webhooks_first_retry_ms},
+                                            add_client_for_customers(), clock_));
   return done{};
 }
 

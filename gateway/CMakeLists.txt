@@ -56,6 +56,7 @@ add_library(resalehub_gateway STATIC
   api/sessions.cpp
   api/users.cpp
   api/vacations.cpp
+  api/webhook_endpoints.cpp
   auth/access_token.cpp
   auth/base64url.cpp
   auth/password_hasher.cpp
@@ -65,6 +66,7 @@ add_library(resalehub_gateway STATIC
   auth/session_cache.cpp
   auth/session_cookies.cpp
   auth/ticket.cpp
+  auth/webhook_secret.cpp
   routing/authentication.cpp
   routing/compression.cpp
   routing/content_negotiation.cpp
@@ -98,3 +100,9 @@ add_library(resalehub_providers STATIC
   providers/public_address.cpp
 )
 target_link_libraries(resalehub_providers PUBLIC resalehub_base PRIVATE curl)
+
+# The drivers of external ports. Unlike the clients, they use the types and keys of the marketplace.
+add_library(resalehub_drivers STATIC
+  providers/webhook_sender.cpp
+)
+target_link_libraries(resalehub_drivers PUBLIC resalehub_providers resalehub_gateway PRIVATE curl)

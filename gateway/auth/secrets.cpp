@@ -33,7 +33,8 @@ secrets derive_secrets(const secret_key& cluster_secret) {
           .csrf = derive_key(cluster_secret, 6),
           .device = derive_key(cluster_secret, 7),
           .unsubscribe = derive_key(cluster_secret, 10),
-          .web_push = derive_key(cluster_secret, 11)};
+          .web_push = derive_key(cluster_secret, 11),
+          .webhook = derive_key(cluster_secret, 14)};
 }
 
 std::string mac_of(const secret_key& key, std::string_view message) {

@@ -51,6 +51,8 @@ curl_exchange::curl_exchange(CURL* curl, client_request request, address_policy 
   if (addresses == address_policy::public_only) {
     curl_easy_setopt(curl_, CURLOPT_OPENSOCKETFUNCTION, &open_public_socket);
     curl_easy_setopt(curl_, CURLOPT_OPENSOCKETDATA, this);
+    // Customers choose the names, so a cache of them would have no bound.
+    curl_easy_setopt(curl_, CURLOPT_DNS_CACHE_TIMEOUT, 0L);
   }
   if (!request_.user.empty()) {
     curl_easy_setopt(curl_, CURLOPT_USERNAME, request_.user.c_str());

@@ -1,0 +1,104 @@
+#include "gateway/providers/webhook_sender.hpp"
+
+#include <curl/curl.h>
+
+#include <algorithm>
+#include <charconv>
+
+#include "actors/ports/webhook.hpp"
+#include "gateway/auth/webhook_secret.hpp"
+
+namespace resalehub {
+namespace {
+
+constexpr std::size_t webhook_response_bytes_max = 256;
+
+/// A receiver may send any bytes, but they are shown as JSON.
+std::string to_printable_ascii(std::string bytes) {
+  for (auto& c : bytes) {
+    if (c == '\r' || c == '\n' || c == '\t') c = ' ';
+    else if (c < ' ' || c > '~') c = '?';
+  }
+  return bytes;
+}
+
+/// Reads the header Retry-After, which has seconds or a date. Returns 0 if it has neither.
+std::int64_t requested_pause_ms(const client_response& response, instant now) {
+  const auto field = response.fields.find("retry-after");
+  if (field == response.fields.end()) return 0;
+  const auto& value = field->second;
+  std::uint32_t seconds = 0;
+  const auto* end = value.data() + value.size();
+  if (std::from_chars(value.data(), end, seconds).ptr == end) return std::int64_t{seconds} * 1000;
+  const std::int64_t date_s = curl_getdate(value.c_str(), nullptr);  // -1 if it is no date
+  return std::clamp<std::int64_t>(date_s - now.unix_ms / 1000, 0, UINT32_MAX) * 1000;
+}
+
+class webhook_sender final : public external_port {
+ public:
+  webhook_sender(const webhook_sender_options& settings, async_client& client,
+                 const clock_port& clock)
+      : options_(settings), client_(client), clock_(clock) {}
+
+  /// Ignores the deadline of the outbox, because receivers are promised `webhooks.timeout_ms`.
+  void perform(const std::string& key, const std::string& request, steady_instant,
+               callback done) override {
+    webhook::request call{};
+    if (!unpack(request, call))
+      return done(problem{code::malformed_request, "the webhook cannot be read"});
+    client_.send(make_signed_request(key, std::move(call)),
+                 [this, started_at = clock_.now(), started = clock_.steady_now(),
+                  done = std::move(done)](result<client_response> response) {
+                   const auto duration = clock_.steady_now() - started;
+                   done(make_outcome({.started_at = started_at, .duration_ms = duration.count()},
+                                     response));
+                 });
+  }
+
+ private:
+  client_request make_signed_request(const std::string& id, webhook::request call) const {
+    const auto timestamp = std::to_string(clock_.now().unix_ms / 1000);
+    std::string signatures = "webhook-signature:";
+    for (const auto version : call.secret_versions) {
+      const webhook_secret secret(options_.keys, call.endpoint, version);
+      signatures += ' ' + secret.sign(id, timestamp, call.body);
+    }
+    return {.method = "POST",
+            .url = std::move(call.url),
+            .fields = {"Content-Type: application/json", "User-Agent: ResaleHub-Webhooks",
+                       "webhook-id: " + id, "webhook-timestamp: " + timestamp, signatures},
+            .body = std::move(call.body),
+            .timeout = options_.timeout,
+            .response_bytes_max = webhook_response_bytes_max,
+            .truncates_response = true};
+  }
+
+  result<std::string> make_outcome(webhook::attempt timed,
+                                   const result<client_response>& response) const {
+    // This is not the receiver's failure: the outbox repeats the call, and no attempt is counted.
+    if (!response && response.problem().code == code::overloaded) return response.problem();
+    webhook::outcome outcome{.attempt = std::move(timed),
+                             .first_retry_ms = options_.first_retry.count()};
+    if (response) {
+      outcome.attempt.response_status = response->status;
+      outcome.attempt.response_body = to_printable_ascii(response->body);
+      outcome.retry_after_ms = requested_pause_ms(*response, clock_.now());
+    } else {
+      outcome.attempt.error = response.problem().detail;
+    }
+    return packed(outcome);
+  }
+
+  const webhook_sender_options options_;
+  async_client& client_;
+  const clock_port& clock_;
+};
+
+}  // namespace
+
+std::unique_ptr<external_port> make_webhook_sender(const webhook_sender_options& settings,
+                                                   async_client& client, const clock_port& clock) {
+  return std::make_unique<webhook_sender>(settings, client, clock);
+}
+
+}  // namespace resalehub
