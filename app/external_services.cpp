@@ -5,8 +5,8 @@
 
 #include "actors/ports/payment.hpp"
 #include "actors/ports/webhook.hpp"
-#include "gateway/providers/webhook_sender.hpp"
 #include "actors/runtime/sandbox_payment_port.hpp"
+#include "gateway/providers/webhook_sender.hpp"
 
 namespace resalehub {
 namespace {

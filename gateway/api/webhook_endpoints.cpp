@@ -210,8 +210,9 @@ std::vector<route> endpoint_routes() {
 
 api_resource webhook_endpoint_routes() {
   return {.name = "Webhooks",
-          .description = "An endpoint is a URL to which your events are posted, signed as the "
-                         "Standard Webhooks specification describes.",
+          .description =
+              "An endpoint is a URL to which your events are posted, signed as the "
+              "Standard Webhooks specification describes.",
           .path_parameters = {{"id", "The id of the endpoint."},
                               {"number", "The id of the delivery: the `seq` of its event."}},
           .example_values = R"({

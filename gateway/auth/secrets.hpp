@@ -23,7 +23,7 @@ struct secrets {
   secret_key device;        ///< key for the hash of client addresses
   secret_key unsubscribe;   ///< key for the MAC of unsubscribe links
   secret_key web_push;      ///< private P-256 key that identifies the shop to push services
-  secret_key webhook;      ///< key from which the secrets of webhook endpoints are derived
+  secret_key webhook;       ///< key from which the secrets of webhook endpoints are derived
 };
 
 secrets derive_secrets(const secret_key& cluster_secret);

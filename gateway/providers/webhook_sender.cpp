@@ -46,13 +46,13 @@ class webhook_sender final : public external_port {
     webhook::request call{};
     if (!unpack(request, call))
       return done(problem{code::malformed_request, "the webhook cannot be read"});
-    client_.send(make_signed_request(key, std::move(call)),
-                 [this, started_at = clock_.now(), started = clock_.steady_now(),
-                  done = std::move(done)](result<client_response> response) {
-                   const auto duration = clock_.steady_now() - started;
-                   done(make_outcome({.started_at = started_at, .duration_ms = duration.count()},
-                                     response));
-                 });
+    client_.send(
+        make_signed_request(key, std::move(call)),
+        [this, started_at = clock_.now(), started = clock_.steady_now(),
+         done = std::move(done)](result<client_response> response) {
+          const auto duration = clock_.steady_now() - started;
+          done(make_outcome({.started_at = started_at, .duration_ms = duration.count()}, response));
+        });
   }
 
  private:

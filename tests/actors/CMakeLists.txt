@@ -8,6 +8,7 @@ resalehub_test(actors
   community/room_test.cpp
   entity/entity_test.cpp
   entity_kinds_test.cpp
+  feed/webhook_endpoint_test.cpp
   ports/sandbox_payment_test.cpp
   trade/cart_test.cpp
   trade/checkout_saga_test.cpp

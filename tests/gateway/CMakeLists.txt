@@ -27,4 +27,7 @@ resalehub_test(gateway
   ../support/in_memory_entities.cpp
 )
 
-resalehub_test(providers providers/http_client_test.cpp)
+resalehub_test(providers
+  providers/http_client_test.cpp
+  providers/public_address_test.cpp
+)

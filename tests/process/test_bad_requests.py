@@ -16,6 +16,7 @@ HANDSHAKE = "/v1/ws"  # is tested in test_websocket_tickets.py
 
 UNKNOWN = "00000000000000000000000000000"
 PREFIX = {"listings": "lst", "carts": "crt", "checkouts": "chk", "orders": "ord", "rooms": "room",
+          "webhook-endpoints": "whk",
           "questions": "qst"}
 OPTIONS = {"questions.blocked_words": "spam"}
 
@@ -127,6 +128,8 @@ def test_other_users_resources_are_not_found(prober, market):
     cart = bea.add_to_cart(bea.cart(), thing)
     foreign = {
         "listings": {"id": owner.draft()["id"]},
+        "webhook-endpoints": {"id": bea.api.post_with_key("/v1/webhook-endpoints", {
+            "url": "http://localhost/", "types": ["*"]}).expect(201)["id"]},
         "carts": {"id": cart["id"], "line_id": cart["lines"][0]["id"]},
         "checkouts": {"id": bea.reserve(bea.check_out(thing))["id"]},
         "orders": {"id": bea.buy(thing)["order_ids"][0]},

@@ -71,6 +71,7 @@ add_library(resalehub_simulated_cluster STATIC
   simulated_cluster.cpp
   takeover_workload.cpp
   timer_workload.cpp
+  webhook_workload.cpp
   workload.cpp
 )
 target_link_libraries(resalehub_simulated_cluster

@@ -87,6 +87,7 @@ process::process(const process_environment& environment, const process_machine& 
   options.join_request = {persisted_.key,       persisted_.name, "", address_of(machine_), "", "",
                           persisted_.partitions};
   open_payment(environment);
+  external_ports["webhook"] = &environment.webhook_receiver;
   actors_ = hooks_.make_actors ? hooks_.make_actors(*this, options, ports_for(environment))
                                : std::make_unique<node_actors>(options, ports_for(environment));
   links_->start(*actors_);

@@ -47,6 +47,7 @@ struct process_environment {
   timeline& time;
   network& simulated_network;
   log_checker& logs;
+  external_port& webhook_receiver;
   std::uint64_t seed = 0;
   node_actors_options options;  ///< without the identity of the node
   std::function<const entity_kind*(kind_prefix)> kinds;

@@ -123,6 +123,7 @@ simulated_cluster::simulated_cluster(const run_options& options, trace& log,
       environment_{.time = time_,
                    .simulated_network = network_,
                    .logs = log_checker_,
+                   .webhook_receiver = webhook_receiver_,
                    .seed = options.seed,
                    .options = options_for(options),
                    .kinds =

@@ -16,6 +16,7 @@
 #include "tests/simulation/process.hpp"
 #include "tests/simulation/run.hpp"
 #include "tests/simulation/timeline.hpp"
+#include "tests/support/scripted_port.hpp"
 
 namespace resalehub::simulation {
 
@@ -93,6 +94,8 @@ class simulated_cluster {
   /// Named counts that the runs of all seeds add up.
   std::map<std::string, std::uint64_t>& counts() { return counts_; }
   log_checker& logs() { return log_checker_; }
+  /// The port "webhook" of all nodes.
+  testing::scripted_port& webhook_receiver() { return webhook_receiver_; }
 
   /// Reads the state store of a node. Returns false if no node runs there or its disk failed.
   bool read_state(simulated_machine& of, const std::function<void(const state_store&)>& read);
@@ -133,6 +136,7 @@ class simulated_cluster {
   timeline time_;
   network network_;
   log_checker log_checker_;
+  testing::scripted_port webhook_receiver_;
   process_environment environment_;
   random_stream turn_random_;
   random_stream cost_random_;

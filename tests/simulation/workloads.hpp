@@ -22,6 +22,7 @@ std::unique_ptr<workload> make_purchase_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_money_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_question_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_takeover_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_webhook_workload(simulated_cluster& cluster);
 
 struct workload_row {
   std::string_view name;
@@ -41,6 +42,7 @@ inline constexpr std::array workload_rows{
     workload_row{"money", make_money_workload},
     workload_row{"questions", make_question_workload},
     workload_row{"takeovers", make_takeover_workload},
+    workload_row{"webhooks", make_webhook_workload},
 };
 
 }  // namespace resalehub::simulation

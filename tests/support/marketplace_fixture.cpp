@@ -1,6 +1,7 @@
 #include "tests/support/marketplace_fixture.hpp"
 
 #include "actors/ports/sandbox_payment.hpp"
+#include "actors/ports/webhook.hpp"
 #include "actors/runtime/sandbox_payment_port.hpp"
 #include "actors/trade/order.hpp"
 
@@ -10,6 +11,10 @@ marketplace_fixture::marketplace_fixture(simulated_node_options options,
                                          simulated_node::kinds_lookup kinds)
     : node(std::move(kinds), options), payment_(make_sandbox_payment_port(node)) {
   node.external_ports = {{"payment", payment_.get()}};
+  webhook_receiver_.respond = [](const auto&, const auto&) {
+    return packed(webhook::outcome{.attempt = {.response_status = 500}, .first_retry_ms = 5000});
+  };
+  node.external_ports["webhook"] = &webhook_receiver_;
   node.start();
 }
 

@@ -13,6 +13,7 @@
 #include "actors/entity_kinds.hpp"
 #include "actors/trade/cart.hpp"
 #include "actors/trade/checkout.hpp"
+#include "tests/support/scripted_port.hpp"
 #include "tests/support/simulated_node.hpp"
 
 namespace resalehub::testing {
@@ -65,6 +66,7 @@ class marketplace_fixture {
 
  private:
   std::unique_ptr<external_port> payment_;
+  scripted_port webhook_receiver_;
   int made_ = 0;
 };
 

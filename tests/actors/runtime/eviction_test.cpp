@@ -4,6 +4,7 @@
 
 #include "actors/catalog/question.hpp"
 #include "actors/entity_kinds.hpp"
+#include "actors/feed/webhook_endpoint.hpp"
 #include "tests/support/marketplace_fixture.hpp"
 
 using namespace resalehub;
@@ -96,6 +97,9 @@ class random_marketplace {
   explicit random_marketplace(std::uint64_t seed)
       : market_(little_memory(seed), reload_checking_kind), entropy_(seed) {
     for (int n = 0; n < 3; ++n) users_.push_back(market_.sign_up_seller("p" + std::to_string(n)));
+    const webhook_endpoint::endpoint_id endpoint{users_[0].slot, derive_ulid("endpoint")};
+    send<webhook_endpoint::command>(endpoint, users_[0],
+                                    webhook_endpoint::create{{"https://a.example", {"*"}}});
     for (const auto& who : users_) {
       listings_.push_back(market_.publish(who, "thing", 1 + draw(3)));
       carts_.push_back(market_.open_cart(who));

@@ -4,8 +4,12 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <atomic>
 #include <catch2/catch.hpp>
+#include <future>
 #include <thread>
+
+#include "gateway/providers/async_client.hpp"
 
 using namespace resalehub;
 
@@ -37,11 +41,14 @@ class one_response_server {
     return request_;
   }
 
+  void wait_for_connection() { accepted_.get_future().wait(); }
+
   std::string url;
 
  private:
   void serve() {
     const int connection = ::accept(listener_, nullptr, nullptr);
+    accepted_.set_value();
     char bytes[4096];
     while (response_.empty() || !is_complete()) {
       const auto count = ::recv(connection, bytes, sizeof bytes, 0);
@@ -58,6 +65,7 @@ class one_response_server {
   int listener_ = ::socket(AF_INET, SOCK_STREAM, 0);
   std::string response_;
   std::string request_;
+  std::promise<void> accepted_;
   std::thread thread_;
 };
 
@@ -68,6 +76,18 @@ client_request get(const std::string& url) {
           .body = {},
           .timeout = milliseconds{10'000},
           .response_bytes_max = 10};
+}
+
+struct settable_clock final : clock_port {
+  instant now() const override { return {}; }
+  std::int64_t monotonic_us() const override { return seconds * 1'000'000; }
+  std::atomic<std::int64_t> seconds{0};
+};
+
+std::future<result<client_response>> start_request(async_client& client, client_request request) {
+  auto outcome = std::make_shared<std::promise<result<client_response>>>();
+  client.send(std::move(request), [outcome](auto response) { outcome->set_value(response); });
+  return outcome->get_future();
 }
 
 }  // namespace
@@ -127,4 +147,39 @@ TEST_CASE("a refused connection and other protocols are errors") {
   REQUIRE_FALSE(refused);
   CHECK(refused.problem().detail == "Connection refused");
   CHECK_FALSE(http_client{}.send(get("file:///etc/passwd")));
+}
+
+TEST_CASE("a silent server does not delay the other requests of an asynchronous client") {
+  one_response_server silent("");
+  one_response_server busy("HTTP/1.1 429 No\r\nRetry-After:  7 \r\nContent-Length: 0\r\n\r\n");
+  settable_clock clock;
+  async_client client({.connections_max = 2, .queued_max = 2}, clock);
+  auto unanswered = start_request(client, get(silent.url));
+  silent.wait_for_connection();
+  CHECK(start_request(client, get(busy.url)).get()->fields.at("retry-after") == "7");
+  client.stop();
+  CHECK(unanswered.get().problem().code == code::overloaded);
+  CHECK(start_request(client, get(busy.url)).get().problem().code == code::overloaded);
+}
+
+TEST_CASE("requests beyond the limit of connections wait in a bounded queue") {
+  one_response_server silent("");
+  settable_clock clock;
+  async_client client({.connections_max = 1, .queued_max = 1}, clock);
+  start_request(client, get(silent.url));
+  silent.wait_for_connection();
+  const auto refused = get("http://127.0.0.1:1/");  // would end with provider_error
+  auto queued = start_request(client, refused);
+  CHECK(start_request(client, refused).get().problem().code == code::overloaded);
+  SECTION("until their timeout") { clock.seconds = 11; }
+  SECTION("until the client stops") { client.stop(); }
+  CHECK(queued.get().problem().code == code::overloaded);
+}
+
+TEST_CASE("a queued request starts when a connection is free") {
+  settable_clock clock;
+  async_client client({.connections_max = 1, .queued_max = 100}, clock);
+  std::vector<std::future<result<client_response>>> all;
+  for (int n = 0; n < 100; ++n) all.push_back(start_request(client, get("http://127.0.0.1:1/")));
+  for (auto& one : all) CHECK(one.get().problem().detail == "Connection refused");
 }

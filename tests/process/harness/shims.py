@@ -1,6 +1,7 @@
-"""C libraries that are preloaded into a node to change its clock or to kill it at a certain point.
-A test controls them through a shared file."""
+"""C libraries that are preloaded into a node to change its clock or its network, or to kill it at a
+certain point. A test controls them through a shared file."""
 
+import ipaddress
 import mmap
 import os
 import pathlib
@@ -64,6 +65,16 @@ class KillAfterSync(Shim):
         """Returns the number of syncs since arm()."""
         self.set_word(0, 0)
         return self.word(1)
+
+
+class FakeInternet(Shim):
+    """Lets the node reach the loopback interface at a public address, and controls its DNS."""
+
+    source, variable = "fake_internet", "FAKE_INTERNET_FILE"
+    PUBLIC_ADDRESS = "11.0.0.1"
+
+    def resolve_receiver_to(self, address):
+        self.set_word(int(ipaddress.IPv4Address(address)))
 
 
 class ShiftedClock(Shim):
