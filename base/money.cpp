@@ -94,4 +94,12 @@ std::optional<money> multiply(const money& unit, std::int64_t quantity) {
   return product;
 }
 
+std::string to_text(const money& value, std::string_view decimal_separator) {
+  auto digits = std::to_string(value.amount).substr(value.amount < 0 ? 1 : 0);
+  const auto decimals = static_cast<std::size_t>(value.currency.decimal_places());
+  if (digits.size() <= decimals) digits.insert(0, decimals + 1 - digits.size(), '0');
+  if (decimals > 0) digits.insert(digits.size() - decimals, decimal_separator);
+  return (value.amount < 0 ? "-" : "") + digits + " " + value.currency.text();
+}
+
 }  // namespace resalehub

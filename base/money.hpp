@@ -48,4 +48,7 @@ std::optional<money> add(const money& a, const money& b);
 /// Multiplies an amount by a quantity. Returns nothing if the product overflows.
 std::optional<money> multiply(const money& unit, std::int64_t quantity);
 
+/// Formats an amount for people, such as "45.00 EUR".
+std::string to_text(const money& value, std::string_view decimal_separator = ".");
+
 }  // namespace resalehub

@@ -8,6 +8,7 @@
 #include "base/utf8.hpp"
 #include "gateway/api/web_files.hpp"
 #include "gateway/routing/content_negotiation.hpp"
+#include "gateway/routing/html.hpp"
 
 namespace resalehub {
 namespace {
@@ -23,32 +24,10 @@ constexpr std::string_view security_policy =
     "default-src 'self'; img-src 'self' data: blob:; connect-src 'self'; "
     "object-src 'none'; base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
 
-std::string escape_html(std::string_view text) {
-  std::string out;
-  for (const char c : text) {
-    switch (c) {
-      case '&': out += "&amp;"; break;
-      case '<': out += "&lt;"; break;
-      case '>': out += "&gt;"; break;
-      case '"': out += "&quot;"; break;
-      default: out += c;
-    }
-  }
-  return out;
-}
-
 /// Returns the address of this web site as the client sees it, such as "https://shop.example".
 std::string site_base_url(const http_request& request) {
   return (request.uses_tls ? "https://" : "http://") +
          std::string{request.field("host").value_or("")};
-}
-
-std::string price_text(const money& price) {
-  auto digits = std::to_string(price.amount);
-  const auto decimals = static_cast<std::size_t>(price.currency.decimal_places());
-  if (digits.size() <= decimals) digits.insert(0, decimals + 1 - digits.size(), '0');
-  if (decimals > 0) digits.insert(digits.size() - decimals, ".");
-  return digits + " " + price.currency.text();
 }
 
 // -- files ----------------------------------------------------------------------------------------
@@ -139,7 +118,7 @@ task<http_response> listing_page_response(loop_state& loop, const http_request& 
   if (!shown) co_return page_response(request, 200, std::nullopt);
   const auto& details = shown->details;
   page_head head{
-      .title = details.title.value + " · " + price_text(details.price.value),
+      .title = details.title.value + " · " + to_text(details.price.value),
       .description = std::string{utf8_prefix(details.description.value, description_bytes_max)},
       .picture_path = category_picture_path(details.category.value)};
   co_return page_response(request, 200, head);

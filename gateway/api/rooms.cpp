@@ -126,16 +126,11 @@ handler_result list_rooms(request_context& context) {
 }
 
 /// The response of list_rooms(), for the API document.
-struct page_position {
-  std::optional<std::string> next_cursor;
-  bool has_more;
-};
 struct room_page {
   std::vector<room::view> data;
   page_position page;
   std::uint64_t unread_total;
 };
-RESALEHUB_DESCRIBE(page_position, next_cursor, has_more)
 RESALEHUB_DESCRIBE(room_page, data, page, unread_total)
 
 // -- messages -------------------------------------------------------------------------------------

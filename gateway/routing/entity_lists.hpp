@@ -25,6 +25,13 @@ inline constexpr parameter_spec cursor_parameter{
     .kind = parameter_kind::opaque,
     .description = "`page.next_cursor` of the previous page. Leave it out for the first page."};
 
+/// The member `page` of a list, for the API document of lists that have further members.
+struct page_position {
+  std::optional<std::string> next_cursor;
+  bool has_more;
+};
+RESALEHUB_DESCRIBE(page_position, next_cursor, has_more)
+
 struct list_query {
   std::string index;
   std::string from{};  ///< first index key to read; empty: from the start of the index
