@@ -59,6 +59,7 @@ add_library(resalehub_gateway STATIC
   api/webhook_endpoints.cpp
   auth/access_token.cpp
   auth/base64url.cpp
+  auth/guest_token.cpp
   auth/password_hasher.cpp
   auth/rate_limiter.cpp
   auth/refresh_token.cpp

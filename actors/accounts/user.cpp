@@ -53,6 +53,15 @@ session_grant session_grant_after_events(state s, const std::vector<event>& even
           .issued_at = opened.refreshed_at};
 }
 
+/// Has the open cart, or a new one, take a guest's items. Nobody waits for that.
+void start_merge(const state& s, const merge_guest_cart& c, const context& ctx,
+                 decision<event>& d) {
+  const bool needs_cart = !s.cart || ctx.caller == *s.cart;  // only a completed cart is the caller
+  const auto cart = needs_cart ? ctx.make_id<cart_id>(s.id.slot) : *s.cart;
+  if (needs_cart) d.events.push_back(cart_opened{cart});
+  d.effects.push_back(send_to<std::variant<merge_guest_cart>>(cart, c));
+}
+
 /// Refuses a text that is no language tag. Tags of unknown languages are accepted.
 std::optional<problem> check_locale(const std::optional<language_tag>& locale) {
   if (!locale) return std::nullopt;
@@ -80,15 +89,17 @@ decision_result handle(const state& s, const sign_up& c, const context& ctx) {
   if (auto to = table.next(s.phase, c, role::anyone); !to) return to.problem();
   const auto tag = "claim/" + std::to_string(s.version);
   const auto& email = c.profile.email.value;
-  return decision<event>{
-      .events = {registration_started{
-          .id = user_id{ctx.self},
-          .profile = c.profile,
-          .password_hash = c.password_hash,
-          .waiting = {.request = ctx.request, .by = ctx.caller, .tag = tag, .client = c.client}}},
-      .reply = {.content = reply_deferred{}},
-      .effects = {send_to<email_claim::command>(email_claim::derive_id(email),
-                                                email_claim::claim{email}, tag)}};
+  return decision<event>{.events = {registration_started{.id = user_id{ctx.self},
+                                                         .profile = c.profile,
+                                                         .password_hash = c.password_hash,
+                                                         .waiting = {.request = ctx.request,
+                                                                     .by = ctx.caller,
+                                                                     .tag = tag,
+                                                                     .client = c.client,
+                                                                     .merge = c.merge}}},
+                         .reply = {.content = reply_deferred{}},
+                         .effects = {send_to<email_claim::command>(
+                             email_claim::derive_id(email), email_claim::claim{email}, tag)}};
 }
 
 /// Handles the answer of the entity email_claim.
@@ -107,18 +118,18 @@ decision_result handle(const state& s, const receive_answer& c, const context& c
   const registered e{ctx.now};
   if (auto to = table.next(s.phase, e, role::system); !to) return to.problem();
   const auto number = s.sessions_started + 1;
-  const std::vector<event> events{
-      e, session_opened{.session = number, .at = ctx.now, .client = s.waiting.client}};
   const auto claim = email_claim::derive_id(s.profile.email.value);
-  return decision<event>{
-      .events = events,
+  decision<event> d{
+      .events = {e, session_opened{.session = number, .at = ctx.now, .client = s.waiting.client}},
       .reply = empty_reply(),
-      .effects = {send_to<email_claim::command>(claim, email_claim::confirm{})},
-      .deferred_replies = {
-          {.request = s.waiting.request,
-           .by = s.waiting.by,
-           .content = reply_bytes{packed(session_grant_after_events(s, events, number))},
-           .created = true}}};
+      .effects = {send_to<email_claim::command>(claim, email_claim::confirm{})}};
+  if (s.waiting.merge) start_merge(s, *s.waiting.merge, ctx, d);
+  d.deferred_replies.push_back(
+      {.request = s.waiting.request,
+       .by = s.waiting.by,
+       .content = reply_bytes{packed(session_grant_after_events(s, d.events, number))},
+       .created = true});
+  return d;
 }
 
 // -- decide: sessions -----------------------------------------------------------------------------
@@ -137,8 +148,11 @@ decision_result reply_with_session_grant(const state& s, std::vector<event> even
 decision_result handle(const state& s, const open_session& c, const context& ctx) {
   if (!ctx.caller.is_none()) return entity_not_found();
   const auto number = s.sessions_started + 1;
-  return reply_with_session_grant(
-      s, {session_opened{.session = number, .at = ctx.now, .client = c.client}}, number);
+  decision<event> d{
+      .events = {session_opened{.session = number, .at = ctx.now, .client = c.client}}};
+  if (c.merge) start_merge(s, *c.merge, ctx, d);
+  d.reply.content = reply_bytes{packed(session_grant_after_events(s, d.events, number))};
+  return d;
 }
 
 decision_result handle(const state& s, const refresh& c, const context& ctx) {
@@ -238,6 +252,13 @@ decision_result handle(const state& s, const open_cart&, const context& ctx) {
                                    .created = !s.cart};
   decision<event> d{.reply = {.content = reply_bytes{packed(pointer)}}};
   if (pointer.created) d.events.push_back(cart_opened{pointer.cart_id});
+  return d;
+}
+
+decision_result handle(const state& s, const merge_guest_cart& c, const context& ctx) {
+  if (!cart_id::has_same_kind(ctx.caller)) return entity_not_found();
+  decision<event> d{.reply = empty_reply()};
+  start_merge(s, c, ctx, d);
   return d;
 }
 

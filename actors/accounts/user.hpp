@@ -68,17 +68,29 @@ struct client {
 };
 RESALEHUB_DESCRIBE_GROUP(client, user_agent, device)
 
+/// Sent by the account to its open cart when a guest signs in, so that the cart takes the guest's
+/// items. A cart that is completed by then sends the command back. The reply is empty.
+struct merge_guest_cart {
+  cart_id guest_cart;
+  currency main_currency;  ///< see `cart::open`
+};
+RESALEHUB_DESCRIBE(merge_guest_cart, guest_cart, main_currency)
+
+using guest_token_text = text<1, 512, text_form::secret>;
+
 // -- request bodies -------------------------------------------------------------------------------
 
 struct signup_body {
   user::profile profile;
   text<8, 200, text_form::secret> password;
   std::optional<bool> cookie = {};  ///< true: send the tokens as cookies
+  std::optional<guest_token_text> guest_token = {};
 };
 struct login_body {
   text<1, 254, text_form::secret> email;
   text<1, 200, text_form::secret> password;
   std::optional<bool> cookie = {};
+  std::optional<guest_token_text> guest_token = {};
 };
 /// If the body has no refresh token, the gateway takes the token from the cookies.
 struct refresh_body {
@@ -96,8 +108,8 @@ struct edit_body {
 struct address_body {
   user::address address;
 };
-RESALEHUB_DESCRIBE(signup_body, profile, password, cookie)
-RESALEHUB_DESCRIBE(login_body, email, password, cookie)
+RESALEHUB_DESCRIBE(signup_body, profile, password, cookie, guest_token)
+RESALEHUB_DESCRIBE(login_body, email, password, cookie, guest_token)
 RESALEHUB_DESCRIBE(refresh_body, refresh_token)
 RESALEHUB_DESCRIBE(password_body, current_password, new_password)
 RESALEHUB_DESCRIBE(edit_body, display_name, locale)
@@ -124,8 +136,9 @@ struct deferred_request {
   /// ignored.
   std::string tag;
   user::client client = {};
+  std::optional<merge_guest_cart> merge = {};
 };
-RESALEHUB_DESCRIBE(deferred_request, request, by, tag, client)
+RESALEHUB_DESCRIBE(deferred_request, request, by, tag, client, merge)
 
 struct state {
   user_id id;
@@ -155,10 +168,12 @@ struct sign_up {
   user::profile profile;
   std::string password_hash;
   user::client client = {};
+  std::optional<merge_guest_cart> merge = {};
 };
 /// Sent by the gateway after it has checked the password. The reply is an encoded `session_grant`.
 struct open_session {
   user::client client = {};
+  std::optional<merge_guest_cart> merge = {};
 };
 /// Sent by the gateway to exchange a refresh token. The reply is an encoded `session_grant` with
 /// the next generation. If the token is used again within `refresh_repeat_time`, the reply is the
@@ -223,9 +238,9 @@ struct record_sale {  ///< Sent by a new order to its seller. The reply is empty
 };
 using command = std::variant<sign_up, open_session, refresh, end_session, open_seller, open_cart,
                              close_cart, record_sale, receive_answer, use_ticket, edit,
-                             change_password, save_address, remove_address>;
-RESALEHUB_DESCRIBE(sign_up, profile, password_hash, client)
-RESALEHUB_DESCRIBE(open_session, client)
+                             change_password, save_address, remove_address, merge_guest_cart>;
+RESALEHUB_DESCRIBE(sign_up, profile, password_hash, client, merge)
+RESALEHUB_DESCRIBE(open_session, client, merge)
 RESALEHUB_DESCRIBE(refresh, session, generation, device)
 RESALEHUB_DESCRIBE(edit, body)
 RESALEHUB_DESCRIBE(change_password, checked_hash, password_hash, session)

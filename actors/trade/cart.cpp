@@ -35,6 +35,15 @@ constexpr auto table = make_state_machine<phase>({
     {phase::open, action<set_quantity>, role::owner, phase::open},
     {phase::open, action<accept_price>, role::owner, phase::open},
     {phase::open, action<remove_item>, role::owner, phase::open},
+    {phase::open, action<save_for_later>, role::owner, phase::open},
+    {phase::open, action<move_to_cart>, role::owner, phase::open},
+    {phase::open, action<add_coupon>, role::owner, phase::open},
+    {phase::open, action<remove_coupon>, role::owner, phase::open},
+    {phase::open, action<merge>, role::owner, phase::open},
+    {phase::absent, action<user::merge_guest_cart>, role::saga, phase::open},
+    {phase::open, action<user::merge_guest_cart>, role::saga, phase::open},
+    {phase::open, action<hand_over>, role::saga, phase::merged},
+    {phase::open, action<abandon>, role::system, phase::abandoned},
     {phase::open, action<claim>, role::saga, phase::open},
     {phase::open, action<complete>, role::saga, phase::open},
     {phase::open, action<completed>, role::system, phase::completed},
@@ -42,18 +51,20 @@ constexpr auto table = make_state_machine<phase>({
 
 using decision_result = result<decision<event>>;
 
-const sale_line* find_line(const state& s, std::uint32_t number) {
-  const auto found = std::lower_bound(
-      s.lines.begin(), s.lines.end(), number,
-      [](const sale_line& line, std::uint32_t wanted) { return line.number < wanted; });
-  return found != s.lines.end() && found->number == number ? &*found : nullptr;
+constexpr const char* abandon_timer = "abandon";
+
+/// Returns a pointer that is const if the lines are, or null.
+auto* find_line(auto& lines, std::uint32_t number) {
+  const auto found = std::find_if(lines.begin(), lines.end(),
+                                  [&](const sale_line& line) { return line.number == number; });
+  return found != lines.end() ? &*found : nullptr;
 }
 
-const sale_line* find_line_of_listing(const state& s, const listing_id& listing) {
-  const auto found = std::find_if(s.lines.begin(), s.lines.end(), [&](const sale_line& line) {
+auto* find_line_of_listing(auto& lines, const listing_id& listing) {
+  const auto found = std::find_if(lines.begin(), lines.end(), [&](const sale_line& line) {
     return line.item.listing_id == listing;
   });
-  return found != s.lines.end() ? &*found : nullptr;
+  return found != lines.end() ? &*found : nullptr;
 }
 
 /// Returns the currency of all lines except `ignored`, or nothing if there are no other lines.
@@ -72,12 +83,26 @@ problem line_quantity_limit_problem() {
                                                                                  line_quantity_max);
 }
 
+/// Returns a problem unless the cart can have a further line with this item.
+std::optional<problem> check_new_line(const state& s, const line_item& item) {
+  if (!s.lines.empty() && s.lines.front().item.unit_price.currency != item.unit_price.currency)
+    return problem{code::currency_mismatch, "a cart has one currency"};
+  if (s.lines.size() >= sale_lines_max)
+    return problem{code::limit_exceeded, "the cart has the maximum number of lines"}.with(
+        "max", std::int64_t{sale_lines_max});
+  return std::nullopt;
+}
+
 contents contents_of(state s) {
   return {.id = s.id,
           .owner = s.owner,
           .phase = s.phase,
           .lines = std::move(s.lines),
-          .version = s.version};
+          .version = s.version,
+          .saved = std::move(s.saved),
+          .coupons = std::move(s.coupons),
+          .main_currency = s.main_currency,
+          .is_of_guest = s.is_of_guest};
 }
 
 void reprice_line(sale_line& line, const listing::quote* now, std::vector<line_problem>& problems);
@@ -103,11 +128,19 @@ decision_result make_add_item_decision(const state& s, const add_item& c, event 
 }
 
 decision_result handle(const state& s, const open& c, const context& ctx) {
+  if (s.phase == phase::merged || s.phase == phase::abandoned)
+    return problem{code::session_revoked, "this guest token is used up: get a new one"};
   if (s.phase != phase::absent) return decision<event>{};
   if (!user_id::has_same_kind(ctx.caller)) return entity_not_found();
   if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
-  return decision<event>{.events = {opened{.id = cart_id{ctx.self}, .owner = user_id{ctx.caller}}},
-                         .reply = {.created = true}};
+  decision<event> d{.events = {opened{.id = cart_id{ctx.self},
+                                      .owner = user_id{ctx.caller},
+                                      .main_currency = c.main_currency,
+                                      .is_of_guest = c.is_of_guest}},
+                    .reply = {.created = true}};
+  if (c.is_of_guest)
+    d.effects.push_back(set_timer_at<command>(abandon_timer, ctx.now + guest_lifetime, abandon{}));
+  return d;
 }
 
 decision_result handle(const state& s, const add_item& c, const context&) {
@@ -118,7 +151,7 @@ decision_result handle(const state& s, const add_item& c, const context&) {
   if (quote.sale_status == listing::sale_status::off_sale) return entity_not_found();
   if (quote.sale_status == listing::sale_status::sold_out) return not_enough_stock(0);
   if (!is_valid_quantity(c.quantity)) return line_quantity_limit_problem();
-  const auto* present = find_line_of_listing(s, quote.listing_id);
+  const auto* present = find_line_of_listing(s.lines, quote.listing_id);
   const auto currency = currency_of_other_lines(s, present);
   if (currency && *currency != quote.unit_price.currency)
     return problem{code::currency_mismatch, "a cart has one currency"};
@@ -130,15 +163,13 @@ decision_result handle(const state& s, const add_item& c, const context&) {
                                 .unit_price = quote.unit_price}};
   if (!is_valid_quantity(line.item.quantity)) return line_quantity_limit_problem();
   if (present) return make_add_item_decision(s, c, item_repriced{line});
-  if (s.lines.size() >= sale_lines_max)
-    return problem{code::limit_exceeded, "the cart has the maximum number of lines"}.with(
-        "max", std::int64_t{sale_lines_max});
+  if (auto refusal = check_new_line(s, line.item)) return *refusal;
   return make_add_item_decision(s, c, item_added{line});
 }
 
 decision_result handle(const state& s, const set_quantity& c, const context&) {
   if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
-  const auto* line = find_line(s, c.line);
+  const auto* line = find_line(s.lines, c.line);
   if (!line) return entity_not_found();
   if (!is_valid_quantity(c.quantity)) return line_quantity_limit_problem();
   if (line->item.quantity == c.quantity) return decision<event>{};
@@ -147,7 +178,7 @@ decision_result handle(const state& s, const set_quantity& c, const context&) {
 
 decision_result handle(const state& s, const accept_price& c, const context&) {
   if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
-  const auto* line = find_line(s, c.line);
+  const auto* line = find_line(s.lines, c.line);
   if (!line || line->item.listing_id != c.listing.listing_id) return entity_not_found();
   const auto& now = c.listing.unit_price;
   if (c.unit_price != now) return price_changed_problem(c.unit_price, now);
@@ -163,9 +194,132 @@ decision_result handle(const state& s, const accept_price& c, const context&) {
 
 decision_result handle(const state& s, const remove_item& c, const context&) {
   if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
-  if (!find_line(s, c.line)) return entity_not_found();
+  if (!find_line(s.lines, c.line) && !find_line(s.saved, c.line)) return entity_not_found();
   return decision<event>{.events = {item_removed{c.line}}};
 }
+
+decision_result handle(const state& s, const save_for_later& c, const context&) {
+  if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
+  if (find_line(s.saved, c.line)) return decision<event>{};
+  if (!find_line(s.lines, c.line)) return entity_not_found();
+  if (s.saved.size() >= saved_lines_max)
+    return problem{code::limit_exceeded, "the cart has the maximum number of saved items"}.with(
+        "max", std::int64_t{saved_lines_max});
+  return decision<event>{.events = {item_moved{c.line}}};
+}
+
+decision_result handle(const state& s, const move_to_cart& c, const context&) {
+  if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
+  if (find_line(s.lines, c.line)) return decision<event>{};
+  const auto* line = find_line(s.saved, c.line);
+  if (!line) return entity_not_found();
+  if (auto refusal = check_new_line(s, line->item)) return *refusal;
+  return decision<event>{.events = {item_moved{c.line}}};
+}
+
+decision_result handle(const state& s, const add_coupon& c, const context&) {
+  if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
+  if (std::count(s.coupons.begin(), s.coupons.end(), c.terms) > 0) return decision<event>{};
+  coupons_changed e{s.coupons};
+  std::erase_if(e.coupons, [&](const auto& one) { return one.seller_id == c.terms.seller_id; });
+  if (e.coupons.size() >= pricing::coupons_max)
+    return problem{code::limit_exceeded, "the cart has the maximum number of coupons"}.with(
+        "max", std::int64_t{pricing::coupons_max});
+  e.coupons.push_back(c.terms);
+  return decision<event>{.events = {std::move(e)}};
+}
+
+decision_result handle(const state& s, const remove_coupon& c, const context&) {
+  if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
+  coupons_changed e{s.coupons};
+  if (std::erase_if(e.coupons, [&](const auto& one) { return one.rules.code.value == c.code; }) ==
+      0)
+    return entity_not_found();
+  return decision<event>{.events = {std::move(e)}};
+}
+
+// -- decide: guests -------------------------------------------------------------------------------
+
+decision_result start_merge(const state& s, const cart_id& guest_cart, const request_id& waiting,
+                            decision<event> d) {
+  if (s.merges.size() >= merges_max)
+    return problem{code::limit_exceeded, "too many carts are being merged into this one"};
+  d.events.push_back(merge_started{.merge = s.version, .waiting = waiting});
+  d.effects.push_back(send_to<command>(guest_cart, hand_over{}, packed(s.version)));
+  return d;
+}
+
+decision_result handle(const state& s, const merge& c, const context& ctx) {
+  if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
+  decision<event> d{.reply = {.content = reply_deferred{}}};
+  for (const auto& [number, waiting] : s.merges)
+    if (waiting == ctx.request) return d;
+  return start_merge(s, c.guest_cart, ctx.request, std::move(d));
+}
+
+decision_result handle(const state& s, const user::merge_guest_cart& c, const context& ctx) {
+  decision<event> d{.reply = empty_reply()};
+  if (!table.next(s.phase, c, role::saga)) {
+    d.effects.push_back(send_to<std::variant<user::merge_guest_cart>>(s.owner, c));
+    return d;
+  }
+  if (s.phase == phase::absent)
+    d.events.push_back(opened{.id = cart_id{ctx.self},
+                              .owner = user_id{ctx.caller},
+                              .main_currency = c.main_currency});
+  return start_merge(s, c.guest_cart, {}, std::move(d));
+}
+
+decision_result handle(const state& s, const hand_over& c, const context& ctx) {
+  decision<event> d{
+      .reply = {.content = reply_bytes{packed(items{.lines = s.lines, .saved = s.saved})}}};
+  if (!table.next(s.phase, c, role::saga)) return d;
+  d.events.push_back(handed_over{cart_id{ctx.caller}});
+  d.effects.push_back(cancel_timer{abandon_timer});
+  return d;
+}
+
+/// Adds an item of a guest. If both carts have the listing, the person probably meant the same
+/// items, so the larger quantity counts. An item that does not fit is saved for later.
+void add_guest_item(state& s, const line_item& item, bool is_saved) {
+  if (item.seller_id == s.owner) return;
+  if (auto* present = find_line_of_listing(s.lines, item.listing_id)) {
+    if (!is_saved) present->item.quantity = std::max(present->item.quantity, item.quantity);
+  } else if (!is_saved && !check_new_line(s, item)) {
+    cart::apply(s, item_added{{.number = s.last_line_number + 1, .item = item}});
+  } else if (s.saved.size() < saved_lines_max && !find_line_of_listing(s.saved, item.listing_id)) {
+    s.saved.push_back({.number = ++s.last_line_number, .item = item});
+  }
+}
+
+/// Handles the answer to `hand_over`.
+decision_result handle(const state& s, const receive_answer& c, const context&) {
+  std::uint64_t number = 0;
+  items received;
+  check(unpack(c.tag, number) && (c.refused || unpack(c.value, received)),
+        "the cart of a guest answers a numbered merge with its items");
+  decision<event> d{.reply = empty_reply()};
+  const auto pending = s.merges.find(number);
+  if (pending == s.merges.end()) return d;
+  state after = s;
+  for (const auto& line : received.lines) add_guest_item(after, line.item, false);
+  for (const auto& line : received.saved) add_guest_item(after, line.item, true);
+  d.events.push_back(
+      merge_finished{.merge = number,
+                     .after = {.lines = std::move(after.lines), .saved = std::move(after.saved)},
+                     .last_line_number = after.last_line_number});
+  if (!pending->second.is_none())
+    d.deferred_replies.push_back({.request = pending->second, .by = s.owner});
+  return d;
+}
+
+decision_result handle(const state& s, const abandon& c, const context&) {
+  decision<event> d{.reply = empty_reply()};
+  if (table.next(s.phase, c, role::system)) d.events.push_back(abandoned{});
+  return d;
+}
+
+// -- decide: commands of a checkout ---------------------------------------------------------------
 
 decision_result handle(const state& s, const complete& c, const context& ctx) {
   const auto reply = [](bool emptied) {
@@ -177,7 +331,7 @@ decision_result handle(const state& s, const complete& c, const context& ctx) {
   const event bought = lines_bought{.checkout = by, .lines = c.bought};
   state after = s;
   apply(after, bought);
-  const bool emptied = after.lines.empty();
+  const bool emptied = after.lines.empty() && s.saved.empty() && s.merges.empty();
   decision<event> d{.events = {bought}, .reply = reply(emptied)};
   if (emptied) d.events.push_back(completed{by});
   return d;
@@ -185,7 +339,7 @@ decision_result handle(const state& s, const complete& c, const context& ctx) {
 
 bool contains_all_lines(const state& s, const std::vector<bought_line>& wanted) {
   return std::all_of(wanted.begin(), wanted.end(), [&](const bought_line& one) {
-    const auto* line = find_line_of_listing(s, one.listing_id);
+    const auto* line = find_line_of_listing(s.lines, one.listing_id);
     return line && line->item.quantity >= one.quantity;
   });
 }
@@ -215,14 +369,21 @@ inline constexpr bool is_checkout_command =
     std::is_same_v<Command, unclaim>;
 
 template <class Command>
-bool may_send_cart_command(const state& s, const entity_id& caller) {
-  if (s.phase == phase::absent) return std::is_same_v<Command, open>;
+bool may_send_cart_command(const state& s, const context& ctx) {
+  const auto& caller = ctx.caller;
+  if (std::is_same_v<Command, hand_over>)
+    return cart_id::has_same_kind(caller) && (s.is_of_guest || s.phase == phase::absent);
+  if (s.phase == phase::absent)
+    return std::is_same_v<Command, open> || std::is_same_v<Command, user::merge_guest_cart>;
+  if (std::is_same_v<Command, abandon> || std::is_same_v<Command, receive_answer>)
+    return caller == ctx.self;
   return is_checkout_command<Command> ? checkout_id::has_same_kind(caller) : caller == s.owner;
 }
 
 /// Returns whether the owner sees this event in the cart.
 bool is_event_visible_to_owner(const event& e) {
-  return !std::holds_alternative<claimed>(e) && !std::holds_alternative<unclaimed>(e);
+  return !std::holds_alternative<claimed>(e) && !std::holds_alternative<unclaimed>(e) &&
+         !std::holds_alternative<merge_started>(e);
 }
 
 }  // namespace
@@ -230,12 +391,12 @@ bool is_event_visible_to_owner(const event& e) {
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   auto made = std::visit(
       [&]<class Command>(const Command& one) -> decision_result {
-        if (!may_send_cart_command<Command>(s, ctx.caller)) return entity_not_found();
+        if (!may_send_cart_command<Command>(s, ctx)) return entity_not_found();
         return handle(s, one, ctx);
       },
       c);
   // Show the change on the owner's other devices.
-  if (made && s.phase != phase::absent &&
+  if (made && s.phase != phase::absent && !s.is_of_guest &&
       std::any_of(made->events.begin(), made->events.end(), is_event_visible_to_owner))
     made->effects.push_back(push{.channel = user_channel(s.owner),
                                  .type = "cart.updated",
@@ -247,33 +408,58 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
 
 namespace {
 
-sale_line* find_line(state& s, std::uint32_t number) {
-  return const_cast<sale_line*>(find_line(std::as_const(s), number));
-}
-
 void apply_event(state& s, const opened& e) {
   s.id = e.id;
   s.owner = e.owner;
+  s.main_currency = e.main_currency;
+  s.is_of_guest = e.is_of_guest;
   s.phase = phase::open;
 }
 void apply_event(state& s, const item_added& e) {
+  std::erase_if(s.saved,
+                [&](const auto& one) { return one.item.listing_id == e.line.item.listing_id; });
   s.lines.push_back(e.line);
   s.last_line_number = e.line.number;
 }
 void apply_event(state& s, const quantity_set& e) {
-  if (auto* line = find_line(s, e.line)) line->item.quantity = e.quantity;
+  if (auto* line = find_line(s.lines, e.line)) line->item.quantity = e.quantity;
 }
 void apply_event(state& s, const item_repriced& e) {
-  if (auto* line = find_line(s, e.line.number)) *line = e.line;
+  if (auto* line = find_line(s.lines, e.line.number)) *line = e.line;
 }
 void apply_event(state& s, const item_removed& e) {
-  std::erase_if(s.lines, [&](const sale_line& line) { return line.number == e.line; });
+  for (auto* lines : {&s.lines, &s.saved})
+    std::erase_if(*lines, [&](const sale_line& line) { return line.number == e.line; });
 }
+void apply_event(state& s, const item_moved& e) {
+  const bool is_saved = find_line(s.saved, e.line) != nullptr;
+  const auto line = *find_line(is_saved ? s.saved : s.lines, e.line);
+  apply_event(s, item_removed{e.line});
+  auto& to = is_saved ? s.lines : s.saved;
+  const auto is_later = [&](const sale_line& one) { return one.number > e.line; };
+  to.insert(std::find_if(to.begin(), to.end(), is_later), line);
+}
+void apply_event(state& s, const coupons_changed& e) { s.coupons = e.coupons; }
+void apply_event(state& s, const merge_started& e) { s.merges[e.merge] = e.waiting; }
+void apply_event(state& s, const merge_finished& e) {
+  s.merges.erase(e.merge);
+  s.lines = e.after.lines;
+  s.saved = e.after.saved;
+  s.last_line_number = e.last_line_number;
+}
+void end_guest_cart(state& s, phase to) {
+  s.phase = to;
+  s.lines.clear();
+  s.saved.clear();
+}
+void apply_event(state& s, const handed_over&) { end_guest_cart(s, phase::merged); }
+void apply_event(state& s, const abandoned&) { end_guest_cart(s, phase::abandoned); }
 void apply_event(state& s, const completed&) { s.phase = phase::completed; }
 void apply_event(state& s, const claimed& e) { s.claim = e.claim; }
 void apply_event(state& s, const unclaimed&) { s.claim.reset(); }
 void apply_event(state& s, const lines_bought& e) {
   if (s.claim && s.claim->checkout == e.checkout) s.claim.reset();
+  s.coupons.clear();
   for (const auto& one : e.lines)
     std::erase_if(s.lines, [&](sale_line& line) {
       return line.item.listing_id == one.listing_id && (line.item.quantity -= one.quantity) <= 0;
@@ -327,22 +513,28 @@ bool is_purchasable(const line_view& line, const std::vector<line_problem>& prob
 }
 
 std::string to_view_json(const contents& cart, std::vector<line_problem> problems) {
-  // An empty cart has no currency, but clients expect a total with one, so show 0 EUR.
   const auto currency =
-      cart.lines.empty() ? *currency::from_text("EUR") : cart.lines[0].item.unit_price.currency;
+      cart.lines.empty() ? cart.main_currency : cart.lines[0].item.unit_price.currency;
   auto lines = make_line_views(cart.lines);
-  std::optional<money> sum = money{0, currency};
-  for (const auto& line : lines) {
-    if (is_purchasable(line, problems)) sum = add(*sum, line.line_total);
-    check(sum.has_value(), "the lines of a cart are bounded, so their sum does not overflow");
-  }
+  std::vector<sale_line> purchasable;
+  for (std::size_t i = 0; i < lines.size(); ++i)
+    if (is_purchasable(lines[i], problems)) purchasable.push_back(cart.lines[i]);
+  auto priced = pricing::price_purchase(purchasable, cart.coupons, {}, currency);
+  auto actions = table.allowed_actions(cart.phase, role::owner);
+  if (cart.is_of_guest)
+    for (const auto needs_account : {action<add_coupon>, action<remove_coupon>, action<merge>})
+      std::erase(actions, needs_account);
   return to_json(view{.id = cart.id,
                       .status = cart.phase,
                       .lines = std::move(lines),
+                      .saved_for_later = make_line_views(cart.saved),
+                      .coupons = std::move(priced.coupons),
                       .problems = std::move(problems),
-                      .totals = {.items = *sum},
+                      .totals = {.items = priced.totals.items,
+                                 .discount = priced.totals.discount,
+                                 .total = priced.totals.total},
                       .version = cart.version,
-                      .allowed_actions = table.allowed_actions(cart.phase, role::owner)});
+                      .allowed_actions = std::move(actions)});
 }
 
 }  // namespace
@@ -376,13 +568,29 @@ result<answer> ask(const state& s, const query& q, const context& ctx) {
   return std::visit([&](const auto& one) { return answer_query(s, one, ctx); }, q);
 }
 
+// -- feed -----------------------------------------------------------------------------------------
+
+constexpr auto cart_events = make_event_types<cart_updated>({
+    {"cart.updated", "The items or coupons of a cart changed."},
+    {"cart.merged", "The cart of a guest passed its items to the cart of an account."},
+});
+
+void add_feed_events(const state& s, const event& e, feed_writer& feed) {
+  if (const auto* merged = std::get_if<handed_over>(&e))
+    feed.add(cart_events["cart.merged"], {merged->to}, {});
+  else if (s.phase == phase::open && is_event_visible_to_owner(e) &&
+           !std::holds_alternative<opened>(e))
+    feed.add(cart_events["cart.updated"], {s.id}, {});
+}
+
 // -- kind -----------------------------------------------------------------------------------------
 
 const entity_kind& kind() {
   static const entity_kind made{.prefix = cart_id::kind,
                                 .name = "cart",
                                 .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe()};
+                                .transitions = table.describe(),
+                                .event_types = describe_events(cart_events)};
   return made;
 }
 

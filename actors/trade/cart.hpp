@@ -4,6 +4,10 @@
 /// cart while it is being paid and removes what was bought. The gateway shows a cart at current
 /// prices: it reads the contents and a quote of each listing, and calls
 /// `view_json_at_current_prices`.
+///
+/// When a guest signs in, the cart of the account asks the guest's cart for its items. The guest's
+/// cart hands them over once and ends. A cart with saved items or with a merge under way stays open
+/// after a purchase, so that these items are not lost.
 
 #include <optional>
 #include <string>
@@ -14,9 +18,18 @@
 #include "actors/catalog/listing.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
+#include "actors/trade/pricing.hpp"
 #include "actors/trade/sale_line.hpp"
 
 namespace resalehub::cart {
+
+/// How long a guest's token and cart can be used.
+inline constexpr milliseconds guest_lifetime = std::chrono::days{30};
+inline constexpr std::size_t saved_lines_max = 100;
+inline constexpr std::size_t merges_max = 8;  ///< limit of the merges under way in one cart
+
+/// A guest has one cart, and no account that could store its id.
+inline cart_id guest_cart_of(const user_id& guest) { return {guest.slot, guest.unique}; }
 
 // -- request bodies -------------------------------------------------------------------------------
 
@@ -30,6 +43,10 @@ struct item_body {
   std::optional<bounded_integer<1, line_quantity_max>> quantity = {};
   std::optional<price> unit_price = {};
 };
+struct merge_body {
+  user::guest_token_text guest_token;
+};
+RESALEHUB_DESCRIBE(merge_body, guest_token)
 RESALEHUB_DESCRIBE(add_item_body, listing_id, quantity)
 RESALEHUB_DESCRIBE(item_body, quantity, unit_price)
 
@@ -41,8 +58,8 @@ std::optional<std::uint32_t> parse_line_number(std::string_view written);
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { absent, open, completed };
-BOOST_DESCRIBE_ENUM(phase, absent, open, completed)
+enum class phase { absent, open, completed, merged, abandoned };
+BOOST_DESCRIBE_ENUM(phase, absent, open, completed, merged, abandoned)
 
 /// The claim of the one checkout that may currently pay for the cart.
 struct payment_claim {
@@ -55,16 +72,26 @@ struct state {
   cart_id id;
   user_id owner;
   cart::phase phase = phase::absent;
-  std::vector<sale_line> lines;  ///< sorted by number; at most one line for each listing
+  std::vector<sale_line> lines;        ///< sorted by number
+  std::vector<sale_line> saved;        ///< for later; a listing has one line, here or in `lines`
+  std::vector<coupon::terms> coupons;  ///< at most one of each issuer
   std::uint32_t last_line_number = 0;
   std::uint64_t version = 0;
   std::optional<payment_claim> claim;
+  bool is_of_guest = false;
+  currency main_currency;
+  /// The merges under way by their number, each with the request that waits for it, if any.
+  std::map<std::uint64_t, request_id> merges;
 };
-RESALEHUB_DESCRIBE(state, id, owner, phase, lines, last_line_number, version, claim)
+RESALEHUB_DESCRIBE(state, id, owner, phase, lines, last_line_number, version, claim, saved, coupons,
+                   is_of_guest, main_currency, merges)
 
 // -- commands of the owner: the reply is the view -------------------------------------------------
 
-struct open {};
+struct open {
+  currency main_currency = {};  ///< of the market; an empty cart shows its totals in it
+  bool is_of_guest = false;
+};
 /// What the gateway has just read about the listing of a line.
 struct line_quote {
   resalehub::listing_id listing_id;
@@ -92,6 +119,35 @@ struct accept_price {
 struct remove_item {
   std::uint32_t line;
 };
+struct save_for_later {
+  std::uint32_t line;
+};
+struct move_to_cart {
+  std::uint32_t line;
+};
+/// Replaces a coupon of the same issuer. No use of the coupon is reserved yet.
+struct add_coupon {
+  coupon::terms terms;
+};
+struct remove_coupon {
+  std::string code;  ///< normalised
+};
+/// Like `user::merge_guest_cart`, but the reply is deferred until the items have arrived.
+struct merge {
+  cart_id guest_cart;
+};
+
+// -- commands to the cart of a guest --------------------------------------------------------------
+
+/// Sent by the cart of an account. The reply is an encoded `items`, empty after the first time.
+struct hand_over {};
+struct abandon {};  ///< Sent by the timer.
+
+struct items {
+  std::vector<sale_line> lines = {};
+  std::vector<sale_line> saved = {};
+};
+RESALEHUB_DESCRIBE(items, lines, saved)
 
 // -- commands of a checkout -----------------------------------------------------------------------
 
@@ -119,13 +175,22 @@ struct unclaim {
 inline constexpr std::string_view start_another_checkout = "start_another_checkout";
 
 using command =
-    std::variant<open, add_item, set_quantity, accept_price, remove_item, complete, claim, unclaim>;
-RESALEHUB_DESCRIBE(open)
+    std::variant<open, add_item, set_quantity, accept_price, remove_item, complete, claim, unclaim,
+                 save_for_later, move_to_cart, add_coupon, remove_coupon, merge,
+                 user::merge_guest_cart, hand_over, abandon, receive_answer>;
+RESALEHUB_DESCRIBE(open, main_currency, is_of_guest)
 RESALEHUB_DESCRIBE(line_quote, listing_id, quote)
 RESALEHUB_DESCRIBE(add_item, listing, quantity, others)
 RESALEHUB_DESCRIBE(accept_price, line, unit_price, listing)
 RESALEHUB_DESCRIBE(set_quantity, line, quantity)
 RESALEHUB_DESCRIBE(remove_item, line)
+RESALEHUB_DESCRIBE(save_for_later, line)
+RESALEHUB_DESCRIBE(move_to_cart, line)
+RESALEHUB_DESCRIBE(add_coupon, terms)
+RESALEHUB_DESCRIBE(remove_coupon, code)
+RESALEHUB_DESCRIBE(merge, guest_cart)
+RESALEHUB_DESCRIBE(hand_over)
+RESALEHUB_DESCRIBE(abandon)
 RESALEHUB_DESCRIBE(bought_line, listing_id, quantity)
 RESALEHUB_DESCRIBE(complete, bought)
 RESALEHUB_DESCRIBE(claim, attempt, wanted)
@@ -136,6 +201,8 @@ RESALEHUB_DESCRIBE(unclaim, attempt)
 struct opened {
   cart_id id;
   user_id owner;
+  currency main_currency = {};
+  bool is_of_guest = false;
 };
 struct item_added {
   sale_line line;
@@ -161,9 +228,29 @@ struct claimed {
   payment_claim claim;
 };
 struct unclaimed {};
+struct item_moved {  ///< from the lines to the saved items, or back
+  std::uint32_t line;
+};
+struct coupons_changed {
+  std::vector<coupon::terms> coupons;
+};
+struct merge_started {
+  std::uint64_t merge;
+  request_id waiting;
+};
+struct merge_finished {
+  std::uint64_t merge;
+  items after;
+  std::uint32_t last_line_number;
+};
+struct handed_over {
+  cart_id to;
+};
+struct abandoned {};
 using event = std::variant<opened, item_added, quantity_set, item_repriced, item_removed, completed,
-                           lines_bought, claimed, unclaimed>;
-RESALEHUB_DESCRIBE(opened, id, owner)
+                           lines_bought, claimed, unclaimed, item_moved, coupons_changed,
+                           merge_started, merge_finished, handed_over, abandoned>;
+RESALEHUB_DESCRIBE(opened, id, owner, main_currency, is_of_guest)
 RESALEHUB_DESCRIBE(item_added, line)
 RESALEHUB_DESCRIBE(quantity_set, line, quantity)
 RESALEHUB_DESCRIBE(item_repriced, line)
@@ -172,6 +259,12 @@ RESALEHUB_DESCRIBE(completed, checkout)
 RESALEHUB_DESCRIBE(lines_bought, checkout, lines)
 RESALEHUB_DESCRIBE(claimed, claim)
 RESALEHUB_DESCRIBE(unclaimed)
+RESALEHUB_DESCRIBE(item_moved, line)
+RESALEHUB_DESCRIBE(coupons_changed, coupons)
+RESALEHUB_DESCRIBE(merge_started, merge, waiting)
+RESALEHUB_DESCRIBE(merge_finished, merge, after, last_line_number)
+RESALEHUB_DESCRIBE(handed_over, to)
+RESALEHUB_DESCRIBE(abandoned)
 
 // -- queries of the owner -------------------------------------------------------------------------
 
@@ -193,6 +286,10 @@ struct contents {
   cart::phase phase;
   std::vector<sale_line> lines;
   std::uint64_t version;
+  std::vector<sale_line> saved = {};
+  std::vector<coupon::terms> coupons = {};
+  currency main_currency = {};
+  bool is_of_guest = false;
 };
 struct problem_meta {
   std::optional<std::int64_t> available = {};
@@ -207,26 +304,34 @@ struct line_problem {
 };
 struct totals_view {
   money items;  ///< total price of the lines that can be bought now
+  money discount;
+  money total;  ///< without shipping, which is chosen in the checkout
 };
-struct cart_updated {  ///< Body of the live message "cart.updated", pushed to the cart's owner.
+/// Body of the live message "cart.updated", and data of the public events: the cart that has
+/// changed.
+struct cart_updated {
   resalehub::cart_id cart_id;
 };
 struct view {
   cart_id id;
   phase status;
   std::vector<line_view> lines;
+  std::vector<line_view> saved_for_later;  ///< at the prices that the owner last accepted
+  std::vector<pricing::discount_view> coupons;
   std::vector<line_problem> problems;
   totals_view totals;
   std::uint64_t version;
   std::vector<std::string> allowed_actions;
 };
 RESALEHUB_DESCRIBE(complete_response, emptied)
-RESALEHUB_DESCRIBE(contents, id, owner, phase, lines, version)
+RESALEHUB_DESCRIBE(contents, id, owner, phase, lines, version, saved, coupons, main_currency,
+                   is_of_guest)
 RESALEHUB_DESCRIBE(problem_meta, available, old, new_)
 RESALEHUB_DESCRIBE(line_problem, line_id, code, detail, meta)
-RESALEHUB_DESCRIBE(totals_view, items)
+RESALEHUB_DESCRIBE(totals_view, items, discount, total)
 RESALEHUB_DESCRIBE(cart_updated, cart_id)
-RESALEHUB_DESCRIBE(view, id, status, lines, problems, totals, version, allowed_actions)
+RESALEHUB_DESCRIBE(view, id, status, lines, saved_for_later, coupons, problems, totals, version,
+                   allowed_actions)
 
 /// Returns the view as JSON, with current prices and titles. `quotes[i]` belongs to `lines[i]` and
 /// is empty if the listing does not exist any more. The problems in the view list what prevents the

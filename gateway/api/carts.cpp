@@ -2,6 +2,7 @@
 
 #include "actors/accounts/user.hpp"
 #include "actors/trade/cart.hpp"
+#include "gateway/auth/guest_token.hpp"
 #include "gateway/routing/listing_quotes.hpp"
 #include "gateway/routing/route_templates.hpp"
 
@@ -32,11 +33,16 @@ handler_result respond_with_cart(request_context& context, cart_id id, result<an
 }
 
 handler_result open_cart(request_context& context) {
-  auto pointer = unpack_answer<user::open_cart_response>(
-      co_await context.send(context.command<user::command>(context.user(), user::open_cart{})));
-  if (!pointer) co_return std::move(pointer).problem();
-  const auto id = pointer->cart_id;
-  auto opened = co_await context.send(context.command<cart::command>(id, cart::open{}));
+  const cart::open command{.main_currency = context.services().options.main_currency,
+                           .is_of_guest = context.caller->is_guest()};
+  auto id = cart::guest_cart_of(context.user());
+  if (!command.is_of_guest) {
+    auto pointer = unpack_answer<user::open_cart_response>(
+        co_await context.send(context.command<user::command>(context.user(), user::open_cart{})));
+    if (!pointer) co_return std::move(pointer).problem();
+    id = pointer->cart_id;
+  }
+  auto opened = co_await context.send(context.command<cart::command>(id, command));
   co_return co_await respond_with_cart(context, id, std::move(opened));
 }
 
@@ -101,14 +107,41 @@ handler_result change_item(request_context& context) {
   co_return co_await respond_with_cart(context, *id, std::move(changed));
 }
 
-handler_result remove_item(request_context& context) {
+/// Sends a packed command to the cart that the path names.
+handler_result change_cart(request_context& context, std::string command) {
   auto id = context.path_id<cart_id>();
   if (!id) co_return std::move(id).problem();
-  const auto line = cart::parse_line_number(context.path_parameters[1]);
-  if (!line) co_return unknown_line_problem();
-  auto changed =
-      co_await context.send(context.command<cart::command>(*id, cart::remove_item{*line}));
+  auto changed = co_await context.send(context.packed_command(*id, std::move(command)));
   co_return co_await respond_with_cart(context, *id, std::move(changed));
+}
+
+template <class Command>
+handler_result change_cart_line(request_context& context) {
+  const auto line = cart::parse_line_number(context.path_parameters[1]);
+  return change_cart(context, packed(cart::command{Command{line.value_or(0)}}));  // no line is 0
+}
+
+handler_result add_cart_coupon(request_context& context) {
+  const auto terms = co_await fetch_coupon(context, context.path_parameters[1]);
+  if (!terms) co_return terms.problem();
+  auto command = packed(cart::command{cart::add_coupon{*terms}});
+  co_return co_await change_cart(context, std::move(command));
+}
+
+handler_result remove_cart_coupon(request_context& context) {
+  const cart::remove_coupon command{coupon::normalize_code(context.path_parameters[1])};
+  return change_cart(context, packed(cart::command{command}));
+}
+
+handler_result merge_cart(request_context& context) {
+  const auto& shared = context.services();
+  const auto& token = context.body<cart::merge_body>().guest_token.value;
+  const auto guest = read_guest_token(shared.keys.guest, token, shared.now());
+  if (!guest)
+    co_return invalid_field("/guest_token", code::validation_failed, "is invalid or has expired");
+  auto command = packed(cart::command{cart::merge{cart::guest_cart_of(guest->user)}});
+  co_return co_await send_to_entity(context, cart_id::kind, request_mode::command,
+                                    std::move(command));
 }
 
 }  // namespace
@@ -122,12 +155,14 @@ api_resource cart_routes() {
           "present prices; `problems` says what has changed since an item was added. An item that "
           "cannot be bought now does not count in `totals`.",
       .path_parameters = {{"id", "The id of the cart."},
-                          {"line_id", "The id of a line, from `lines` in the cart."}},
+                          {"line_id", "The id of a line, from `lines` or `saved_for_later`."},
+                          {"code", "The code of a coupon."}},
       .example_values = R"({
         "status": "open",
         "id": "1",
         "title": "City bicycle, 28 inches",
-        "problems": [],
+        "problems": [], "saved_for_later": [], "coupons": [],
+        "guest_token": "gt_AAABnxQ2dXNyX1ZGNDE",
         "allowed_actions": ["add_item", "set_quantity", "accept_price", "remove_item"],
         "display_name": "Mara",
         "listing_id": "lst_VF413HFM8DKN4HV8VW6KXXS31Z5N3",
@@ -137,6 +172,7 @@ api_resource cart_routes() {
           {.method = post,
            .pattern = "/v1/carts",
            .summary = "Returns your open cart, or opens one.",
+           .caller = access::signed_in_or_guest,
            .body = &json_body<empty_body>,
            .handler = open_cart,
            .responses = {json_response_spec<cart::view>(200, "The cart that was open already."),
@@ -145,6 +181,7 @@ api_resource cart_routes() {
            .pattern = "/v1/carts/{id}",
            .summary = "Returns a cart with the present prices.",
            .description = "Only the owner of a cart can see it.",
+           .caller = access::signed_in_or_guest,
            .handler = read_cart,
            .responses = {json_response_spec<cart::view>()}},
           {.method = post,
@@ -153,6 +190,7 @@ api_resource cart_routes() {
            .description =
                "If the cart has the listing already, the quantities are added. All items "
                "of a cart have the same currency.",
+           .caller = access::signed_in_or_guest,
            .key = idempotency_key_rule::required,
            .body = &json_body<cart::add_item_body>,
            .handler = add_item,
@@ -165,6 +203,7 @@ api_resource cart_routes() {
            .description =
                "Send either `quantity`, or as `unit_price` the new price that you have seen. If "
                "the listing has yet another price, the response is 409 `price_changed`.",
+           .caller = access::signed_in_or_guest,
            .body = &json_body<cart::item_body>,
            .handler = change_item,
            .responses = {json_response_spec<cart::view>()},
@@ -173,9 +212,52 @@ api_resource cart_routes() {
           {.method = del,
            .pattern = "/v1/carts/{id}/items/{line_id}",
            .summary = "Removes an item from a cart.",
-           .handler = remove_item,
+           .caller = access::signed_in_or_guest,
+           .handler = change_cart_line<cart::remove_item>,
            .responses = {json_response_spec<cart::view>()},
            .problems = {code::invalid_transition}},
+          {.method = post,
+           .pattern = "/v1/carts/{id}/items/{line_id}/save-for-later",
+           .summary = "Saves an item for later.",
+           .description = "It is not bought with the cart, and stays there after the purchase.",
+           .caller = access::signed_in_or_guest,
+           .body = &json_body<empty_body>,
+           .handler = change_cart_line<cart::save_for_later>,
+           .responses = {json_response_spec<cart::view>()},
+           .problems = {code::invalid_transition, code::limit_exceeded}},
+          {.method = post,
+           .pattern = "/v1/carts/{id}/items/{line_id}/move-to-cart",
+           .summary = "Moves a saved item back into the cart.",
+           .caller = access::signed_in_or_guest,
+           .body = &json_body<empty_body>,
+           .handler = change_cart_line<cart::move_to_cart>,
+           .responses = {json_response_spec<cart::view>()},
+           .problems = {code::invalid_transition, code::limit_exceeded, code::currency_mismatch}},
+          {.method = post,
+           .pattern = "/v1/carts/{id}/coupons/{code}",
+           .summary = "Adds a coupon to a cart.",
+           .description = "It replaces another coupon of the same seller, or of the marketplace. "
+                          "Its `amount` is 0 while it applies to nothing in the cart.",
+           .body = &json_body<empty_body>,
+           .handler = add_cart_coupon,
+           .responses = {json_response_spec<cart::view>()},
+           .problems = {code::invalid_transition, code::limit_exceeded, code::coupon_unavailable}},
+          {.method = del,
+           .pattern = "/v1/carts/{id}/coupons/{code}",
+           .summary = "Removes a coupon from a cart.",
+           .handler = remove_cart_coupon,
+           .responses = {json_response_spec<cart::view>()},
+           .problems = {code::invalid_transition}},
+          {.method = post,
+           .pattern = "/v1/carts/{id}/merge",
+           .summary = "Moves the items of a guest into your cart.",
+           .description = "Use it if you did not send `guest_token` when you signed in. Items move "
+                          "only once. This response shows the prices at which they were added.",
+           .key = idempotency_key_rule::required,
+           .body = &json_body<cart::merge_body>,
+           .handler = merge_cart,
+           .responses = {json_response_spec<cart::view>()},
+           .problems = {code::invalid_transition, code::limit_exceeded}},
       }};
 }
 

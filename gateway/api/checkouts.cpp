@@ -26,7 +26,7 @@ task<result<checkout::start>> make_command_from_cart(const request_context& cont
     co_return problem{code::invalid_transition, "This cart is completed. Open a new one."};
   auto quotes = co_await fetch_quotes(context, contents->lines);
   if (!quotes) co_return std::move(quotes).problem();
-  checkout::start out{.cart = id};
+  checkout::start out{.cart = id, .coupons = contents->coupons};
   for (std::size_t i = 0; i < contents->lines.size(); ++i) {
     const auto& item = contents->lines[i].item;
     out.lines.push_back(make_wanted_line(item.listing_id, (*quotes)[i], item.quantity));

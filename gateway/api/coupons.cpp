@@ -34,17 +34,14 @@ handler_result disable_coupon(request_context& context) {
   co_return to_http_response(co_await context.send(std::move(request)));
 }
 
-void add_coupon_routes(std::vector<route>& routes, listener served_on, std::string_view all,
-                       std::string_view one) {
-  const auto caller = served_on == listener::admin ? access::anonymous : access::signed_in;
+std::vector<route> make_coupon_routes(std::string_view all, std::string_view one) {
+  std::vector<route> routes;
   routes.push_back(
       {.method = http_method::post,
        .pattern = all,
        .summary = "Creates a coupon.",
        .description = "Send either `percent_off` or `amount_off`. A code exists once in the whole "
                       "marketplace, in any case of its letters. The terms cannot be changed later.",
-       .caller = caller,
-       .served_on = served_on,
        .body = &json_body<coupon::create_body>,
        .handler = create_coupon,
        .responses = {json_response_spec<coupon::view>(201),
@@ -54,8 +51,6 @@ void add_coupon_routes(std::vector<route>& routes, listener served_on, std::stri
                     .pattern = all,
                     .summary = "Lists your coupons, newest first.",
                     .description = "A new coupon appears here within a second.",
-                    .caller = caller,
-                    .served_on = served_on,
                     .parameters = {limit_parameter, cursor_parameter},
                     .handler = list_coupons,
                     .responses = {page_response_spec<coupon::view>()}});
@@ -63,11 +58,10 @@ void add_coupon_routes(std::vector<route>& routes, listener served_on, std::stri
                     .pattern = one,
                     .summary = "Disables a coupon.",
                     .description = "Checkouts that have reserved it can still be paid.",
-                    .caller = caller,
-                    .served_on = served_on,
                     .handler = disable_coupon,
                     .responses = {json_response_spec<coupon::view>()},
                     .example_values = R"({"status": "disabled", "allowed_actions": []})"});
+  return routes;
 }
 
 }  // namespace
@@ -83,9 +77,9 @@ api_resource coupon_routes() {
         "code": "SPRING10", "percent_off": 10, "uses_max": 100, "uses_per_person_max": 1,
         "status": "active", "allowed_actions": ["disable"]
       })"};
-  add_coupon_routes(coupons.routes, listener::public_api, "/v1/me/seller/coupons",
-                    "/v1/me/seller/coupons/{code}");
-  add_coupon_routes(coupons.routes, listener::admin, "/admin/coupons", "/admin/coupons/{code}");
+  coupons.routes = make_coupon_routes("/v1/me/seller/coupons", "/v1/me/seller/coupons/{code}");
+  for (auto& row : make_coupon_routes("/admin/coupons", "/admin/coupons/{code}"))
+    coupons.routes.push_back(admin_route(std::move(row)));
   return coupons;
 }
 

@@ -9,6 +9,8 @@
 
 #include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/user.hpp"
+#include "actors/trade/cart.hpp"
+#include "gateway/auth/guest_token.hpp"
 #include "gateway/auth/refresh_token.hpp"
 #include "gateway/auth/session_cookies.hpp"
 #include "gateway/routing/authentication.hpp"
@@ -34,6 +36,13 @@ struct cookie_session_view {
   std::int64_t expires_in;
 };
 BOOST_DESCRIBE_STRUCT(cookie_session_view, (), (user, csrf_token, expires_in))
+
+struct guest_view {
+  std::string access_token;
+  std::string token_type;
+  std::int64_t expires_in;
+};
+BOOST_DESCRIBE_STRUCT(guest_view, (), (access_token, token_type, expires_in))
 
 /// Describes a response that is a `session_view` or a `cookie_session_view`.
 success_response_spec session_response_spec(int status, std::string_view description) {
@@ -167,6 +176,30 @@ result<http_response> refuse_refresh_token(const request_context& context, probl
 
 // -- signing up and in ----------------------------------------------------------------------------
 
+handler_result start_as_guest(request_context& context) {
+  const auto& shared = context.services();
+  auto& random = shared.ports.entropy;
+  const user_id guest{static_cast<slot_number>(random.next() % slots_max),
+                      make_ulid(shared.now(), random.next(), random.next())};
+  const guest_view view{.access_token = issue_guest_token(shared.keys.guest, guest,
+                                                          shared.now() + cart::guest_lifetime),
+                        .token_type = "Bearer",
+                        .expires_in = cart::guest_lifetime / std::chrono::seconds{1}};
+  co_return json_response(201, to_json(view));
+}
+
+/// Returns the merge for the guest token in the body, or else in the header Authorization. An
+/// invalid token is ignored: it must not prevent the sign-in.
+std::optional<user::merge_guest_cart> merge_at_sign_in(
+    const request_context& context, const std::optional<user::guest_token_text>& token) {
+  const auto& shared = context.services();
+  const auto guest = token ? read_guest_token(shared.keys.guest, token->value, shared.now())
+                           : authenticate_guest(context.loop, context.request);
+  if (!guest) return std::nullopt;
+  return user::merge_guest_cart{.guest_cart = cart::guest_cart_of(guest->user),
+                                .main_currency = shared.options.main_currency};
+}
+
 handler_result sign_up(request_context& context) {
   const auto& body = context.body<user::signup_body>();
   auto profile = body.profile;
@@ -178,7 +211,8 @@ handler_result sign_up(request_context& context) {
   const auto address = profile.email.value;
   user::sign_up command{.profile = std::move(profile),
                         .password_hash = *std::move(hash),
-                        .client = client_info_of_request(context)};
+                        .client = client_info_of_request(context),
+                        .merge = merge_at_sign_in(context, body.guest_token)};
   auto request =
       context.command<user::command>(user::id_for_signup(context.key, address), std::move(command));
   // Two people who sign up are both anonymous and may have chosen the same key.
@@ -224,7 +258,9 @@ handler_result login(request_context& context) {
       co_await context.services().passwords->matches(body.password.value, account->password_hash);
   if (!matches) co_return std::move(matches).problem();
   if (!*matches) co_return wrong_credentials_problem();
-  auto request = context.command<user::command>(account->user_id, user::open_session{client});
+  auto request = context.command<user::command>(
+      account->user_id,
+      user::open_session{.client = client, .merge = merge_at_sign_in(context, body.guest_token)});
   auto response = co_await context.send(std::move(request));
   co_return make_session_response(context, std::move(response), 200,
                                   choose_token_transport(body.cookie));
@@ -354,6 +390,17 @@ api_resource session_routes() {
            .handler = login,
            .responses = {session_response_spec(200, "The user and the tokens of a new session.")},
            .problems = {code::unauthenticated}},
+          {.method = post,
+           .pattern = "/v1/auth/guest",
+           .summary = "Returns a token with which a visitor can fill a cart.",
+           .description = "Send it as `guest_token` when you sign up or in: the items then move to "
+                          "the cart of the account, once. The sign-in does not wait for that.",
+           .caller = access::anonymous,
+           .body = &json_body<empty_body>,
+           .handler = start_as_guest,
+           .responses = {json_response_spec<guest_view>(201, "The token of a new guest.")},
+           .example_values =
+               R"({"access_token": "gt_AAABnxQ2dXNyX1ZGNDE", "expires_in": 2592000})"},
           {.method = post,
            .pattern = "/v1/auth/refresh",
            .summary = "Exchanges a refresh token for new tokens.",

@@ -2,6 +2,7 @@
 
 #include "actors/accounts/user.hpp"
 #include "base/message_pack.hpp"
+#include "gateway/auth/guest_token.hpp"
 #include "gateway/auth/session_cookies.hpp"
 #include "gateway/auth/ticket.hpp"
 #include "gateway/routing/content_negotiation.hpp"
@@ -133,6 +134,18 @@ task<result<session_claims>> redeem_ticket(loop_state& loop, std::string_view ti
                       "This ticket has been used. Get a new one from POST /v1/ws/tickets."};
   if (response.problem().code == code::not_found) co_return session_revoked_problem();
   co_return std::move(response).problem();
+}
+
+std::optional<session_claims> authenticate_guest(const loop_state& loop,
+                                                 const http_request& request) {
+  // This runs for every request, so it rules out other tokens before it parses the header.
+  constexpr std::size_t token_at = std::string_view{"Bearer "}.size();
+  const auto header = request.field("authorization").value_or("");
+  if (header.size() < token_at || !header.substr(token_at).starts_with(guest_token_prefix))
+    return std::nullopt;
+  const auto token = bearer_token_of(request);
+  if (!token || !*token) return std::nullopt;
+  return read_guest_token(loop.shared.keys.guest, **token, loop.shared.now());
 }
 
 }  // namespace resalehub

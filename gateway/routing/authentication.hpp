@@ -31,4 +31,8 @@ task<result<bool>> is_session_active(loop_state& loop, session_claims claims);
 /// Fails with session_revoked if the session has ended.
 task<result<session_claims>> redeem_ticket(loop_state& loop, std::string_view ticket);
 
+/// Returns the guest if the header Authorization has a valid guest token.
+std::optional<session_claims> authenticate_guest(const loop_state& loop,
+                                                 const http_request& request);
+
 }  // namespace resalehub

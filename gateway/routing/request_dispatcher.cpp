@@ -19,6 +19,12 @@ namespace {
 
 task<std::optional<problem>> check_access(request_context& context) {
   if (context.row.caller == access::anonymous) co_return std::nullopt;
+  if (const auto guest = authenticate_guest(context.loop, context.request)) {
+    if (context.row.caller == access::signed_in)
+      co_return problem{code::unauthenticated, "A guest can only fill a cart. Sign in first."};
+    if (context.row.caller == access::signed_in_or_guest) context.caller = guest;
+    co_return std::nullopt;
+  }
   auto caller = co_await authenticate(context.loop, context.request);
   if (!caller) {
     const auto why = caller.problem().code;
@@ -36,7 +42,7 @@ task<std::optional<problem>> check_access(request_context& context) {
     co_return limit.allowed ? std::move(caller).problem() : rate_limited_problem(limit);
   }
   context.caller = *std::move(caller);
-  if (!context.caller && context.row.caller == access::signed_in)
+  if (!context.caller && context.row.caller != access::optional_sign_in)
     co_return problem{code::unauthenticated,
                       "Sign in and send the access token in the header Authorization."};
   co_return std::nullopt;
@@ -229,8 +235,10 @@ task<std::optional<problem>> request_dispatcher::check_request(request_context& 
   if (auto refusal = co_await check_access(context)) co_return refusal;
   // Do not move the conditional expression into co_await, because g++ 12 would evaluate both
   // branches: see request_handler.
-  const auto bucket =
-      context.caller ? to_text(context.caller->user) : client_limit_key(context.request);
+  // Guests are limited by address, because anybody can get further guest tokens.
+  const auto bucket = context.caller && !context.caller->is_guest()
+                          ? to_text(context.caller->user)
+                          : client_limit_key(context.request);
   limit = co_await take_rate_limit_permit(context.loop, context.row.effective_rate_class(), bucket);
   if (!limit.allowed) co_return rate_limited_problem(limit);
   if (auto refusal = check_headers_and_parameters(context)) co_return refusal;

@@ -21,7 +21,8 @@ std::string target_of(const route& row) {
 /// A well-formed request for this route, without a body.
 request_parts request_for(const route& row, const std::string& token) {
   request_parts out;
-  if (row.caller == access::signed_in) out.token = token;
+  if (row.caller == access::signed_in || row.caller == access::signed_in_or_guest)
+    out.token = token;
   if (row.key == idempotency_key_rule::required) out.key = "some-key";
   return out;
 }
@@ -62,7 +63,7 @@ TEST_CASE("an unknown path gives 404, a known one with another method 405 with A
 TEST_CASE("every protected route refuses missing, invalid and query-string tokens") {
   gateway_fixture api;
   for (const auto* row : public_routes()) {
-    if (row->caller != access::signed_in) continue;
+    if (row->caller != access::signed_in && row->caller != access::signed_in_or_guest) continue;
     CAPTURE(method_of(*row), row->pattern);
     const auto target = target_of(*row);
     CHECK(api.call(method_of(*row), target).code() == "unauthenticated");
