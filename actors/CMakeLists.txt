@@ -76,6 +76,9 @@ add_library(resalehub_actors STATIC
   trade/offer.cpp
   trade/order.cpp
   trade/pricing.cpp
+  trade/dispute.cpp
+  trade/order.cpp
+  trade/order_amounts.cpp
   trade/sale_line.cpp
 )
 target_link_libraries(resalehub_actors PUBLIC resalehub_entity)

@@ -485,6 +485,12 @@ struct options {
       1'209'600'000,
       {100, 31'536'000'000},
       "How long after its receipt a buyer can ask to return an order."};
+  option<milliseconds> orders_hold_ms{
+      all,
+      "orders.hold_ms",
+      0,
+      {0, 31'536'000'000},
+      "How long after the receipt of an order the seller's earning becomes available."};
   option<milliseconds> disputes_response_ms{
       all,
       "disputes.response_ms",

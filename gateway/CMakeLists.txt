@@ -34,6 +34,8 @@ add_library(resalehub_gateway STATIC
   api/cluster_admin.cpp
   api/consumers.cpp
   api/coupons.cpp
+  api/dispute_page.cpp
+  api/disputes.cpp
   api/documentation.cpp
   api/event_catalog.cpp
   api/event_reading.cpp

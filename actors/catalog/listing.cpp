@@ -296,6 +296,13 @@ decision_result handle(const state& s, const vacation::notice& c, const context&
   return d;
 }
 
+decision_result handle(const state& s, const restock& c, const context& ctx) {
+  if (s.phase == phase::absent || !order_id::has_same_kind(ctx.caller)) return entity_not_found();
+  std::vector<event> events{sale_undone{.order = order_id{ctx.caller}, .quantity = c.quantity}};
+  add_sold_out_or_restocked_event(s.phase, s.stock() + c.quantity, events);
+  return reply_with_availability(s.available() + c.quantity, std::move(events));
+}
+
 template <class Command>
 inline constexpr bool is_checkout_command =
     std::is_same_v<Command, hold> || std::is_same_v<Command, release> ||
@@ -330,7 +337,7 @@ bool changes_view(const event& e) {
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   auto made = std::visit(
       [&]<class Command>(const Command& one) -> decision_result {
-        if constexpr (!std::is_same_v<Command, create>) {
+        if constexpr (!std::is_same_v<Command, create> && !std::is_same_v<Command, restock>) {
           if (s.phase == phase::absent) return entity_not_found();
           if (!may_send_listing_command<Command>(s, ctx.caller)) return entity_not_found();
         }
@@ -398,6 +405,7 @@ void apply_event(state& s, const stock_adjusted& e) {
   s.quantity += e.delta;
   s.updated_at = e.at;
 }
+void apply_event(state& s, const sale_undone& e) { s.sold -= e.quantity; }
 void apply_event(state& s, const stock_ran_out&) { s.phase = phase::sold_out; }
 void apply_event(state& s, const restocked&) { s.phase = phase::published; }
 void apply_event(state& s, const offer_added& e) {

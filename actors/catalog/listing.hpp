@@ -173,8 +173,13 @@ struct supersede {};
 RESALEHUB_DESCRIBE(add_offer, buyer, made_at)
 RESALEHUB_DESCRIBE(supersede)
 
+/// Sent by an order: sold items are for sale again. It may overtake the `convert` of the same
+/// items; `available()` is right in either order.
+struct restock {
+  std::int64_t quantity;
+};
 using command = std::variant<create, edit, publish, pause, resume, close, remove, adjust_stock,
-                             hold, release, convert, add_offer, vacation::notice>;
+                             hold, release, convert, add_offer, vacation::notice, restock>;
 RESALEHUB_DESCRIBE(create, body, seller)
 RESALEHUB_DESCRIBE(edit, body)
 RESALEHUB_DESCRIBE(publish)
@@ -186,6 +191,7 @@ RESALEHUB_DESCRIBE(adjust_stock, body)
 RESALEHUB_DESCRIBE(hold, round, buyer, quantity, unit_price, shipping_options)
 RESALEHUB_DESCRIBE(release, round)
 RESALEHUB_DESCRIBE(convert, round)
+RESALEHUB_DESCRIBE(restock, quantity)
 
 // -- events ---------------------------------------------------------------------------------------
 
@@ -249,9 +255,14 @@ struct vacation_noted {
   std::uint64_t notice;
   static constexpr bool changes_index_rows = false;
 };
+struct sale_undone {
+  order_id order;
+  std::int64_t quantity;
+  static constexpr bool changes_index_rows = false;
+};
 using event =
     std::variant<created, edited, published, paused, resumed, closed, removed, stock_adjusted,
-                 stock_ran_out, restocked, stock_reserved, reservation_released,
+                 stock_ran_out, restocked, sale_undone, stock_reserved, reservation_released,
                  reservation_converted, offer_added, vacation_noted>;
 RESALEHUB_DESCRIBE(created, id, seller, creation_request, details, quantity, at)
 RESALEHUB_DESCRIBE(edited, changes, at)
@@ -263,6 +274,7 @@ RESALEHUB_DESCRIBE(removed, at)
 RESALEHUB_DESCRIBE(stock_adjusted, delta, reason, at)
 RESALEHUB_DESCRIBE(stock_ran_out)
 RESALEHUB_DESCRIBE(restocked)
+RESALEHUB_DESCRIBE(sale_undone, order, quantity)
 RESALEHUB_DESCRIBE(offer_added, offer, replaced)
 RESALEHUB_DESCRIBE(vacation_noted, notice)
 RESALEHUB_DESCRIBE(stock_reserved, holder, round, quantity, buyer)

@@ -33,6 +33,11 @@ BOOST_DESCRIBE_ENUM(role, anyone, owner, seller, buyer, member, staff, saga, sys
 template <class T>
 inline constexpr std::string_view action = type_name<T>();
 
+template <class... Commands>
+std::string_view action_of(const std::variant<Commands...>& command) {
+  return std::array{action<Commands>...}[command.index()];
+}
+
 template <class Phase>
 struct transition {
   Phase from;
@@ -85,7 +90,18 @@ struct state_machine {
     return out;
   }
 
- private:
+  /// Like `next`, for rows with further conditions: refuses an action that is not in `allowed`, the
+  /// part of `allowed_actions` whose conditions hold.
+  std::optional<problem> check_allowed(Phase from, std::string_view action, role who,
+                                       std::vector<std::string> allowed) const {
+    for (const auto& name : allowed)
+      if (name == action) return std::nullopt;
+    if (auto to = next_phase(from, action, who); !to && to.problem().code == code::not_found)
+      return std::move(to).problem();
+    return invalid_transition_problem(action, name_of(from), std::move(allowed));
+  }
+
+  /// Like `next`, for the name of an action.
   result<Phase> next_phase(Phase from, std::string_view action, role who) const {
     bool is_theirs = false;
     for (const auto& row : rows) {

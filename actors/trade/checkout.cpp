@@ -149,7 +149,8 @@ decision_result handle(const state& s, const start& c, const context& ctx) {
                               .lines = std::move(lines),
                               .total = *total,
                               .started_at = ctx.now,
-                              .offer = c.offer};
+                              .offer = c.offer,
+                              .terms = c.terms};
   if (auto refused = add_coupons(contents, c.coupons)) return *refused;
   add_shipments(contents, c.lines);
   contents.total = price_of(contents).totals.total;

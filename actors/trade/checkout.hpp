@@ -14,6 +14,7 @@
 #include "actors/catalog/listing.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
+#include "actors/trade/order_terms.hpp"
 #include "actors/trade/pricing.hpp"
 #include "actors/trade/sale_line.hpp"
 
@@ -134,9 +135,10 @@ struct purchase {
   std::map<std::uint32_t, shipping_options> line_shipping = {};
   std::vector<pricing::shipment> shipments = {};  ///< one for each seller of these lines
   std::optional<user::address> address = {};
+  order::terms terms = {};
 };
 RESALEHUB_DESCRIBE_GROUP(purchase, buyer, creation_request, cart, lines, total, started_at, offer,
-                         coupons, line_shipping, shipments, address)
+                         coupons, line_shipping, shipments, address, terms)
 
 pricing::purchase_price price_of(const purchase& contents);
 
@@ -200,6 +202,7 @@ struct start {
   std::optional<offer_id> offer = {};
   /// A coupon that lowers no price is refused, or left out if it comes from a cart.
   std::vector<coupon::terms> coupons = {};
+  order::terms terms = {};
 };
 struct update {
   update_body body;
@@ -240,7 +243,7 @@ struct retry_step {
 using command = std::variant<start, update, reserve, extend, complete, cancel, give_way,
                              expire_reservation, retry_step, receive_answer>;
 RESALEHUB_DESCRIBE(wanted_line, listing, quantity)
-RESALEHUB_DESCRIBE(start, cart, lines, offer, coupons)
+RESALEHUB_DESCRIBE(start, cart, lines, offer, coupons, terms)
 RESALEHUB_DESCRIBE(update, body)
 RESALEHUB_DESCRIBE(extend, reservation_ms)
 RESALEHUB_DESCRIBE(reserve, reservation_ms)

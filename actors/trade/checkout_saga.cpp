@@ -77,16 +77,23 @@ std::vector<cart::bought_line> bought_lines(const state& s) {
 }
 
 order::place make_place_order_command(const state& s, const user_id& seller) {
+  const auto price = price_of(s.purchase).orders.at(seller);
   order::details details{.group = *s.group,
-                         .charge = s.charge,
+                         .payment = s.charge,
                          .buyer = s.purchase.buyer,
                          .seller = seller,
                          .lines = {},
-                         .total = {},
-                         .placed_at = s.captured_at};
-  for (const auto& line : s.purchase.lines)
-    if (line.item.seller_id == seller) details.lines.push_back(line);
-  details.total = price_of(s.purchase).orders.at(seller).total;
+                         .delivery = price.method,
+                         .delivery_fee = price.shipping.amount,
+                         .total = price.total,
+                         .placed_at = s.captured_at,
+                         .terms = s.purchase.terms};
+  if (price.method != shipping_method::pickup) details.address = s.purchase.address;
+  for (const auto& [line, by_seller, by_marketplace] : price.lines) {
+    details.lines.push_back(line);
+    if (by_seller + by_marketplace > 0)
+      details.discounts[line.number] = {.seller = by_seller, .marketplace = by_marketplace};
+  }
   return {std::move(details)};
 }
 
@@ -417,7 +424,7 @@ void saga::on_payment_captured(const std::optional<charge_id>& charge) {
           {.order_id = ctx_.make_id<order_id>(slot, orders.size() + 1), .seller = seller});
   }
   change_phase(payment_captured{.charge_id = charge,
-                                .group = ctx_.make_id<order_group_id>(slot),
+                                .group = order::group_of(current_.id),
                                 .orders = std::move(orders),
                                 .at = ctx_.now});
   add_effect(cancel_timer{hold_timer});

@@ -1,58 +1,297 @@
 #pragma once
-/// An order lists what one seller has sold in one purchase, with the prices at the time of the
-/// payment. The checkout places one order for each seller after the payment was captured; the buyer
-/// and the seller can see it.
+/// An order lists what one seller has sold in one purchase, and follows it until it is closed,
+/// cancelled or refunded (docs/orders.md). The checkout places it after the payment was captured.
+/// The buyer, the seller and operators act on it; an operator is a caller without an id.
+///
+/// The order decides how much the buyer gets back, and the payment carries that out. Each item is
+/// refunded and restocked at most once. Only amounts that the payment has reported reach the
+/// ledger.
 
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <variant>
 #include <vector>
 
+#include "actors/accounts/user.hpp"
+#include "actors/catalog/shipping.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
+#include "actors/entity/state_machine.hpp"
+#include "actors/money/ledger.hpp"
+#include "actors/trade/dispute_claim.hpp"
+#include "actors/trade/order_terms.hpp"
 #include "actors/trade/sale_line.hpp"
 
 namespace resalehub::order {
 
+inline constexpr std::size_t pickup_tries_max = 5;
+/// Limit of the partial refunds that the seller and operators start.
+inline constexpr std::int64_t refunds_max = 20;
+inline constexpr std::size_t disputes_max = 3;
+
 /// Returns the name of the index that lists a buyer's orders, newest first. Its rows have no value.
-/// The orders of a seller are in `user::sales_index`.
+/// The orders of a seller are in `earning::sales_index`.
 std::string buyer_orders_index(const user_id& buyer);
+
+/// An order group is no entity. Its id follows from that of the checkout, which lists its orders.
+inline order_group_id group_of(const checkout_id& id) { return {id.slot, id.unique}; }
+inline checkout_id checkout_of(const order_group_id& id) { return {id.slot, id.unique}; }
+
+/// The coupons on one whole line, in minor units, by who pays for them.
+struct line_discount {
+  std::int64_t seller = 0;
+  std::int64_t marketplace = 0;
+};
+RESALEHUB_DESCRIBE(line_discount, seller, marketplace)
 
 /// The facts of the sale. Add new fields of an order here.
 struct details {
-  order_group_id group;             ///< id that all orders of one purchase share
-  std::optional<charge_id> charge;  ///< id of the payment; empty if the purchase was free
+  order_group_id group;               ///< id that all orders of one purchase share
+  std::optional<payment_id> payment;  ///< empty if the purchase was free
   user_id buyer;
   user_id seller;
   std::vector<sale_line> lines;
-  money total;
+  std::map<std::uint32_t, line_discount> discounts = {};  ///< by the number of the line
+  shipping_method delivery = shipping_method::standard;
+  std::int64_t delivery_fee = 0;  ///< in minor units
+  std::optional<user::address> address = {};
+  money total;  ///< paid by the buyer: the lines, less the discounts, plus the delivery fee
   instant placed_at;
+  order::terms terms = {};
 };
-RESALEHUB_DESCRIBE_GROUP(details, group, charge, buyer, seller, lines, total, placed_at)
+RESALEHUB_DESCRIBE_GROUP(details, group, payment, buyer, seller, lines, discounts, delivery,
+                         delivery_fee, address, total, placed_at, terms)
+
+// -- request bodies -------------------------------------------------------------------------------
+
+struct parcel {
+  text<1, 60> carrier;
+  std::optional<text<1, 60>> tracking_number = {};
+};
+struct hand_over_body {
+  text<6, 6, text_form::printable_ascii> code;
+};
+struct chosen_line {
+  text<1, 10, text_form::printable_ascii> line_id;
+  bounded_integer<1, line_quantity_max> quantity;
+};
+struct return_body {
+  text<1, 1000, text_form::paragraph> reason;
+  std::optional<std::vector<chosen_line>> lines = {};  ///< empty: all items not refunded yet
+};
+struct rejection_body {
+  text<1, 1000, text_form::paragraph> reason;
+};
+struct receive_return_body {
+  bool restock;
+};
+/// Names an amount or lines. With neither, it refunds all that is left.
+struct refund_body {
+  id_text order_id;
+  std::optional<price> amount = {};
+  std::optional<std::vector<chosen_line>> lines = {};
+  std::optional<bool> restock = {};  ///< empty: only if the items were never sent
+};
+RESALEHUB_DESCRIBE(parcel, carrier, tracking_number)
+RESALEHUB_DESCRIBE(hand_over_body, code)
+RESALEHUB_DESCRIBE(chosen_line, line_id, quantity)
+RESALEHUB_DESCRIBE(return_body, reason, lines)
+RESALEHUB_DESCRIBE(rejection_body, reason)
+RESALEHUB_DESCRIBE(receive_return_body, restock)
+RESALEHUB_DESCRIBE(refund_body, order_id, amount, lines, restock)
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { absent, paid };
-BOOST_DESCRIBE_ENUM(phase, absent, paid)
-enum class payment_phase { captured };
-BOOST_DESCRIBE_ENUM(payment_phase, captured)
+enum class phase {
+  absent,
+  paid,
+  accepted,
+  shipped,
+  delivered,
+  received,
+  completed,
+  closed,
+  cancelled,
+  refunded,
+  disputed,
+  return_requested,
+  return_rejected,
+  returning,
+  return_shipped,
+};
+BOOST_DESCRIBE_ENUM(phase, absent, paid, accepted, shipped, delivered, received, completed, closed,
+                    cancelled, refunded, disputed, return_requested, return_rejected, returning,
+                    return_shipped)
+
+/// The entries of an order's history. Each is also the public event "order.<name>".
+enum class milestone {
+  placed,
+  accepted,
+  shipped,
+  delivered,
+  received,
+  completed,
+  closed,
+  cancelled,
+  refunded,
+  disputed,
+  dispute_ended,
+  return_requested,
+  return_rejected,
+  return_approved,
+  return_shipped,
+  return_cancelled,
+  returned,
+  refund_requested,
+  ship_reminded,
+  receipt_reminded,
+};
+BOOST_DESCRIBE_ENUM(milestone, placed, accepted, shipped, delivered, received, completed, closed,
+                    cancelled, refunded, disputed, dispute_ended, return_requested, return_rejected,
+                    return_approved, return_shipped, return_cancelled, returned, refund_requested,
+                    ship_reminded, receipt_reminded)
+
+struct history_entry {
+  milestone type;
+  role by;
+  instant occurred_at;
+  std::optional<resalehub::refund_id> refund_id = {};
+  std::optional<money> amount = {};  ///< of the refund
+};
+RESALEHUB_DESCRIBE(history_entry, type, by, occurred_at, refund_id, amount)
+
+using quantities = std::map<std::uint32_t, std::int64_t>;  ///< by the number of the line
+
+struct return_case {
+  quantities items;
+  std::optional<std::string> reason = {};  ///< empty if the return is the outcome of a dispute
+  std::optional<std::string> rejection = {};
+  std::optional<parcel> shipment = {};
+};
+RESALEHUB_DESCRIBE(return_case, items, reason, rejection, shipment)
+
+/// Sent by the payment whenever this order's share of it has changed. All amounts are totals in
+/// minor units. A report with an older version than the last one changes nothing.
+struct report_payment {
+  std::uint64_t version = 0;
+  std::int64_t refunded = 0;   ///< settled refunds
+  std::int64_t refunding = 0;  ///< refunds that are still owed
+  std::int64_t charged_back = 0;
+  bool is_chargeback_open = false;
+  std::set<refund_id> refunds = {};  ///< the refunds that these amounts take into account
+};
+RESALEHUB_DESCRIBE(report_payment, version, refunded, refunding, charged_back, is_chargeback_open,
+                   refunds)
 
 struct state {
   order_id id;
   checkout_id checkout;
   order::details details;
   order::phase phase = phase::absent;
+  std::string last_action;             ///< the action that has led to the phase
+  std::optional<instant> deadline;     ///< when the phase ends by itself
+  std::optional<instant> reminder;     ///< when the side that has to act is reminded
+  std::vector<history_entry> history;  ///< bounded by `refunds_max` and `disputes_max`
+  std::optional<parcel> shipment;
+  std::string pickup_code;            ///< empty if there is none, or if it was used
+  std::set<std::string> wrong_codes;  ///< a set, so that a retry does not use up another try
+  std::optional<return_case> latest_return;
+  std::vector<dispute_id> disputes;
+  quantities refunded_items;
+  report_payment reported;
   std::uint64_t version = 0;
 };
-RESALEHUB_DESCRIBE(state, id, checkout, details, phase, version)
+RESALEHUB_DESCRIBE(state, id, checkout, details, phase, last_action, deadline, reminder, history,
+                   shipment, pickup_code, wrong_codes, latest_return, disputes, refunded_items,
+                   reported, version)
 
-// -- commands -------------------------------------------------------------------------------------
+/// Returns the money of the order as the ledger has it.
+ledger::sale sale_of(const state& s);
 
-struct place {  ///< Sent by the checkout to create the order. The reply is empty.
+// -- commands of people: the reply is the view ----------------------------------------------------
+
+struct accept {};
+struct ship {
+  parcel body;
+};
+/// A wrong code is not refused, because the try must be stored. The order then stays in its phase.
+struct hand_over {
+  hand_over_body body;
+};
+struct mark_delivered {};
+struct confirm_receipt {};
+struct cancel {};
+struct request_return {
+  return_body body;
+};
+struct approve_return {};
+struct reject_return {
+  rejection_body body;
+};
+struct cancel_return {};
+struct ship_return {
+  parcel body;
+};
+struct receive_return {
+  receive_return_body body;
+};
+struct refund {  ///< The reply is the new refund as JSON.
+  refund_body body;
+};
+struct open_dispute {  ///< The reply is the `dispute::view` of the new dispute.
+  dispute::claim claim;
+  dispute_terms terms;
+  std::vector<dispute::statement> conversation = {};
+};
+
+// -- commands of other entities and of the timer: the reply is empty ------------------------------
+
+struct place {  ///< Sent by the checkout to create the order.
   order::details details;
 };
-using command = std::variant<place>;
+/// Sent by the dispute: the buyer keeps the items. It names the price and not the refund, so that
+/// money which a chargeback has returned meanwhile is not refunded again.
+struct end_dispute {
+  std::optional<std::int64_t> reduced_price = {};  ///< in minor units; empty: nothing is refunded
+};
+struct demand_refund {};       ///< Sent by the dispute: the buyer gets all that is left.
+struct demand_return {};       ///< Sent by the dispute: the buyer is refunded after a return.
+struct demand_replacement {};  ///< Sent by the dispute: the seller sends the items again.
+struct remind {
+  instant due;  ///< a timer for another time than the current one changes nothing
+};
+struct expire {
+  instant due;
+};
+
+using command =
+    std::variant<accept, ship, hand_over, mark_delivered, confirm_receipt, cancel, request_return,
+                 approve_return, reject_return, cancel_return, ship_return, receive_return, refund,
+                 open_dispute, place, report_payment, end_dispute, demand_refund, demand_return,
+                 demand_replacement, remind, expire>;
+RESALEHUB_DESCRIBE(accept)
+RESALEHUB_DESCRIBE(ship, body)
+RESALEHUB_DESCRIBE(hand_over, body)
+RESALEHUB_DESCRIBE(mark_delivered)
+RESALEHUB_DESCRIBE(confirm_receipt)
+RESALEHUB_DESCRIBE(cancel)
+RESALEHUB_DESCRIBE(request_return, body)
+RESALEHUB_DESCRIBE(approve_return)
+RESALEHUB_DESCRIBE(reject_return, body)
+RESALEHUB_DESCRIBE(cancel_return)
+RESALEHUB_DESCRIBE(ship_return, body)
+RESALEHUB_DESCRIBE(receive_return, body)
+RESALEHUB_DESCRIBE(refund, body)
+RESALEHUB_DESCRIBE(open_dispute, claim, terms, conversation)
 RESALEHUB_DESCRIBE(place, details)
+RESALEHUB_DESCRIBE(end_dispute, reduced_price)
+RESALEHUB_DESCRIBE(demand_refund)
+RESALEHUB_DESCRIBE(demand_return)
+RESALEHUB_DESCRIBE(demand_replacement)
+RESALEHUB_DESCRIBE(remind, due)
+RESALEHUB_DESCRIBE(expire, due)
 
 // -- events ---------------------------------------------------------------------------------------
 
@@ -60,33 +299,129 @@ struct placed {
   order_id id;
   checkout_id checkout;
   order::details details;
+  std::string pickup_code = {};
 };
-using event = std::variant<placed>;
-RESALEHUB_DESCRIBE(placed, id, checkout, details)
+struct advanced {  ///< The order has taken a row of its transition table.
+  std::string action;
+  phase to;
+  history_entry entry;
+};
+struct fully_refunded {
+  instant at;
+};
+struct reminded {
+  history_entry entry;
+};
+struct shipment_recorded {
+  parcel shipment;
+};
+struct wrong_code_entered {
+  std::string code;
+};
+struct return_changed {
+  return_case latest;
+};
+struct dispute_linked {
+  dispute_id dispute;
+};
+struct items_refunded {
+  quantities items;
+  bool restocked;
+};
+struct refund_requested {
+  history_entry entry;
+};
+struct payment_reported {
+  report_payment report;
+};
+using event = std::variant<placed, advanced, fully_refunded, reminded, shipment_recorded,
+                           wrong_code_entered, return_changed, dispute_linked, items_refunded,
+                           refund_requested, payment_reported>;
+RESALEHUB_DESCRIBE(placed, id, checkout, details, pickup_code)
+RESALEHUB_DESCRIBE(advanced, action, to, entry)
+RESALEHUB_DESCRIBE(fully_refunded, at)
+RESALEHUB_DESCRIBE(reminded, entry)
+RESALEHUB_DESCRIBE(shipment_recorded, shipment)
+RESALEHUB_DESCRIBE(wrong_code_entered, code)
+RESALEHUB_DESCRIBE(return_changed, latest)
+RESALEHUB_DESCRIBE(dispute_linked, dispute)
+RESALEHUB_DESCRIBE(items_refunded, items, restocked)
+RESALEHUB_DESCRIBE(refund_requested, entry)
+RESALEHUB_DESCRIBE(payment_reported, report)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< Sent by the buyer or the seller. The reply is the `view` of the order.
-using query = std::variant<read>;
+struct read {};          ///< The reply is the `view` of the order.
+struct read_history {};  ///< The reply is the encoded `state::history`.
+using query = std::variant<read, read_history>;
 RESALEHUB_DESCRIBE(read)
+RESALEHUB_DESCRIBE(read_history)
 
 // -- answers --------------------------------------------------------------------------------------
 
+enum class payment_phase {
+  captured,
+  refund_pending,
+  partially_refunded,
+  refunded,
+  chargeback_open,
+  charged_back,
+};
+BOOST_DESCRIBE_ENUM(payment_phase, captured, refund_pending, partially_refunded, refunded,
+                    chargeback_open, charged_back)
+
+struct sold_line {
+  std::string id;
+  line_item item;
+  person seller;
+  money line_total;
+  money paid;  ///< `line_total` less the coupons
+  std::int64_t refunded_quantity;
+  std::int64_t return_quantity;  ///< in the latest return
+};
 struct totals_view {
+  money items;
+  money discount;
+  money shipping;
   money total;
+  money refunded;  ///< has reached the buyer, by refunds and chargebacks
+  money refundable;
+};
+struct fulfilment_view {
+  shipping_method method;
+  std::optional<user::address> address;
+  std::optional<parcel> shipment;
+  std::optional<std::string> pickup_code = {};  ///< only the buyer sees it
+  std::optional<std::uint64_t> pickup_tries_left = {};
+};
+struct return_view {
+  std::optional<std::string> reason;
+  std::optional<std::string> rejection;
+  std::optional<parcel> shipment;
+};
+struct timer_view {
+  milestone type;  ///< what happens unless somebody acts before
+  instant due_at;
 };
 struct view {
   order_id id;
   resalehub::order_group_id order_group_id;
   resalehub::checkout_id checkout_id;
+  std::optional<resalehub::payment_id> payment_id;
   user_id buyer_id;
   person buyer;
   user_id seller_id;
   person seller;
   phase status;
   payment_phase payment_status;
-  std::vector<line_view> lines;
+  std::vector<sold_line> lines;
   totals_view totals;
+  std::optional<money> commission = {};  ///< the buyer sees neither this nor `earning`
+  std::optional<money> earning = {};
+  fulfilment_view fulfilment;
+  std::optional<return_view> return_ = {};
+  std::optional<resalehub::dispute_id> dispute_id = {};  ///< the latest dispute
+  std::vector<timer_view> timers = {};
   instant placed_at;
   std::uint64_t version;
   std::vector<std::string> allowed_actions;
@@ -95,10 +430,34 @@ struct view {
 struct order_updated {
   resalehub::order_id order_id;
   phase status;
+  std::vector<std::string> allowed_actions;
 };
-RESALEHUB_DESCRIBE(order_updated, order_id, status)
-RESALEHUB_DESCRIBE(totals_view, total)
-RESALEHUB_DESCRIBE(view, id, order_group_id, checkout_id, buyer_id, buyer, seller_id, seller,
-                   status, payment_status, lines, totals, placed_at, version, allowed_actions)
+/// Data of the public events.
+struct event_data {
+  user_id buyer_id;
+  user_id seller_id;
+  std::string title;  ///< of the first line
+  money amount;       ///< of the refund in order.refund_requested, otherwise of the order
+  role by;
+  std::optional<instant> deadline_at;
+};
+/// Data of the public events about a parcel.
+struct shipment_data {
+  event_data order;
+  std::string carrier;
+  std::string tracking_number;
+};
+RESALEHUB_DESCRIBE(sold_line, id, item, seller, line_total, paid, refunded_quantity,
+                   return_quantity)
+RESALEHUB_DESCRIBE(totals_view, items, discount, shipping, total, refunded, refundable)
+RESALEHUB_DESCRIBE(fulfilment_view, method, address, shipment, pickup_code, pickup_tries_left)
+RESALEHUB_DESCRIBE(return_view, reason, rejection, shipment)
+RESALEHUB_DESCRIBE(timer_view, type, due_at)
+RESALEHUB_DESCRIBE(view, id, order_group_id, checkout_id, payment_id, buyer_id, buyer, seller_id,
+                   seller, status, payment_status, lines, totals, commission, earning, fulfilment,
+                   return_, dispute_id, timers, placed_at, version, allowed_actions)
+RESALEHUB_DESCRIBE(order_updated, order_id, status, allowed_actions)
+RESALEHUB_DESCRIBE_GROUP(event_data, buyer_id, seller_id, title, amount, by, deadline_at)
+RESALEHUB_DESCRIBE(shipment_data, order, carrier, tracking_number)
 
 }  // namespace resalehub::order

@@ -15,8 +15,9 @@ struct terms {
   milliseconds ship_ms = std::chrono::days{14};
   milliseconds receive_ms = std::chrono::days{14};
   milliseconds return_ms = std::chrono::days{14};
+  milliseconds hold_ms = {};
 };
-RESALEHUB_DESCRIBE(terms, commission_bp, ship_ms, receive_ms, return_ms)
+RESALEHUB_DESCRIBE(terms, commission_bp, ship_ms, receive_ms, return_ms, hold_ms)
 
 struct dispute_terms {
   milliseconds response_ms;

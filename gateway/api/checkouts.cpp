@@ -73,6 +73,7 @@ handler_result start_checkout(request_context& context) {
   if (auto refusal = checkout::check_field_combination(context.body<checkout::start_body>()))
     co_return *std::move(refusal);
   auto start = co_await make_start_command(context);
+  if (start) start->terms = context.services().options.order_terms;
   const auto& codes = context.body<checkout::start_body>().coupon_codes;
   for (std::size_t i = 0; start && codes && i < codes->size(); ++i) {
     const auto terms = co_await fetch_coupon(context, (*codes)[i].value);

@@ -1,4 +1,7 @@
-#include "actors/accounts/user.hpp"
+#include "actors/entity/refusals.hpp"
+#include "actors/money/earning.hpp"
+#include "actors/money/payment.hpp"
+#include "actors/trade/checkout.hpp"
 #include "actors/trade/order.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
@@ -9,11 +12,97 @@ namespace {
 handler_result list_orders(request_context& context) {
   const auto& user = context.user();
   const bool as_seller = context.query_parameters.text_value("role") == "seller";
-  list_query orders{.index = as_seller ? user::sales_index(user) : order::buyer_orders_index(user),
-                    .slot = user.slot,
-                    .kind = order_id::kind,
-                    .query = packed(order::query{order::read{}})};
+  list_query orders{
+      .index = as_seller ? earning::sales_index(user) : order::buyer_orders_index(user),
+      .slot = user.slot,
+      .kind = order_id::kind,
+      .query = packed(order::query{order::read{}})};
   co_return co_await respond_with_entity_list(context, std::move(orders));
+}
+
+handler_result list_order_events(request_context& context) {
+  const auto id = context.path_id<order_id>();
+  if (!id) co_return id.problem();
+  auto request = context.query<order::query>(*id, order::read_history{});
+  const auto history =
+      unpack_answer<std::vector<order::history_entry>>(co_await context.send(std::move(request)));
+  if (!history) co_return history.problem();
+  std::vector<std::string> items;
+  for (const auto& entry : *history) items.push_back(to_json(entry));
+  co_return list_response(context, items, {});
+}
+
+struct order_group_view {
+  order_group_id id;
+  resalehub::checkout_id checkout_id;
+  std::vector<order::view> orders;
+  money total;
+};
+BOOST_DESCRIBE_STRUCT(order_group_view, (), (id, checkout_id, orders, total))
+
+handler_result read_order_group(request_context& context) {
+  const auto id = context.path_id<order_group_id>();
+  if (!id) co_return id.problem();
+  auto request = context.query<checkout::query>(order::checkout_of(*id), checkout::read{});
+  const auto response = co_await context.send(std::move(request));
+  if (!response) co_return response.problem();
+  const auto bought = from_own_json<checkout::view>(response->bytes);
+  if (!bought) co_return bought.problem();
+  if (!bought->order_group_id) co_return entity_not_found();
+  std::vector<request_envelope> queries;
+  for (const auto& one : bought->order_ids)
+    queries.push_back(context.query<order::query>(one, order::read{}));
+  const auto orders = co_await context.loop.entities->send_all(std::move(queries));
+  order_group_view group{.id = *id,
+                         .checkout_id = bought->id,
+                         .orders = {},
+                         .total = bought->totals.total};
+  for (const auto& one : orders) {
+    if (!one) co_return one.problem();
+    auto view = from_own_json<order::view>(one->bytes);
+    if (!view) co_return view.problem();
+    group.orders.push_back(*std::move(view));
+  }
+  co_return json_response(200, to_json(group));
+}
+
+handler_result hand_over_order(request_context& context) {
+  auto command = packed(order::command{order::hand_over{context.body<order::hand_over_body>()}});
+  auto response =
+      co_await send_to_entity(context, order_id::kind, request_mode::command, std::move(command));
+  if (!response) co_return response;
+  const auto view = from_own_json<order::view>(response->body);
+  if (!view) co_return view.problem();
+  const auto tries_left = view->fulfilment.pickup_tries_left;
+  if (!tries_left) co_return response;
+  co_return problem{code::wrong_pickup_code, "This is not the buyer's code."}.with(
+      "tries_left", static_cast<std::int64_t>(*tries_left));
+}
+
+handler_result refund_order(request_context& context) {
+  const auto& body = context.body<order::refund_body>();
+  const auto id = parse_id<order_id>(body.order_id);
+  if (!id) co_return id.problem();
+  auto request = context.command<order::command>(*id, order::refund{body});
+  auto response = co_await context.send(std::move(request));
+  if (response) response->version = 0;  // no ETag: the version is that of the order
+  co_return to_http_response(std::move(response));
+}
+
+route order_refund_route(std::string_view pattern) {
+  return {.method = http_method::post,
+          .pattern = pattern,
+          .summary = "Refunds an order or a part of it.",
+          .description =
+              "For the seller and operators. Send `amount`, or `lines` to refund what was paid for "
+              "them, or neither to refund all that is left.",
+          .key = idempotency_key_rule::required,
+          .body = &json_body<order::refund_body>,
+          .handler = refund_order,
+          .responses = {json_response_spec<payment::refund_view>(201)},
+          .problems = {code::not_found, code::invalid_transition, code::currency_mismatch,
+                       code::refund_exceeds_captured, code::limit_exceeded, code::order_in_dispute},
+          .example_values = R"({"status": "requested", "reason": "by_seller"})"};
 }
 
 }  // namespace
@@ -21,37 +110,106 @@ handler_result list_orders(request_context& context) {
 api_resource order_routes() {
   using enum http_method;
   using api = entity_routes<order_id, order::command, order::query, order::view>;
-  return {.name = "Orders",
-          .description = "An order has the items that one seller has sold in one checkout.",
-          .path_parameters = {{"id", "The id of the order."}},
-          .example_values = R"({
+  const auto step = [](std::string_view pattern, std::string_view summary) {
+    return route{.method = post,
+                 .pattern = pattern,
+                 .summary = summary,
+                 .problems = {code::invalid_transition}};
+  };
+  return {
+      .name = "Orders",
+      .description =
+          "An order has the items that one seller has sold in one checkout. `allowed_actions` "
+          "lists what you can do now, and `timers` what happens if nobody acts. Repeating the last "
+          "action changes nothing.",
+      .path_parameters = {{"id", "The id of the order, or of the order group."}},
+      .example_values = R"({
         "status": "paid",
         "payment_status": "captured",
         "id": "1",
+        "order_id": "ord_VF413HFM8DKN4HV8VW6KXXS31Z5N3",
+        "carrier": "DHL",
+        "tracking_number": "00340434161094042557",
+        "code": "482913",
+        "reason": "The frame is too small.",
+        "by": "buyer",
         "title": "City bicycle, 28 inches",
         "display_name": "Mara",
         "allowed_actions": []
       })",
-          .routes = {
-              {.method = get,
-               .pattern = "/v1/orders",
-               .summary = "Lists your orders, newest first.",
-               .description = "A new sale appears in the seller's list within a second.",
-               .parameters = {{.name = "role",
-                               .kind = parameter_kind::choice,
-                               .description =
-                                   "Whether to list what you have bought or what you have sold.",
-                               .choices = "buyer|seller",
-                               .default_value = "buyer"},
-                              limit_parameter,
-                              cursor_parameter},
-               .handler = list_orders,
-               .responses = {page_response_spec<order::view>()}},
-              api::query<order::read>({.method = get,
-                                       .pattern = "/v1/orders/{id}",
-                                       .summary = "Returns an order.",
-                                       .description = "Only its buyer and its seller can see it."}),
-          }};
+      .routes = {
+          {.method = get,
+           .pattern = "/v1/orders",
+           .summary = "Lists your orders, newest first.",
+           .description = "A new sale appears in the seller's list within a second.",
+           .parameters = {{.name = "role",
+                           .kind = parameter_kind::choice,
+                           .description =
+                               "Whether to list what you have bought or what you have sold.",
+                           .choices = "buyer|seller",
+                           .default_value = "buyer"},
+                          limit_parameter,
+                          cursor_parameter},
+           .handler = list_orders,
+           .responses = {page_response_spec<order::view>()}},
+          api::query<order::read>({.method = get,
+                                   .pattern = "/v1/orders/{id}",
+                                   .summary = "Returns an order.",
+                                   .description = "Only its buyer and its seller can see it."}),
+          {.method = get,
+           .pattern = "/v1/orders/{id}/events",
+           .summary = "Lists the history of an order, oldest first, on one page.",
+           .handler = list_order_events,
+           .responses = {page_response_spec<order::history_entry>()}},
+          {.method = get,
+           .pattern = "/v1/order-groups/{id}",
+           .summary = "Returns the orders of one of your purchases.",
+           .handler = read_order_group,
+           .responses = {json_response_spec<order_group_view>()}},
+          api::command<order::accept>(
+              step("/v1/orders/{id}/accept",
+                   "Accepts a sale, so that the buyer can no longer cancel it.")),
+          api::command<order::ship, order::parcel>(
+              step("/v1/orders/{id}/ship", "Reports that you have shipped an order.")),
+          {.method = post,
+           .pattern = "/v1/orders/{id}/hand-over",
+           .summary = "Hands over an order that the buyer picks up.",
+           .description = "The buyer gives the seller the code. After five wrong codes, only the "
+                          "buyer can confirm the receipt.",
+           .body = &json_body<order::hand_over_body>,
+           .handler = hand_over_order,
+           .responses = {json_response_spec<order::view>()},
+           .problems = {code::invalid_transition, code::wrong_pickup_code}},
+          api::command<order::mark_delivered>(
+              step("/v1/orders/{id}/mark-delivered", "Reports that your parcel was delivered.")),
+          api::command<order::confirm_receipt>(
+              step("/v1/orders/{id}/confirm-receipt", "Confirms that you have received an order.")),
+          api::command<order::cancel>(step("/v1/orders/{id}/cancel",
+                                           "Cancels an order, refunds it and restocks its items.")),
+          api::command<order::request_return, order::return_body>(
+              step("/v1/orders/{id}/request-return", "Asks the seller to take items back.")),
+          api::command<order::approve_return>(
+              step("/v1/orders/{id}/approve-return", "Lets the buyer send the items back.")),
+          api::command<order::reject_return, order::rejection_body>(
+              step("/v1/orders/{id}/reject-return",
+                   "Rejects a return. The buyer can then open a dispute.")),
+          api::command<order::cancel_return>(
+              step("/v1/orders/{id}/cancel-return", "Keeps the items that you wanted to return.")),
+          api::command<order::ship_return, order::parcel>(
+              step("/v1/orders/{id}/ship-return", "Reports that you have sent the items back.")),
+          api::command<order::receive_return, order::receive_return_body>(
+              step("/v1/orders/{id}/receive-return",
+                   "Confirms that you have the items back, and refunds them.")),
+          order_refund_route("/v1/refunds"),
+          admin_route(order_refund_route("/admin/refunds")),
+          admin_route(api::query<order::read>(
+              {.method = get, .pattern = "/admin/orders/{id}", .summary = "Returns any order."})),
+          admin_route(api::command<order::mark_delivered>(
+              step("/admin/orders/{id}/mark-delivered", "Reports that a parcel was delivered."))),
+          admin_route(api::command<order::cancel>(
+              step("/admin/orders/{id}/cancel",
+                   "Cancels an order, refunds it and restocks its items."))),
+      }};
 }
 
 }  // namespace resalehub

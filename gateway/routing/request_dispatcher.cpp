@@ -101,6 +101,16 @@ std::optional<problem> parse_json_body(request_context& context) {
   return std::nullopt;
 }
 
+/// Returns true if a browser sends the request for a page that this listener has not served on the
+/// loopback address. Any other name in Host may belong to an attacker (DNS rebinding).
+bool is_from_foreign_page(const http_request& request) {
+  if (request.header_count("origin") == 0) return false;
+  const auto host = request.field("host").value_or("");
+  const auto name = host.substr(0, host.rfind(':'));
+  const bool is_loopback = name == "localhost" || name == "127.0.0.1" || name == "[::1]";
+  return !is_loopback || request.field("origin") != "http://" + std::string{host};
+}
+
 // -- headers of the response ----------------------------------------------------------------------
 
 const std::string* find_response_header(const http_response& response, std::string_view name) {
@@ -246,10 +256,17 @@ task<std::optional<problem>> request_dispatcher::check_request(request_context& 
 }
 
 /// Checks the token that the admin listener requires for all its routes if the option `admin.token`
-/// is set.
+/// is set. Without a token, web pages in an operator's browser must be kept out instead.
 std::optional<problem> request_dispatcher::check_admin_token(const http_request& request) const {
   const auto& token = shared_.options.admin_token;
-  if (listener_ != listener::admin || token.empty()) return std::nullopt;
+  if (listener_ != listener::admin) return std::nullopt;
+  if (token.empty()) {
+    if (!is_from_foreign_page(request)) return std::nullopt;
+    return problem{code::origin_not_allowed,
+                   "Pages of this origin may not use the admin listener."};
+  }
+  const auto matched = matcher_.match(request.method, request.path);
+  if (matched && matched->row != nullptr && matched->row->is_static_page) return std::nullopt;
   const auto given = bearer_token_of(request);
   if (!given) return given.problem();
   if (*given && equals_in_constant_time(**given, token)) return std::nullopt;

@@ -98,6 +98,9 @@ struct route {
   bool supports_if_none_match = false;
   /// The route reads or changes the caller's own user entity, not one that the path names.
   bool addresses_caller = false;
+  /// The route returns a fixed page without data. It needs no admin token, which a browser cannot
+  /// send when it opens an address.
+  bool is_static_page = false;
 
   rate_class effective_rate_class() const {
     return rate.value_or(method == http_method::get ? rate_class::read : rate_class::write);

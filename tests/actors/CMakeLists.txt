@@ -14,6 +14,7 @@ resalehub_test(actors
   trade/checkout_saga_test.cpp
   trade/checkout_simulation_test.cpp
   trade/checkout_test.cpp
+  trade/dispute_test.cpp
   trade/order_test.cpp
   ../support/entity_simulator.cpp
 )

@@ -114,8 +114,9 @@ received_response gateway_fixture::call(const std::string& method, const std::st
   return to_received(response);
 }
 
-received_response gateway_fixture::admin(const std::string& method, const std::string& target) {
-  auto request = request_of(method, target, {});
+received_response gateway_fixture::admin(const std::string& method, const std::string& target,
+                                         request_parts with) {
+  auto request = request_of(method, target, with);
   return to_received(run(tested_gateway->admin_application().respond(request)));
 }
 

@@ -97,7 +97,8 @@ class gateway_fixture {
 
   received_response call(const std::string& method, const std::string& target,
                          request_parts with = {});
-  received_response admin(const std::string& method, const std::string& target);
+  received_response admin(const std::string& method, const std::string& target,
+                          request_parts with = {});
   received_response upgrade(const std::string& target, live_client& client,
                             std::map<std::string, std::string> fields = {});
   void send(live_client& client, const json& message);

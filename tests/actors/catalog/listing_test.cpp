@@ -402,9 +402,10 @@ TEST_CASE("golden bytes of listing events decode") {
   e.changes.set(&details::condition, condition::new_);
   e.changes.set(&details::price, nine);
   check_golden<event>(
-      "listing", {made(2), e, published{noon}, paused{noon}, resumed{noon}, closed{noon},
-                  removed{noon}, adjusted(-1, "broken"), stock_ran_out{}, restocked{},
-                  reserved(3, 2), reservation_released{purchase}, reservation_converted{purchase}});
+      "listing",
+      {made(2), e, published{noon}, paused{noon}, resumed{noon}, closed{noon}, removed{noon},
+       adjusted(-1, "broken"), stock_ran_out{}, restocked{}, sale_undone{nth<order_id>(1), 1},
+       reserved(3, 2), reservation_released{purchase}, reservation_converted{purchase}});
 }
 
 }  // namespace resalehub::listing

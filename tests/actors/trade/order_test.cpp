@@ -1,8 +1,13 @@
 #include "actors/trade/order.hpp"
 
+#include "actors/catalog/listing.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/row_key.hpp"
+#include "actors/money/earning.hpp"
+#include "actors/money/payment.hpp"
+#include "actors/trade/order_amounts.hpp"
 #include "tests/support/every_entity.hpp"
+#include "tests/support/transitions.hpp"
 
 namespace resalehub::order {
 
@@ -12,99 +17,229 @@ DECLARE_RULES()
 namespace {
 
 using given_order = given<state, command, event, query>;
+using order_outcome = command_outcome<state, event>;
+using std::chrono::days;
 
 const auto self = nth<order_id>(1);
-const auto group = nth<order_group_id>(1);
 const auto purchase = nth<checkout_id>(1);
-const auto charge = nth<charge_id>(1);
-const auto ann = nth<user_id>(1);
-const auto bob = nth<user_id>(2);
-const money ten{1000, *currency::from_text("EUR")};
-const sale_line bicycle{.number = 1,
-                        .item = {.listing_id = nth<listing_id>(1),
-                                 .seller_id = ann,
-                                 .title = "A bicycle",
-                                 .quantity = 1,
-                                 .unit_price = ten}};
-const details sold{.group = group,
-                   .charge = charge,
-                   .buyer = bob,
-                   .seller = ann,
-                   .lines = {bicycle},
-                   .total = ten,
-                   .placed_at = noon};
+const auto charge = nth<payment_id>(1);
+const auto ann = nth<user_id>(1);  // sells
+const auto bob = nth<user_id>(2);  // buys
+const parcel box{"DHL", "0034"};
+const open_dispute complaint{.claim = {.reason = dispute::reason::damaged}, .terms = {}};
 
-place asked() { return {sold}; }
-placed made() { return {.id = self, .checkout = purchase, .details = sold}; }
+money cents(std::int64_t amount) { return {amount, *currency::from_text("EUR")}; }
+
+/// Three cups at 400 with coupons of 150 and 50, a pot at 2000, and 500 for the delivery.
+details sold(shipping_method method = shipping_method::standard) {
+  return {.group = group_of(purchase),
+          .payment = charge,
+          .buyer = bob,
+          .seller = ann,
+          .lines = {{1, {nth<listing_id>(1), ann, "Cup", 3, cents(400)}},
+                    {2, {nth<listing_id>(2), ann, "Pot", 1, cents(2000)}}},
+          .discounts = {{1, {.seller = 150, .marketplace = 50}}},
+          .delivery = method,
+          .delivery_fee = 500,
+          .total = cents(3500),
+          .placed_at = noon,
+          .terms = {.commission_bp = 1000}};
+}
+const std::vector<chosen_line> one_cup{{"1", 1}};
+
 given_order absent() { return {self}; }
-given_order paid() { return {self, {made()}}; }
+given_order paid() { return absent().after(purchase, place{sold()}); }
+given_order to_pick_up() { return absent().after(purchase, place{sold(shipping_method::pickup)}); }
+given_order shipped() { return paid().after(ann, ship{box}); }
+given_order received() { return shipped().after(bob, confirm_receipt{}); }
+
+/// Returns the commands of one type that a decision sends.
+template <class Sent>
+std::vector<Sent> sent(const order_outcome& d) {
+  std::vector<Sent> found;
+  for (const auto& one : d.effects<send>())
+    if (std::variant<Sent> c; unpack(one.command, c)) found.push_back(std::get<Sent>(c));
+  return found;
+}
+std::int64_t refunded_by(const order_outcome& d) {
+  std::int64_t sum = 0;
+  for (const auto& one : sent<payment::request_refund>(d)) sum += one.amount.amount;
+  return sum;
+}
+std::int64_t restocked_by(const order_outcome& d) {
+  std::int64_t sum = 0;
+  for (const auto& one : sent<listing::restock>(d)) sum += one.quantity;
+  return sum;
+}
+
+std::vector<tried_command<command>> all_commands(const state& s) {
+  const auto quarrel = s.disputes.empty() ? nth<dispute_id>(1) : s.disputes.back();
+  std::vector<tried_command<command>> all{{role::saga, purchase, place{sold()}},
+                                          {role::saga, quarrel, end_dispute{3000}},
+                                          {role::saga, quarrel, demand_refund{}},
+                                          {role::saga, quarrel, demand_return{}},
+                                          {role::saga, quarrel, demand_replacement{}},
+                                          {role::system, self, remind{s.reminder.value_or(noon)}},
+                                          {role::system, self, expire{s.deadline.value_or(noon)}}};
+  for (const auto& c : std::vector<command>{
+           accept{}, ship{box}, hand_over{{s.pickup_code}}, mark_delivered{}, confirm_receipt{},
+           cancel{}, request_return{{"Too small", one_cup}}, approve_return{},
+           reject_return{{"Used"}}, cancel_return{}, ship_return{box}, receive_return{{true}},
+           refund{{.lines = one_cup}}, complaint})
+    all.insert(all.end(), {{role::buyer, bob, c}, {role::seller, ann, c}, {role::staff, {}, c}});
+  return all;
+}
 
 }  // namespace
 
-TEST_CASE("an invalid order is refused") {
-  SECTION("by a user") { absent().when(bob, asked()).refused(code::not_found); }
-  SECTION("by two checkouts") {
-    paid().when(nth<checkout_id>(2), asked()).refused(code::already_exists);
+TEST_CASE("an order is placed once, by a checkout", "[order]") {
+  absent().when(bob, place{sold()}).refused(code::not_found);
+  paid().when(nth<checkout_id>(2), place{sold()}).refused(code::already_exists);
+  CHECK(paid().when(purchase, place{sold()}).then().made().effects.empty());
+  const auto d = absent().when(purchase, place{sold()}).then_a<placed>();
+  CHECK(d.effects<push>().at(0).channel == user_channel(bob));
+  CHECK_THAT(d.effects<push>().at(0).body, Catch::Contains(R"("allowed_actions":["cancel"])"));
+  CHECK(d.effects<push>().at(1).channel == user_channel(ann));
+  CHECK(row_key::id_at_end<order_id>(paid().rows().at(0).key) == self);
+  // The commission is 10 % of 3200 - 150. The seller does not pay for the marketplace's coupon.
+  CHECK(sent<earning::report>(d).at(0).amount == cents(3050 - 305 + 500));
+}
+
+TEST_CASE("each side sees only its own part of an order", "[order]") {
+  const auto one = to_pick_up();
+  CHECK(one.ask(nth<user_id>(3), read{}).problem().code == code::not_found);
+  CHECK(absent().ask({}, read{}).problem().code == code::not_found);
+  CHECK_THAT(one.view_for(bob),
+             Catch::Contains(one.state().pickup_code) && Catch::Contains(R"("commission":null)"));
+  CHECK_THAT(one.view_for(ann), Catch::Contains(R"("pickup_code":null)") &&
+                                    Catch::Contains(R"("commission":{"amount":305)"));
+  for (const auto& tried : all_commands(one.state()))
+    one.when(nth<user_id>(3), tried.command).refused(code::not_found);
+}
+
+TEST_CASE("an order takes every transition of its table and no other", "[order]") {
+  const auto with_chargeback = [](const state& s) {
+    auto all = all_commands(s);
+    all.push_back({role::saga, charge, report_payment{.version = 1, .charged_back = 3500}});
+    return all;
+  };
+  check_transitions<given_order>({absent(), to_pick_up(), to_pick_up().after(ann, accept{})},
+                                 with_chargeback, {"disputed refund", "refunded receive_return"});
+}
+
+TEST_CASE("the seller is reminded, and an order that is not shipped is cancelled", "[order]") {
+  auto one = paid().at(noon + days{2}).after(ann, accept{});
+  const auto d = one.when(self, remind{noon + days{3}}).then_a<reminded>();
+  CHECK(d.effects<set_timer>().at(0).at == noon + days{14});
+  CHECK(refunded_by(one.when(self, expire{noon + days{14}})) == 3500);
+  one.after(ann, ship{box}).when(self, expire{noon + days{14}}).then();
+}
+
+TEST_CASE("cancelling repeatedly refunds and restocks once", "[order]") {
+  const auto d = paid().when(bob, cancel{});
+  CHECK(refunded_by(d) == 3500);
+  CHECK(restocked_by(d) == 4);
+  CHECK(paid().after(bob, cancel{}).when(ann, cancel{}).then().made().effects.empty());
+}
+
+TEST_CASE("a refund is what was paid for those lines, not the list price", "[order]") {
+  auto one = received();
+  const refund cup{{.lines = one_cup}};
+  for (const auto expected : {333, 333, 334}) {
+    CHECK(refunded_by(one.when(ann, cup)) == expected);
+    one.after(ann, cup);
+  }
+  one.when(ann, cup).refused(code::validation_failed);
+  one.when(ann, refund{{.amount = cents(2501)}}).refused(code::refund_exceeds_captured);
+  const auto rest = one.when(ann, refund{});
+  CHECK(refunded_by(rest) == 2500);
+  CHECK(restocked_by(rest) == 0);
+  CHECK(rest.state().phase == phase::refunded);
+}
+
+TEST_CASE("a refund freezes the earning until it is settled, then lowers it", "[order]") {
+  const refund fifth{{.amount = cents(700)}};
+  const auto asked = received().when(ann, fifth);
+  CHECK(sent<earning::report>(asked).at(0).stage == earning::order_stage::contested);
+  const report_payment settled{.version = 5,
+                               .refunded = 700,
+                               .refunds = {sent<payment::request_refund>(asked).at(0).id}};
+  auto one = received().after(ann, fifth);
+  const auto report = sent<earning::report>(one.when(charge, settled)).at(0);
+  CHECK(report.stage == earning::order_stage::received);
+  CHECK(report.amount == cents(3245 * 4 / 5));
+  one.after(charge, settled).when(charge, report_payment{.version = 4}).then();
+  CHECK(refundable(one.state()) == 2800);
+}
+
+TEST_CASE("the pick-up code has limited tries, and a retry uses none", "[order]") {
+  auto one = to_pick_up();
+  const hand_over right{{one.state().pickup_code}};
+  one.when(ann, ship{box}).refused(code::invalid_transition);
+  for (const auto* wrong : {"000001", "000001", "000002", "000003", "000004"})
+    one.after(ann, hand_over{{wrong}});
+  CHECK(one.when(ann, right).state().phase == phase::received);
+  one.after(ann, hand_over{{"000005"}}).when(ann, right).refused(code::invalid_transition);
+  CHECK(one.when(bob, confirm_receipt{}).state().phase == phase::received);
+}
+
+TEST_CASE("a parcel can be disputed as missing only when it is late", "[order]") {
+  const open_dispute missing{.claim = {.reason = dispute::reason::not_received}, .terms = {}};
+  shipped().at(noon + days{6}).when(bob, missing).refused(code::validation_failed);
+  shipped().at(noon + days{7}).when(bob, missing).then_a<dispute_linked, advanced>();
+}
+
+TEST_CASE("a dispute does not refund what a chargeback has returned", "[order]") {
+  auto one = shipped().after(bob, complaint);
+  const auto quarrel = one.state().disputes.back();
+  one.when(ann, refund{}).refused(code::order_in_dispute);
+  one.when(nth<dispute_id>(9), demand_refund{}).then();
+  one.after(charge, report_payment{.version = 1, .charged_back = 1000});
+  CHECK(refunded_by(one.when(quarrel, end_dispute{3500 - 800})) == 0);
+  CHECK(refunded_by(one.when(quarrel, end_dispute{3500 - 1200})) == 200);
+  CHECK(refunded_by(one.when(quarrel, demand_refund{})) == 2500);
+}
+
+TEST_CASE("no sequence of commands refunds or restocks more than was sold", "[order]") {
+  std::mt19937_64 random{1};
+  for (int run = 0; run < 100; ++run) {
+    auto one = run % 2 == 0 ? paid() : shipped();
+    std::int64_t amount = 0;
+    std::int64_t items = 0;
+    for (int step = 0; step < 150; ++step) {
+      const auto all = all_commands(one.state());
+      const auto& tried = all[random() % all.size()];
+      const auto d = one.when(tried.caller, tried.command);
+      if (d.state().version == one.state().version) continue;
+      amount += refunded_by(d);
+      items += restocked_by(d);
+      one.after(tried.caller, tried.command);
+    }
+    REQUIRE(items <= 4);
+    REQUIRE(amount <= 3500);
+    REQUIRE((amount == 3500) == sale_of(one.state()).is_undone);
+    state restored;
+    REQUIRE((unpack(packed(one.state()), restored) && restored == one.state()));
   }
 }
 
-TEST_CASE("an order is placed once, and its seller is notified") {
-  const auto d = absent().when(purchase, asked()).then(made());
-  REQUIRE(d.effects<send>().size() == 1);
-  CHECK(d.effects<send>()[0].to == ann);
-  REQUIRE(d.effects<push>().size() == 2);
-  CHECK(d.effects<push>()[0].channel == user_channel(bob));
-  CHECK(d.effects<push>()[1].channel == user_channel(ann));
-  CHECK(d.effects<push>()[1].type == "order.updated");
-  CHECK(paid().when(purchase, asked()).then().effects<send>().empty());
+TEST_CASE("every milestone of an order is a declared public event", "[order]") {
+  std::set<std::string_view> declared;
+  for (const auto& type : find_entity_kind(order_id::kind)->event_types) declared.insert(type.name);
+  boost::mp11::mp_for_each<boost::describe::describe_enumerators<milestone>>(
+      [&](auto one) { CHECK(declared.contains("order." + std::string{one.name})); });
 }
 
-TEST_CASE("only the buyer and the seller see an order") {
-  CHECK(paid().ask(nth<user_id>(3), read{}).problem().code == code::not_found);
-  CHECK(paid().ask({}, read{}).problem().code == code::not_found);
-  CHECK(absent().ask({}, read{}).problem().code == code::not_found);
-  CHECK(paid().ask(ann, read{})->bytes == paid().ask(bob, read{})->bytes);
-  CHECK(paid().view_for(bob) ==
-        R"({"id":")" + to_text(self) + R"(","order_group_id":")" + to_text(group) +
-            R"(","checkout_id":")" + to_text(purchase) + R"(","buyer_id":")" + to_text(bob) +
-            R"(","buyer":{"id":")" + to_text(bob) + R"(","display_name":""},"seller_id":")" +
-            to_text(ann) + R"(","seller":{"id":")" + to_text(ann) +
-            R"(","display_name":""},"status":"paid","payment_status":"captured",)"
-            R"("lines":[{"id":"1","listing_id":")" +
-            to_text(nth<listing_id>(1)) + R"(","seller_id":")" + to_text(ann) +
-            R"(","title":"A bicycle","quantity":1,"unit_price":{"amount":1000,"currency":"EUR"},)"
-            R"("seller":{"id":")" +
-            to_text(ann) +
-            R"(","display_name":""},"line_total":{"amount":1000,"currency":"EUR"}}],)"
-            R"("totals":{"total":{"amount":1000,"currency":"EUR"}},)"
-            R"("placed_at":"2026-01-01T12:00:00.000Z","version":1,"allowed_actions":[]})");
+TEST_CASE("golden bytes of order events decode", "[order]") {
+  const history_entry entry{milestone::refund_requested, role::seller, noon, nth<refund_id>(1),
+                            cents(5)};
+  check_golden<event>(
+      "order",
+      {placed{self, purchase, sold(), "123456"}, advanced{"ship", phase::shipped, entry},
+       fully_refunded{noon}, reminded{entry}, shipment_recorded{box}, wrong_code_entered{"000000"},
+       return_changed{{{{1, 2}}, "Too small", "Used", box}}, dispute_linked{nth<dispute_id>(1)},
+       items_refunded{{{1, 2}}, true}, refund_requested{entry},
+       payment_reported{{1, 2, 3, 4, true, {nth<refund_id>(1)}}}});
 }
-
-TEST_CASE("a buyer's orders are listed newest first") {
-  const auto rows = paid().rows();
-  REQUIRE(rows.size() == 1);
-  CHECK(rows[0].index == buyer_orders_index(bob));
-  CHECK(row_key::id_at_end<order_id>(rows[0].key) == self);
-  CHECK(row_key::newest_first(noon + milliseconds{1}) < row_key::newest_first(noon));
-}
-
-TEST_CASE("every command in every phase of an order is accepted or refused by name") {
-  CHECK(matrix<given_order, command>({{"absent", absent()}, {"paid", paid()}},
-                                     {{purchase, asked()}, {bob, asked()}}) ==
-        "place: ok -\n"
-        "place: not_found not_found\n");
-}
-
-TEST_CASE("any accepted sequence leaves an order unchanged") {
-  const auto draw = [](std::mt19937_64& random, const state&) -> std::pair<entity_id, command> {
-    return {nth<checkout_id>(static_cast<std::uint8_t>(1 + random() % 2)), asked()};
-  };
-  CHECK(walk(absent(), 1, draw, [](const state& s) {
-          REQUIRE(s.version == 1);
-          REQUIRE(s.details.total == sum_line_totals(s.details.lines));
-        }) > 50);
-}
-
-TEST_CASE("golden bytes of order events decode") { check_golden<event>("order", {made()}); }
 
 }  // namespace resalehub::order

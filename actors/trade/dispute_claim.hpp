@@ -1,0 +1,37 @@
+#pragma once
+/// The values with which a dispute starts. The gateway passes them to the order, and the order to
+/// the new dispute. Any thread.
+
+#include <optional>
+#include <string>
+
+#include "actors/entity/state_machine.hpp"
+#include "base/bounded.hpp"
+#include "base/time.hpp"
+
+namespace resalehub::dispute {
+
+enum class reason { not_received, not_as_described, damaged, counterfeit, other };
+BOOST_DESCRIBE_ENUM(reason, not_received, not_as_described, damaged, counterfeit, other)
+
+/// How a dispute ends. `release` means that the seller keeps the money.
+enum class outcome { refund_full, refund_partial, return_then_refund, replacement, release };
+BOOST_DESCRIBE_ENUM(outcome, refund_full, refund_partial, return_then_refund, replacement, release)
+
+struct claim {
+  dispute::reason reason;
+  std::optional<outcome> desired_outcome = {};
+  std::optional<text<1, 4000, text_form::paragraph>> description = {};
+};
+RESALEHUB_DESCRIBE_GROUP(claim, reason, desired_outcome, description)
+
+/// A message or a piece of evidence. It never changes.
+struct statement {
+  role by;
+  std::string text;
+  instant created_at;
+  bool from_chat = false;  ///< a copy of a chat message, made when the dispute was opened
+};
+RESALEHUB_DESCRIBE(statement, by, text, created_at, from_chat)
+
+}  // namespace resalehub::dispute
