@@ -36,6 +36,9 @@ PAGES = {
     "conversation": ("mara", "/messages/{room}"),
     "sell": ("aino", "/sell"),
     "sell_new": ("aino", "/sell/new"),
+    "integration": ("aino", "/sell/integration"),
+    "webhook_endpoint": ("aino", "/sell/integration/{endpoint}"),
+    "webhook_settings": ("aino", "/sell/integration/{endpoint}?show=settings"),
     "sell_listing": ("aino", "/sell/{listing}"),
     "sales": ("aino", "/orders?role=seller"),
 }
@@ -59,11 +62,15 @@ def ids(node):
     mara, _ = sign_in(node, "mara")
     aino, aino_id = sign_in(node, "aino")
     listings = {one["title"]: one["id"] for one in aino.get_all("/v1/me/listings")}
+    hook = {"url": "https://localhost/resale", "types": ["order.*"], "description": "Warehouse"}
+    endpoint = aino.post_with_key("/v1/webhook-endpoints", hook).expect(201)["id"]
+    aino.post(f"/v1/webhook-endpoints/{endpoint}/ping").expect(200)
     rooms = mara.get("/v1/rooms").expect(200)["data"]
     orders = mara.get("/v1/orders?role=buyer").expect(200)["data"]
     body = {"listing_id": listings["Tent for two, 2.1 kg, pitched 30 times"], "quantity": 1}
     return {
         "aino": aino_id,
+        "endpoint": endpoint,
         "listing": listings["Blue city bike, 7 gears"],
         "checkout": mara.post_with_key("/v1/checkouts", body).expect(201)["id"],
         "bought": orders[0]["checkout_id"],

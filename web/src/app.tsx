@@ -40,6 +40,8 @@ const router = createBrowserRouter([
               { path: '/sell', ...page(() => import('./pages/sell')) },
               { path: '/sell/new', ...page(() => import('./pages/sell_new')) },
               { path: '/sell/:id', ...page(() => import('./pages/sell_listing')) },
+              { path: '/sell/integration', ...page(() => import('./pages/integration')) },
+              { path: '/sell/integration/:id', ...page(() => import('./pages/webhook_endpoint')) },
               { path: '/messages', ...page(() => import('./pages/messages')) },
               { path: '/messages/:id', ...page(() => import('./pages/conversation')) },
             ],

@@ -15,6 +15,7 @@ export type Message = Schemas['room_message'];
 export type Order = Schemas['order_view'];
 export type Question = Schemas['question_view'];
 export type Room = Schemas['room_view'];
+export type WebhookEndpoint = Schemas['webhook_endpoint_view'];
 
 /** The filters of `GET /v1/listings`. */
 export type Filters = NonNullable<operations['get_v1_listings']['parameters']['query']>;
@@ -29,3 +30,4 @@ export type ListingPage = Body<'get_v1_listings'>;
 export type OrderPage = Body<'get_v1_orders'>;
 export type QuestionPage = Body<'get_v1_listings_id_questions'>;
 export type RoomPage = Body<'get_v1_rooms'>;
+export type WebhookDeliveryPage = Body<'get_v1_webhook_endpoints_id_deliveries'>;
