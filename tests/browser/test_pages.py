@@ -35,6 +35,7 @@ PAGES = {
     "messages": ("mara", "/messages"),
     "conversation": ("mara", "/messages/{room}"),
     "sell": ("aino", "/sell"),
+    "events": ("aino", "/account/events"),
     "sell_new": ("aino", "/sell/new"),
     "integration": ("aino", "/sell/integration"),
     "webhook_endpoint": ("aino", "/sell/integration/{endpoint}"),

@@ -33,6 +33,7 @@ const router = createBrowserRouter([
             element: <SignedInOnly />,
             children: [
               { path: '/account', ...page(() => import('./pages/account')) },
+              { path: '/account/events', ...page(() => import('./pages/events')) },
               { path: '/cart', ...page(() => import('./pages/cart')) },
               { path: '/checkouts/:id', ...page(() => import('./pages/checkout')) },
               { path: '/orders', ...page(() => import('./pages/orders')) },

@@ -37,6 +37,9 @@ export default function Account() {
       <p>
         <Link to={`/people/${me.id}`}>{t.account.profile}</Link>
       </p>
+      <p>
+        <Link to="/account/events">{t.events.title}</Link>
+      </p>
       <Name name={me.display_name} />
       <Addresses />
       <Password />

@@ -93,6 +93,13 @@ const de: Texts = {
   },
   signIn: { title: 'Anmelden', submit: 'Anmelden', isNew: 'Neu hier?' },
   signUp: { title: 'Konto anlegen', submit: 'Konto anlegen', isKnown: 'Du hast schon ein Konto?' },
+  events: {
+    title: 'Ereignisprotokoll',
+    introduction: 'Alles, was in diesem Konto geschieht, so wie es angebundene Software erhält.',
+    types: 'Alle Ereignistypen',
+    none: 'Noch keine Ereignisse',
+    number: (seq: number) => `Nr. ${seq}`,
+  },
   account: {
     title: 'Konto',
     email: 'E-Mail',

@@ -93,6 +93,13 @@ const en = {
   },
   signIn: { title: 'Sign in', submit: 'Sign in', isNew: 'New here?' },
   signUp: { title: 'Create an account', submit: 'Create account', isKnown: 'Already have an account?' },
+  events: {
+    title: 'Event log',
+    introduction: 'Everything that happens in your account, as your own software receives it.',
+    types: 'All types of events',
+    none: 'No events yet',
+    number: (seq: number) => `No. ${seq}`,
+  },
   account: {
     title: 'Account',
     email: 'Email',
