@@ -8,6 +8,8 @@ resalehub_test(actors
   community/room_test.cpp
   entity/entity_test.cpp
   entity_kinds_test.cpp
+  feed/consumer_test.cpp
+  feed/event_log_test.cpp
   feed/webhook_endpoint_test.cpp
   ports/sandbox_payment_test.cpp
   trade/cart_test.cpp

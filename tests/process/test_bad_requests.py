@@ -159,7 +159,8 @@ def test_an_unknown_id_is_not_found(prober):
     owner chooses."""
     for one in prober.operations(
         lambda one: one.path_variables
-        and str(one) not in ("GET /admin/where/{id}", "PUT /v1/me/addresses/{id}")
+        and str(one) not in ("GET /admin/where/{id}", "PUT /v1/me/addresses/{id}",
+                             "PUT /admin/consumers/{name}")
     ):
         for wrong in (f"usr_{UNKNOWN}", UNKNOWN, "x", "lst_", "lst_" + "U" * 29, "%F0%9F%98%80",
                       f"lst_{UNKNOWN}0", "LST_" + UNKNOWN):

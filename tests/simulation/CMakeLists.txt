@@ -55,6 +55,7 @@ add_library(resalehub_simulated_cluster STATIC
   client_workload.cpp
   cluster_scenario.cpp
   email_workload.cpp
+  feed_workload.cpp
   flaky_payment_port.cpp
   list_workload.cpp
   log_checker.cpp

@@ -4,6 +4,7 @@
 
 #include "actors/catalog/question.hpp"
 #include "actors/entity_kinds.hpp"
+#include "actors/feed/consumer.hpp"
 #include "actors/feed/webhook_endpoint.hpp"
 #include "tests/support/marketplace_fixture.hpp"
 
@@ -103,6 +104,7 @@ class random_marketplace {
     for (const auto& who : users_) {
       listings_.push_back(market_.publish(who, "thing", 1 + draw(3)));
       carts_.push_back(market_.open_cart(who));
+      run_consumer(to_text(who));
     }
   }
 
@@ -160,6 +162,13 @@ class random_marketplace {
     if (draw(3) == 0) send<checkout::command>(id, who, checkout::reserve{hold_for});
     send<checkout::command>(id, who, checkout::complete{any(methods), hold_for});
     if (draw(3) == 0) send<checkout::command>(id, who, checkout::cancel{});
+  }
+  void run_consumer(const std::string& name) {
+    const auto id = consumer::derive_id(name);
+    send<consumer::command>(id, {}, consumer::define{{name, {}, hold_for, hold_for, 1}, 2});
+    send<consumer::command>(id, {}, consumer::take_lease{{{0, 0, 5}, {1, 0, 5}}});
+    send<consumer::command>(
+        id, {}, consumer::acknowledge{1, std::vector{consumer::failure{0, 2, "failed"}}});
   }
   void fill_cart(const user_id& who) {
     if (const auto facts = market_.quote(any(listings_)))
