@@ -6,7 +6,7 @@ add_library(resalehub_entity STATIC
   entity/state_machine.cpp
   entity/typed_entity.cpp
   ports/event_rows.cpp
-  ports/payment.cpp
+  ports/psp.cpp
   ports/payout.cpp
   ports/sandbox_payout.cpp
   ports/sandbox_payment.cpp
@@ -65,6 +65,10 @@ add_library(resalehub_actors STATIC
   money/balance.cpp
   money/earning.cpp
   money/ledger.cpp
+  money/payment.cpp
+  money/payment_books.cpp
+  money/payment_flow.cpp
+  money/provider_event.cpp
   money/payout.cpp
   money/payout_account.cpp
   feed/webhook_endpoint.cpp

@@ -3,7 +3,7 @@
 #include <atomic>
 #include <utility>
 
-#include "actors/ports/payment.hpp"
+#include "actors/ports/psp.hpp"
 #include "actors/ports/webhook.hpp"
 #include "actors/runtime/sandbox_payment_port.hpp"
 #include "gateway/providers/webhook_sender.hpp"
@@ -13,14 +13,14 @@ namespace {
 
 /// `start` attaches a driver to each of these.
 constexpr std::string_view external_port_names[] = {
-    payment::port,
+    psp::port,
     webhook::port,
 };
 
 }  // namespace
 
 result<done> external_services::start(entity_router& entities, const secret_key& cluster_secret) {
-  attach(payment::port, make_sandbox_payment_port(entities));
+  attach(psp::port, make_sandbox_payment_port(entities));
   attach(webhook::port, make_webhook_sender({.keys = derive_secrets(cluster_secret),
                                              .timeout = *options_.webhooks_timeout_ms,
                                              .first_retry = *options_.webhooks_first_retry_ms},

@@ -51,6 +51,8 @@ add_library(resalehub_gateway STATIC
   api/offers.cpp
   api/orders.cpp
   api/pages.cpp
+  api/payments.cpp
+  api/provider_events.cpp
   api/questions.cpp
   api/rooms.cpp
   api/routes.cpp
@@ -63,6 +65,7 @@ add_library(resalehub_gateway STATIC
   auth/base64url.cpp
   auth/guest_token.cpp
   auth/password_hasher.cpp
+  auth/psp_signature.cpp
   auth/rate_limiter.cpp
   auth/refresh_token.cpp
   auth/secrets.cpp

@@ -274,4 +274,28 @@ RESALEHUB_DESCRIBE(view, id, checkout_id, status, amount, captured, refunded, ch
                    next_action, decline_code, provider_ref, refunds, chargebacks, created_at,
                    version, allowed_actions)
 
+/// Body of the live message "payment.updated".
+struct payment_updated {
+  resalehub::payment_id payment_id;
+  resalehub::checkout_id checkout_id;
+  phase status;
+};
+/// Data of the public events "payment.*".
+struct event_data {
+  user_id buyer_id;
+  resalehub::checkout_id checkout_id;
+  phase status;
+  money amount;
+};
+/// Data of the public events "refund.*".
+struct refund_event_data {
+  resalehub::refund_id refund_id;
+  user_id buyer_id;
+  std::optional<resalehub::order_id> order_id;
+  money amount;
+};
+RESALEHUB_DESCRIBE(payment_updated, payment_id, checkout_id, status)
+RESALEHUB_DESCRIBE(event_data, buyer_id, checkout_id, status, amount)
+RESALEHUB_DESCRIBE(refund_event_data, refund_id, buyer_id, order_id, amount)
+
 }  // namespace resalehub::payment

@@ -27,6 +27,9 @@ inline constexpr std::string_view port = "payment";
 /// stored.
 std::optional<problem> check_payment_method(std::string_view method);
 
+/// Returns the pause before the provider is asked again: 2 s at first, doubling up to an hour.
+milliseconds backoff(std::uint32_t repeats);
+
 // -- requests: `reference` is the provider's id of the payment ------------------------------------
 
 struct authorize {
@@ -105,6 +108,11 @@ struct chargeback_report {
   std::int64_t amount;
   chargeback_status status;
 };
+inline bool is_open(const chargeback_report& one) {
+  return one.status == chargeback_status::needs_response ||
+         one.status == chargeback_status::under_review;
+}
+
 /// Reports may arrive late, repeatedly and in any order. A refund or chargeback that a report does
 /// not list stays as it is; only the answer to `look_up` must list all of them.
 struct report {

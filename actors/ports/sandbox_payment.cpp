@@ -1,5 +1,7 @@
 #include "actors/ports/sandbox_payment.hpp"
 
+#include <algorithm>
+
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
@@ -8,91 +10,33 @@
 namespace resalehub::sandbox_charge {
 
 charge_id derive_id(std::string_view key) {
-  const auto checkout = id_from_text<checkout_id>(key.substr(0, key.find('/')));
-  return {checkout ? checkout->slot : derive_slot("charge", key), derive_ulid("charge", key)};
-}
-
-// -- decide ---------------------------------------------------------------------------------------
-
-namespace {
-
-constexpr auto table = make_state_machine<phase>({
-    {phase::absent, action<payment::charge>, role::saga, phase::unanswered},
-    {phase::absent, action<payment::captured>, role::system, phase::captured},
-    {phase::absent, action<payment::declined>, role::system, phase::declined},
-    {phase::absent, action<payment::action_required>, role::system, phase::action_required},
-    {phase::absent, action<payment::cancel>, role::saga, phase::cancelled},
-    {phase::unanswered, action<payment::cancel>, role::saga, phase::cancelled},
-});
-
-/// Returns the outcome that this payment method stands for; nothing for the method that is never
-/// answered.
-std::optional<payment::outcome> outcome_of_method(std::string_view method, const charge_id& id) {
-  if (method == "pm_sandbox_timeout") return std::nullopt;
-  if (method == "pm_card_visa") return payment::captured{id};
-  if (method == "pm_card_authenticationRequired") return payment::action_required{};
-  if (method == "pm_card_visa_chargeDeclined") return payment::declined{"generic_decline"};
-  return payment::declined{"unknown_payment_method"};
-}
-
-using decision_result = result<decision<event>>;
-
-decision<event> reply_or_defer(const std::optional<payment::outcome>& outcome) {
-  if (!outcome) return {.reply = {.content = reply_deferred{}}};
-  return {.reply = {.content = reply_bytes{packed(*outcome)}}};
-}
-
-decision_result handle(const state& s, const payment::charge& c, const context& ctx) {
-  const charge_id id{ctx.self};
-  if (s.phase == phase::cancelled) return reply_or_defer(payment::cancelled{});
-  if (s.phase != phase::absent) return reply_or_defer(outcome_of_method(s.charge.method, id));
-  const auto outcome = outcome_of_method(c.method, id);
-  const auto to =
-      outcome ? std::visit([&](const auto& one) { return table.next(s.phase, one, role::system); },
-                           *outcome)
-              : table.next(s.phase, c, role::saga);
-  if (!to) return to.problem();
-  auto d = reply_or_defer(outcome);
-  d.events = {charge_requested{.id = id, .charge = c, .request = ctx.request, .outcome = *to}};
-  return d;
-}
-
-decision_result handle(const state& s, const payment::cancel& c, const context& ctx) {
-  const charge_id id{ctx.self};
-  if (s.phase == phase::captured) return reply_or_defer(payment::captured{id});
-  auto d = reply_or_defer(payment::cancelled{});
-  // The charge has already ended without a capture.
-  if (!table.next(s.phase, c, role::saga)) return d;
-  d.events = {cancelled{id}};
-  if (s.phase == phase::unanswered)
-    d.deferred_replies = {{.request = s.waiting,
-                           .by = {},
-                           .content = reply_bytes{packed(payment::outcome{payment::cancelled{}})}}};
-  return d;
-}
-
-}  // namespace
-
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  if (user_id::has_same_kind(ctx.caller)) return entity_not_found();
-  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
+  if (const auto id = entity_id_from_text(key)) return {id->slot, id->unique};
+  return {derive_slot("charge", key), derive_ulid("charge", key)};
 }
 
 // -- apply ----------------------------------------------------------------------------------------
 
 namespace {
 
-void apply_event(state& s, const charge_requested& e) {
+void apply_event(state& s, const requested& e) {
   s.id = e.id;
-  s.phase = e.outcome;
   s.charge = e.charge;
-  s.waiting = e.request;
+  s.phase = phase::processing;
 }
-void apply_event(state& s, const cancelled& e) {
-  s.id = e.id;
-  s.phase = phase::cancelled;
-  s.waiting = {};
+void apply_event(state& s, const waiting_changed& e) { s.waiting = e.request; }
+void apply_event(state& s, const action_required&) { s.phase = phase::requires_action; }
+void apply_event(state& s, const authorized&) { s.phase = phase::authorized; }
+void apply_event(state& s, const captured&) { s.phase = phase::captured; }
+void apply_event(state& s, const declined&) { s.phase = phase::failed; }
+void apply_event(state& s, const cancelled&) { s.phase = phase::cancelled; }
+void apply_event(state& s, const refund_changed& e) {
+  const auto known = std::find_if(s.refunds.begin(), s.refunds.end(), [&](const auto& one) {
+    return one.reference == e.refund.reference;
+  });
+  if (known == s.refunds.end()) s.refunds.push_back(e.refund);
+  else *known = e.refund;
 }
+void apply_event(state& s, const chargeback_changed& e) { s.chargeback = e.chargeback; }
 
 }  // namespace
 
@@ -101,24 +45,257 @@ void apply(state& s, const event& e) {
   ++s.version;
 }
 
+// -- decide ---------------------------------------------------------------------------------------
+
+namespace {
+
+constexpr auto table = make_state_machine<phase>({
+    {phase::absent, action<requested>, role::system, phase::processing},
+    {phase::absent, action<cancelled>, role::system, phase::cancelled},
+    {phase::processing, action<action_required>, role::system, phase::requires_action},
+    {phase::processing, action<authorized>, role::system, phase::authorized},
+    {phase::processing, action<declined>, role::system, phase::failed},
+    {phase::processing, action<cancelled>, role::system, phase::cancelled},
+    {phase::requires_action, action<authorized>, role::system, phase::authorized},
+    {phase::requires_action, action<cancelled>, role::system, phase::cancelled},
+    {phase::authorized, action<captured>, role::system, phase::captured},
+    {phase::authorized, action<declined>, role::system, phase::failed},
+    {phase::authorized, action<cancelled>, role::system, phase::cancelled},
+    {phase::cancelled, action<captured>, role::system, phase::captured},
+});
+
+std::optional<behaviour> behaviour_of(std::string_view method) {
+  if (method == "pm_card_visa") return behaviour::success;
+  if (method == "pm_card_visa_chargeDeclined") return behaviour::declined;
+  if (method == "pm_card_authenticationRequired") return behaviour::second_step;
+  constexpr std::string_view prefix = "pm_sandbox_";
+  if (!method.starts_with(prefix)) return std::nullopt;
+  return enum_from_name<behaviour>(method.substr(prefix.size()));
+}
+
+psp::report make_report(const state& s, const charge_id& id) {
+  psp::report report{.payment_id = {id.slot, id.unique},
+                     .reference = to_text(id),
+                     .status = *enum_from_name<psp::payment_status>(name_of(s.phase)),
+                     .refunds = s.refunds};
+  if (s.phase == phase::captured) report.captured = s.charge.amount.amount;
+  if (s.phase == phase::failed)
+    report.decline_code =
+        behaviour_of(s.charge.method) ? "generic_decline" : "unknown_payment_method";
+  if (s.chargeback) report.chargebacks = {*s.chargeback};
+  return report;
+}
+
+std::int64_t returned_amount(const state& s) {
+  const bool is_lost = s.chargeback && s.chargeback->status == psp::chargeback_status::lost;
+  auto sum = is_lost ? s.chargeback->amount : 0;
+  for (const auto& one : s.refunds)
+    if (one.status != psp::refund_status::failed) sum += one.amount;
+  return sum;
+}
+
+/// Like a real provider, the sandbox refunds nothing during a chargeback.
+std::int64_t refundable_amount(const state& s) {
+  if (s.phase != phase::captured || (s.chargeback && is_open(*s.chargeback))) return 0;
+  return s.charge.amount.amount - returned_amount(s);
+}
+
+/// Builds one decision. Each event is applied to `s_` as soon as it is added.
+class charge_decision {
+ public:
+  charge_decision(const state& s, const context& ctx) : s_(s), ctx_(ctx) {}
+
+  result<decision<event>> handle(const psp::authorize& c) {
+    if (s_.phase == phase::absent) begin(c);
+    if (!s_.waiting) return reply_with_report();
+    made_.reply.content = reply_deferred{};
+    return std::move(made_);
+  }
+
+  result<decision<event>> handle(const psp::confirm&) {
+    if (s_.phase == phase::requires_action) add(authorized{});
+    return reply_with_report();
+  }
+
+  result<decision<event>> handle(const psp::capture&) {
+    if (s_.phase != phase::authorized) return reply_with_report();
+    if (is(behaviour::capture_declined)) add(declined{});
+    else add(captured{});
+    if (is(behaviour::webhooks_reversed) || is(behaviour::webhooks_thrice))
+      send_webhook("payment.captured");
+    if (is(behaviour::webhooks_reversed) || is(behaviour::failure_after_success)) start_delay();
+    return reply_with_report();
+  }
+
+  result<decision<event>> handle(const psp::cancel&) {
+    if (!table.next(s_.phase, cancelled{}, role::system)) return reply_with_report();
+    add(cancelled{});
+    reply_to_waiting();
+    if (is(behaviour::late_success)) start_delay();
+    return reply_with_report();
+  }
+
+  result<decision<event>> handle(const psp::look_up&) { return reply_with_report(); }
+
+  result<decision<event>> handle(const psp::refund& c) {
+    for (const auto& one : s_.refunds)
+      if (one.key == c.key) return reply_with_report();
+    const bool is_first = s_.refunds.empty();
+    auto status = is_slow() ? psp::refund_status::pending : psp::refund_status::succeeded;
+    if (c.amount.amount > refundable_amount(s_) || (is_first && is(behaviour::refund_fails)))
+      status = psp::refund_status::failed;
+    add_refund(c.key, c.amount.amount, status);
+    if (is_slow() || (is_first && is(behaviour::refund_reversed))) start_delay();
+    if (is(behaviour::webhooks_thrice)) send_webhook("refund.updated");
+    return reply_with_report();
+  }
+
+  result<decision<event>> handle(const start_refund& c) {
+    const auto amount = c.amount ? c.amount->value : refundable_amount(s_);
+    if (amount <= 0 || amount > refundable_amount(s_))
+      return problem{code::refund_exceeds_captured, "this amount cannot be refunded now"};
+    add_refund({}, amount, psp::refund_status::succeeded);
+    send_webhook("refund.updated");
+    return std::move(made_);
+  }
+
+  /// A bank may take back money that was already refunded, so only the capture limits the amount.
+  result<decision<event>> handle(const set_chargeback& c) {
+    const auto& known = s_.chargeback;
+    if (known && known->status == c.status) return decision<event>{};
+    if (known ? !can_follow(known->status, c.status) : s_.phase != phase::captured)
+      return invalid_transition_problem(name_of(c.status),
+                                        known ? name_of(known->status) : name_of(s_.phase), {});
+    const auto wanted = c.amount ? c.amount->value : refundable_amount(s_);
+    const auto amount = known ? known->amount : wanted;
+    if (amount <= 0 || amount > s_.charge.amount.amount)
+      return problem{code::refund_exceeds_captured, "this amount cannot be charged back"};
+    add(chargeback_changed{{.reference = "chargeback_1", .amount = amount, .status = c.status}});
+    send_webhook("chargeback.updated");
+    return std::move(made_);
+  }
+
+  result<decision<event>> handle(const end_delay&) {
+    if (is_slow() && s_.phase == phase::processing) add(authorized{});
+    if (is(behaviour::late_success) && s_.phase == phase::cancelled) add(captured{});
+    for (std::size_t n = 0; n < s_.refunds.size(); ++n) {
+      auto one = s_.refunds[n];
+      if (one.status == psp::refund_status::pending) one.status = psp::refund_status::succeeded;
+      if (n == 0 && is(behaviour::refund_reversed)) one.status = psp::refund_status::failed;
+      if (one != s_.refunds[n]) add(refund_changed{one});
+    }
+    if (!made_.events.empty()) send_webhook("payment.updated");
+    if (is(behaviour::webhooks_reversed)) send_outdated(psp::payment_status::authorized);
+    if (is(behaviour::failure_after_success)) send_outdated(psp::payment_status::failed);
+    if (is(behaviour::webhook_first)) reply_to_waiting();
+    return reply_with_report();
+  }
+
+ private:
+  bool is(behaviour which) const { return behaviour_of(s_.charge.method) == which; }
+  bool is_slow() const { return is(behaviour::delayed) || is(behaviour::lost_webhook); }
+  psp::report report() const { return make_report(s_, charge_id{ctx_.self}); }
+
+  void add(event e) {
+    sandbox_charge::apply(s_, e);
+    made_.events.push_back(std::move(e));
+  }
+
+  void begin(const psp::authorize& c) {
+    add(requested{.id = charge_id{ctx_.self}, .charge = c});
+    switch (behaviour_of(c.method).value_or(behaviour::declined)) {
+      case behaviour::declined: return add(declined{});
+      case behaviour::second_step: return add(action_required{});
+      case behaviour::timeout: return add(waiting_changed{ctx_.request});
+      case behaviour::late_success: return;
+      case behaviour::delayed:
+      case behaviour::lost_webhook: return start_delay();
+      case behaviour::webhook_first:
+        add(authorized{});
+        add(waiting_changed{ctx_.request});
+        send_webhook("payment.authorized");
+        return start_delay();
+      default: return add(authorized{});
+    }
+  }
+
+  void add_refund(const std::string& key, std::int64_t amount, psp::refund_status status) {
+    add(refund_changed{{.reference = "refund_" + std::to_string(s_.refunds.size() + 1),
+                        .key = key,
+                        .amount = amount,
+                        .status = status}});
+  }
+
+  void start_delay() {
+    made_.effects.emplace_back(set_timer_at<command>("delay", ctx_.now + delay, end_delay{}));
+  }
+
+  void send_webhook(const std::string& type) {
+    if (is(behaviour::lost_webhook)) return;
+    const auto reference = to_text(ctx_.self);
+    const psp::webhook hook{.id = reference + '/' + std::to_string(s_.version) + '/' + type,
+                            .type = type,
+                            .payment_reference = reference};
+    made_.effects.insert(
+        made_.effects.end(), is(behaviour::webhooks_thrice) ? 3 : 1,
+        send_to<std::variant<psp::webhook>>(psp::inbox_id_of(provider_name, hook), hook));
+  }
+
+  void send_report(const psp::report& extra) {
+    made_.effects.emplace_back(send_to<std::variant<psp::report>>(extra.payment_id, extra));
+  }
+
+  /// A webhook has no state that could mislead the payment, so a wrong report accompanies it.
+  void send_outdated(psp::payment_status status) {
+    send_webhook("payment." + std::string{name_of(status)});
+    const auto now = report();
+    send_report({.payment_id = now.payment_id, .reference = now.reference, .status = status});
+  }
+
+  void reply_to_waiting() {
+    if (!s_.waiting) return;
+    made_.deferred_replies.push_back(
+        {.request = *s_.waiting, .by = {}, .content = reply_bytes{packed(report())}});
+    add(waiting_changed{});
+  }
+
+  decision<event> reply_with_report() {
+    if (is(behaviour::answers_twice) && !made_.events.empty()) send_report(report());
+    made_.reply.content = reply_bytes{packed(report())};
+    return std::move(made_);
+  }
+
+  state s_;
+  const context& ctx_;
+  decision<event> made_;
+};
+
+}  // namespace
+
+result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+  const bool may_create =
+      std::holds_alternative<psp::authorize>(c) || std::holds_alternative<psp::cancel>(c);
+  if (user_id::has_same_kind(ctx.caller) || (s.phase == phase::absent && !may_create))
+    return entity_not_found();
+  return std::visit([&](const auto& one) { return charge_decision{s, ctx}.handle(one); }, c);
+}
+
 // -- ask, show, index -----------------------------------------------------------------------------
 
 std::string view_json(const state& s, const entity_id&) {
-  return to_json(view{.id = s.id,
-                      .status = s.phase,
-                      .amount = s.charge.amount,
-                      .checkout_id = s.charge.checkout_id,
-                      .version = s.version});
+  return s.id.is_none() ? std::string{} : to_json(make_report(s, s.id));
 }
 
 result<answer> ask(const state& s, const query&, const context& ctx) {
-  if (s.phase == phase::absent) return entity_not_found();
+  if (s.id.is_none()) return entity_not_found();
   return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
   if (s.phase != phase::captured) return;
-  const capture_row row{.amount = s.charge.amount, .checkout_id = s.charge.checkout_id};
+  const capture_row row{.amount = s.charge.amount,
+                        .checkout_id = s.charge.checkout_id,
+                        .returned = returned_amount(s)};
   rows.push_back({.index = std::string{captures_index},
                   .key = row_key::lowest_amount_first(0, s.id),
                   .value = packed(row)});

@@ -1,8 +1,8 @@
 #pragma once
 /// A payment provider for tests and demonstrations. Each charge is an entity, so it survives
-/// restarts like a charge of a real provider. actors/runtime/sandbox_payment_port.hpp sends it the
-/// requests of the port "payment". The payment method decides the outcome; `pm_sandbox_timeout` is
-/// answered only when the charge is cancelled.
+/// restarts like a charge of a real provider. It gets the requests of the port "payment" as
+/// commands, and sends its webhooks directly to the entities that store them. The payment method
+/// chooses its behaviour.
 
 #include <string>
 #include <string_view>
@@ -10,12 +10,14 @@
 
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
-#include "actors/ports/payment.hpp"
+#include "actors/ports/psp.hpp"
 
 namespace resalehub::sandbox_charge {
 
-/// Derives the id of a charge from the key of the call, so that repeated calls reach the same
-/// charge. If the key is "<checkout id>/...", the charge lives in the partition of that checkout.
+inline constexpr std::string_view provider_name = "sandbox";
+inline constexpr milliseconds delay{1000};  ///< of everything that the sandbox does later
+
+/// Returns the charge for the key of a call. Its id differs from its payment's only in the prefix.
 charge_id derive_id(std::string_view key);
 
 /// The name of the index that lists all captured charges.
@@ -23,57 +25,104 @@ inline constexpr std::string_view captures_index = "captures";
 struct capture_row {
   money amount;
   resalehub::checkout_id checkout_id;
+  std::int64_t returned = 0;  ///< by refunds and lost chargebacks, in minor units
 };
-RESALEHUB_DESCRIBE(capture_row, amount, checkout_id)
+RESALEHUB_DESCRIBE_GROUP(capture_row, amount, checkout_id, returned)
+
+/// The payment method "pm_sandbox_<name>" chooses a behaviour; docs/paying.md describes them.
+enum class behaviour {
+  success,
+  declined,
+  second_step,
+  capture_declined,
+  timeout,
+  delayed,
+  lost_webhook,
+  answers_twice,
+  webhook_first,
+  webhooks_reversed,
+  webhooks_thrice,
+  failure_after_success,
+  late_success,
+  refund_fails,
+  refund_reversed,
+};
+BOOST_DESCRIBE_ENUM(behaviour, success, declined, second_step, capture_declined, timeout, delayed,
+                    lost_webhook, answers_twice, webhook_first, webhooks_reversed, webhooks_thrice,
+                    failure_after_success, late_success, refund_fails, refund_reversed)
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { absent, unanswered, captured, declined, action_required, cancelled };
-BOOST_DESCRIBE_ENUM(phase, absent, unanswered, captured, declined, action_required, cancelled)
+enum class phase { absent, processing, requires_action, authorized, captured, failed, cancelled };
+BOOST_DESCRIBE_ENUM(phase, absent, processing, requires_action, authorized, captured, failed,
+                    cancelled)
 
 struct state {
   charge_id id;
   sandbox_charge::phase phase = phase::absent;
-  payment::charge charge;
-  request_id waiting;  ///< the request that started an unanswered charge; its reply is deferred
+  psp::authorize charge;
+  std::optional<request_id> waiting;  ///< the `authorize` whose reply is deferred
+  std::vector<psp::refund_report> refunds;
+  std::optional<psp::chargeback_report> chargeback;
   std::uint64_t version = 0;
 };
-RESALEHUB_DESCRIBE(state, id, phase, charge, waiting, version)
+RESALEHUB_DESCRIBE(state, id, phase, charge, waiting, refunds, chargeback, version)
 
-// -- commands: the reply is a packed payment::outcome ---------------------------------------------
+// -- commands: the reply to a request of the port is a packed psp::report -------------------------
 
-using command = payment::request;
+/// Sent by an operator, like the next one; the reply is the report as JSON. Without an amount, both
+/// take all that is left.
+struct start_refund {
+  std::optional<bounded_integer<1, money_amount_max>> amount = {};
+};
+/// Opens the chargeback of this charge, or moves it on.
+struct set_chargeback {
+  psp::chargeback_status status;
+  std::optional<bounded_integer<1, money_amount_max>> amount = {};
+};
+struct end_delay {};
+using command = std::variant<psp::authorize, psp::confirm, psp::capture, psp::cancel, psp::look_up,
+                             psp::refund, start_refund, set_chargeback, end_delay>;
+RESALEHUB_DESCRIBE(start_refund, amount)
+RESALEHUB_DESCRIBE(set_chargeback, status, amount)
+RESALEHUB_DESCRIBE(end_delay)
 
 // -- events ---------------------------------------------------------------------------------------
 
-struct charge_requested {
+struct requested {
   charge_id id;
-  payment::charge charge;
-  request_id request;
-  sandbox_charge::phase outcome;
+  psp::authorize charge;
 };
-struct cancelled {
-  charge_id id;
+struct waiting_changed {
+  std::optional<request_id> request;
 };
-using event = std::variant<charge_requested, cancelled>;
-RESALEHUB_DESCRIBE(charge_requested, id, charge, request, outcome)
-RESALEHUB_DESCRIBE(cancelled, id)
+struct action_required {};
+struct authorized {};
+struct captured {};
+struct declined {};
+struct cancelled {};
+struct refund_changed {
+  psp::refund_report refund;
+};
+struct chargeback_changed {
+  psp::chargeback_report chargeback;
+};
+using event = std::variant<requested, waiting_changed, action_required, authorized, captured,
+                           declined, cancelled, refund_changed, chargeback_changed>;
+RESALEHUB_DESCRIBE(requested, id, charge)
+RESALEHUB_DESCRIBE(waiting_changed, request)
+RESALEHUB_DESCRIBE(action_required)
+RESALEHUB_DESCRIBE(authorized)
+RESALEHUB_DESCRIBE(captured)
+RESALEHUB_DESCRIBE(declined)
+RESALEHUB_DESCRIBE(cancelled)
+RESALEHUB_DESCRIBE(refund_changed, refund)
+RESALEHUB_DESCRIBE(chargeback_changed, chargeback)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< The reply is the `view` of the charge.
+struct read {};  ///< The reply is the psp::report as JSON.
 using query = std::variant<read>;
 RESALEHUB_DESCRIBE(read)
-
-// -- answers --------------------------------------------------------------------------------------
-
-struct view {
-  charge_id id;
-  phase status;
-  money amount;
-  resalehub::checkout_id checkout_id;
-  std::uint64_t version;
-};
-RESALEHUB_DESCRIBE(view, id, status, amount, checkout_id, version)
 
 }  // namespace resalehub::sandbox_charge

@@ -29,6 +29,11 @@ class sandbox_payment_port final : public external_port {
   void perform(const std::string& key, const std::string& request, steady_instant deadline,
                callback done) override {
     auto charge = *as_entity_request(key, request);
+    // Only a deferred reply needs an idempotency record. Other calls must see the current state.
+    if (std::variant<psp::authorize> may_be_deferred; !unpack(request, may_be_deferred)) {
+      charge.mode = request_mode::command;
+      charge.id = {};
+    }
     charge.deadline = deadline;
     charge.sink = std::make_shared<charge_response_sink>(std::move(done));
     entities_.send(std::move(charge));

@@ -244,8 +244,10 @@ decision_result handle(const state& s, const complete& c, const context& ctx) {
   if (auto refused = check_not_ended(s, ctx)) return *refused;
   if (!c.payment_method && s.purchase.total.amount > 0)
     return invalid_field("/payment_method", code::validation_failed, "is required");
+  if (c.needs_payment && s.purchase.total.amount == 0)
+    return invalid_field("/checkout_id", code::validation_failed, "costs nothing; complete it");
   const auto method = c.payment_method.value_or("");
-  if (auto refused = payment::check_payment_method(method); refused && c.payment_method)
+  if (auto refused = psp::check_payment_method(method); refused && c.payment_method)
     return *refused;
   if (auto to = table.next(s.phase, c, role::buyer); !to) return to.problem();
   if (lacks_address(s.purchase))
@@ -395,14 +397,23 @@ void apply_event(state& s, const reserved&) {
   s.phase = phase::reserved;
   if (!s.payment_method) s.waiting.reset();
 }
-void apply_event(state& s, const payment_started& e) {
+void enter_awaiting_payment(state& s) {
   s.phase = phase::awaiting_payment;
-  s.waiting = e.waiting;
-  s.payment_method = e.payment_method;
   ++s.attempt;
   const auto first = s.purchase.cart ? step_kind::claim_cart : step_kind::charge;
   s.pending_steps = {{.kind = first, .attempt = s.attempt}};
 }
+void apply_event(state& s, const payment_started& e) {
+  s.waiting = e.waiting;
+  s.payment_method = e.payment_method;
+  enter_awaiting_payment(s);
+}
+void apply_event(state& s, const charge_started& e) { s.charge = e.charge; }
+void apply_event(state& s, const payment_resumed&) {
+  s.charge->is_resumed = true;
+  if (s.phase == phase::reserved) enter_awaiting_payment(s);
+}
+void apply_event(state& s, const payment_dropped&) { s.charge.reset(); }
 void apply_event(state& s, const cart_claimed&) {
   s.pending_steps = {{.kind = step_kind::charge, .attempt = s.attempt}};
 }
@@ -414,7 +425,6 @@ void apply_event(state& s, const voiding_started& e) {
 }
 void apply_event(state& s, const payment_captured& e) {
   s.phase = phase::completing;
-  s.charge = e.charge_id;
   s.group = e.group;
   s.orders = e.orders;
   s.captured_at = e.at;
@@ -485,6 +495,7 @@ std::string view_json(const state& s, const entity_id&) {
          .reservation_expires_at = s.expires_at,
          .order_group_id = s.group,
          .order_ids = {},
+         .payment_id = s.charge ? std::optional{s.charge->id} : std::nullopt,
          .created_at = s.purchase.started_at,
          .version = s.version,
          .allowed_actions = table.allowed_actions(s.phase, role::buyer)};

@@ -72,8 +72,8 @@ enum class step_kind {
 BOOST_DESCRIBE_ENUM(step_kind, hold, release, claim_cart, charge, cancel_charge, complete_cart,
                     place_order, close_cart, take_over)
 
-/// One action of the saga at another entity or at the payment provider. The encoded step is the tag
-/// of the delivery, so that the answer can be matched to its step.
+/// One action of the saga at another entity. The encoded step is the tag of the delivery, so that
+/// the answer can be matched to its step. The payment answers with `report_payment` instead.
 struct step {
   step_kind kind;
   /// The number of the line's `hold` in `state::holds` for hold, release and take_over;
@@ -151,6 +151,14 @@ struct coupon_limit {
 };
 std::map<std::uint32_t, coupon_limit> coupon_limits_of(const purchase& contents);
 
+/// The payment that may still be captured, or has been.
+struct active_payment {
+  payment_id id;
+  std::vector<std::int64_t> order_totals;  ///< what the orders cost when the payment began
+  bool is_resumed = false;                 ///< the buyer has taken its second step
+};
+RESALEHUB_DESCRIBE(active_payment, id, order_totals, is_resumed)
+
 struct state {
   checkout_id id;
   checkout::purchase purchase;
@@ -174,7 +182,7 @@ struct state {
   std::optional<deferred_request> waiting;  ///< the `reserve` or `complete` whose reply is deferred
   std::vector<deferred_request> cancelling;
   std::optional<problem> refusal;  ///< why the reservation has failed
-  std::optional<charge_id> charge;
+  std::optional<active_payment> charge;
   std::optional<order_group_id> group;
   std::vector<seller_order> orders;
   instant captured_at;
@@ -219,6 +227,7 @@ struct complete {
   /// A payment method is required unless the checkout's total is 0.
   std::optional<std::string> payment_method;
   milliseconds reservation_ms;
+  bool needs_payment = false;  ///< refuse a checkout whose total is 0
 };
 struct cancel {};
 
@@ -232,6 +241,17 @@ struct give_way {
   instant reserving_since;
 };
 
+// -- commands of payments -------------------------------------------------------------------------
+
+/// `authorized` follows a second step: the payment then waits for `capture` or `cancel`.
+enum class payment_outcome { action_required, authorized, captured, failed };
+BOOST_DESCRIBE_ENUM(payment_outcome, action_required, authorized, captured, failed)
+struct report_payment {
+  payment_outcome outcome;
+  std::string decline_code = {};
+};
+RESALEHUB_DESCRIBE(report_payment, outcome, decline_code)
+
 // -- commands of the checkout itself --------------------------------------------------------------
 
 struct expire_reservation {
@@ -241,13 +261,13 @@ struct retry_step {
   checkout::step step;
 };
 using command = std::variant<start, update, reserve, extend, complete, cancel, give_way,
-                             expire_reservation, retry_step, receive_answer>;
+                             expire_reservation, report_payment, retry_step, receive_answer>;
 RESALEHUB_DESCRIBE(wanted_line, listing, quantity)
 RESALEHUB_DESCRIBE(start, cart, lines, offer, coupons, terms)
 RESALEHUB_DESCRIBE(update, body)
 RESALEHUB_DESCRIBE(extend, reservation_ms)
 RESALEHUB_DESCRIBE(reserve, reservation_ms)
-RESALEHUB_DESCRIBE(complete, payment_method, reservation_ms)
+RESALEHUB_DESCRIBE(complete, payment_method, reservation_ms, needs_payment)
 RESALEHUB_DESCRIBE(cancel)
 RESALEHUB_DESCRIBE(give_way, buyer, reserving_since)
 RESALEHUB_DESCRIBE(expire_reservation, round)
@@ -298,13 +318,16 @@ struct payment_started {
 };
 /// This checkout alone may now pay for the cart, so the buyer is charged next.
 struct cart_claimed {};
+struct charge_started {
+  active_payment charge;
+};
+struct payment_resumed {};
+struct payment_dropped {};  ///< The payment will never pay for this checkout.
 struct payment_refused {};
 struct voiding_started {
   checkout::release_target release_target;
 };
 struct payment_captured {
-  /// The id of the charge; empty if the purchase costs nothing.
-  std::optional<resalehub::charge_id> charge_id;
   order_group_id group;
   std::vector<seller_order> orders;
   instant at;
@@ -345,7 +368,8 @@ using event =
                  take_over_started, take_over_finished, reserved, payment_started, cart_claimed,
                  payment_refused, voiding_started, payment_captured, cancel_requested,
                  releasing_started, line_released, reopened, expired, cancelled, step_finished,
-                 step_refused, step_retried, orphan_reservation_released, cart_emptied, completed>;
+                 step_refused, step_retried, orphan_reservation_released, cart_emptied, completed,
+                 charge_started, payment_resumed, payment_dropped>;
 RESALEHUB_DESCRIBE(started, id, purchase)
 RESALEHUB_DESCRIBE(updated, address, shipments, total)
 RESALEHUB_DESCRIBE(extended, expires_at)
@@ -357,9 +381,12 @@ RESALEHUB_DESCRIBE(take_over_finished, line)
 RESALEHUB_DESCRIBE(reserved)
 RESALEHUB_DESCRIBE(payment_started, waiting, payment_method)
 RESALEHUB_DESCRIBE(cart_claimed)
+RESALEHUB_DESCRIBE(charge_started, charge)
+RESALEHUB_DESCRIBE(payment_resumed)
+RESALEHUB_DESCRIBE(payment_dropped)
 RESALEHUB_DESCRIBE(payment_refused)
 RESALEHUB_DESCRIBE(voiding_started, release_target)
-RESALEHUB_DESCRIBE(payment_captured, charge_id, group, orders, at)
+RESALEHUB_DESCRIBE(payment_captured, group, orders, at)
 RESALEHUB_DESCRIBE(cancel_requested, waiting)
 RESALEHUB_DESCRIBE(releasing_started, release_target)
 RESALEHUB_DESCRIBE(line_released, line)
@@ -404,6 +431,7 @@ struct view {
   std::optional<instant> reservation_expires_at;
   std::optional<resalehub::order_group_id> order_group_id;
   std::vector<order_id> order_ids;
+  std::optional<resalehub::payment_id> payment_id;
   instant created_at;
   std::uint64_t version;
   std::vector<std::string> allowed_actions;
@@ -411,7 +439,7 @@ struct view {
 RESALEHUB_DESCRIBE(event_data, buyer_id, amount)
 RESALEHUB_DESCRIBE(order_group_data, order_group_id, buyer_id, title, amount)
 RESALEHUB_DESCRIBE(view, id, status, lines, offer_id, coupons, shipments, address, requirements,
-                   totals, reservation_expires_at, order_group_id, order_ids, created_at, version,
-                   allowed_actions)
+                   totals, reservation_expires_at, order_group_id, order_ids, payment_id,
+                   created_at, version, allowed_actions)
 
 }  // namespace resalehub::checkout

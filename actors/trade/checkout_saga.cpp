@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/accounts/user.hpp"
+#include "actors/money/payment.hpp"
 #include "actors/trade/cart.hpp"
 #include "actors/trade/order.hpp"
 #include "base/check.hpp"
@@ -79,7 +80,7 @@ std::vector<cart::bought_line> bought_lines(const state& s) {
 order::place make_place_order_command(const state& s, const user_id& seller) {
   const auto price = price_of(s.purchase).orders.at(seller);
   order::details details{.group = *s.group,
-                         .payment = s.charge,
+                         .payment = s.charge ? std::optional{s.charge->id} : std::nullopt,
                          .buyer = s.purchase.buyer,
                          .seller = seller,
                          .lines = {},
@@ -97,20 +98,44 @@ order::place make_place_order_command(const state& s, const user_id& seller) {
   return {std::move(details)};
 }
 
-/// Returns the effect that carries out a step: a command to another entity or a call to the payment
-/// provider. A retry sends the same, because the effect depends only on facts that do not change
-/// while the step is pending.
+/// Returns one order for each seller. The ids are derived, because the payment needs them before
+/// the orders exist.
+std::vector<seller_order> plan_orders(const state& s) {
+  std::vector<seller_order> orders;
+  std::set<user_id> sellers;
+  for (const auto& line : s.purchase.lines)
+    if (const auto& seller = line.item.seller_id; sellers.insert(seller).second)
+      orders.push_back({.order_id = {s.purchase.buyer.slot,
+                                     derive_ulid("order", to_text(s.id), to_text(seller))},
+                        .seller = seller});
+  return orders;
+}
+
+std::vector<std::int64_t> order_totals_of(const state& s) {
+  const auto prices = price_of(s.purchase);
+  std::vector<std::int64_t> totals;
+  for (const auto& one : plan_orders(s))
+    totals.push_back(prices.orders.at(one.seller).total.amount);
+  return totals;
+}
+
+payment::command make_charge_command(const state& s) {
+  if (s.charge->is_resumed) return payment::capture{};
+  std::vector<payment::share> shares;
+  for (const auto& one : plan_orders(s))
+    shares.push_back({.order = one.order_id, .amount = s.charge->order_totals.at(shares.size())});
+  return payment::start{{.buyer = s.purchase.buyer,
+                         .amount = s.purchase.total,
+                         .method = s.payment_method.value_or(""),
+                         .shares = std::move(shares)}};
+}
+
+/// Returns the command to another entity that carries out a step. A retry sends the same, because
+/// the command depends only on facts that do not change while the step is pending.
 effect make_step_effect(const state& s, const step& which) {
   const auto tag = packed(which);
   const auto to_cart = [&](auto command) {
     return send_to<cart::command>(*s.purchase.cart, std::move(command), tag);
-  };
-  // There is no real provider yet: actors/ports/sandbox_payment.cpp decides the call.
-  const auto to_provider = [&](payment::request request) {
-    return call_port{.port = std::string{payment::port},
-                     .key = to_text(s.id) + '/' + std::to_string(which.attempt),
-                     .request = packed(request),
-                     .tag = tag};
   };
   switch (which.kind) {
     case step_kind::hold: return make_hold_effect(s, which);
@@ -119,11 +144,9 @@ effect make_step_effect(const state& s, const step& which) {
     case step_kind::claim_cart:
       return to_cart(cart::claim{.attempt = which.attempt, .wanted = bought_lines(s)});
     case step_kind::complete_cart: return to_cart(cart::complete{bought_lines(s)});
-    case step_kind::charge:
-      return to_provider(payment::charge{.amount = s.purchase.total,
-                                         .method = s.payment_method.value_or(""),
-                                         .checkout_id = s.id});
-    case step_kind::cancel_charge: return to_provider(payment::cancel{});
+    case step_kind::charge: return send_to<payment::command>(s.charge->id, make_charge_command(s));
+    case step_kind::cancel_charge:
+      return send_to<payment::command>(s.charge->id, payment::cancel{});
     case step_kind::place_order: {
       const auto& order = s.orders.at(which.number);
       return send_to<order::command>(order.order_id, make_place_order_command(s, order.seller),
@@ -199,6 +222,7 @@ void saga::extend_reservation(instant expires_at) {
 /// Claims the cart, if there is one, then charges the buyer. apply_event(payment_started) in
 /// checkout.cpp sets the first step.
 void saga::pay(const deferred_request& asked, const std::string& payment_method) {
+  drop_payment();
   change_phase(payment_started{.waiting = asked, .payment_method = payment_method});
   if (current_.purchase.cart) send_pending_steps();
   else charge_buyer();
@@ -206,8 +230,11 @@ void saga::pay(const deferred_request& asked, const std::string& payment_method)
 
 /// Sends the pending charge. A purchase that costs nothing needs none and is paid at once.
 void saga::charge_buyer() {
-  if (current_.purchase.total.amount == 0) on_payment_captured({});
-  else send_pending_steps();
+  if (current_.purchase.total.amount == 0) return on_payment_captured();
+  if (!current_.charge)
+    add_event(charge_started{{.id = ctx_.make_id<payment_id>(current_.purchase.buyer.slot),
+                              .order_totals = order_totals_of(current_)}});
+  send_pending_steps();
 }
 
 void saga::cancel(const deferred_request& asked) {
@@ -229,7 +256,7 @@ void saga::handle(const receive_answer& c) {
     case step_kind::take_over: return on_take_over_answer(done);
     case step_kind::claim_cart: return on_claim_cart_answer(c);
     case step_kind::charge:
-    case step_kind::cancel_charge: return on_payment_answer(done, c);
+    case step_kind::cancel_charge: return;
     case step_kind::complete_cart: return on_complete_cart_answer(done, c);
     case step_kind::release:
     case step_kind::place_order:
@@ -312,6 +339,7 @@ void saga::on_claim_cart_answer(const receive_answer& c) {
     add_event(cart_claimed{});
     return charge_buyer();
   }
+  drop_payment();
   refuse_payment(*c.refused);
   const meta_entry cannot_be_retried{"next_step", std::string{cart::start_another_checkout}};
   const auto& meta = c.refused->meta;
@@ -330,30 +358,47 @@ problem payment_declined_problem(std::string decline_code) {
       .with("next_step", "try_another_method");
 }
 
-problem payment_authentication_problem() {
+problem payment_authentication_problem(const payment_id& id) {
   return problem{code::payment_action_required,
                  "the owner of this payment method must authenticate first"}
-      .with("next_step", "authenticate");
+      .with("next_step", "authenticate")
+      .with("payment_id", to_text(id));
 }
 
 }  // namespace
 
-void saga::on_payment_answer(const step& done, const receive_answer& c) {
-  const bool was_cancelled = done.kind == step_kind::cancel_charge;
-  if (c.refused)
-    return was_cancelled ? retry_step_later(done, c.refused->code) : refuse_payment(*c.refused);
-  payment::outcome outcome;
-  if (!unpack(c.value, outcome)) return retry_step_later(done, code::provider_error);
-  if (const auto* captured = std::get_if<payment::captured>(&outcome))
-    return on_payment_captured(captured->charge_id);
-  if (was_cancelled) {
-    unclaim_cart(current_.attempt);
-    return release_reserved_stock(current_.release_target);
+/// The reports of a payment may overtake each other, but `captured` or `failed` is its last one.
+void saga::handle(const report_payment& c) {
+  if (!current_.charge || ctx_.caller != current_.charge->id || current_.group) return;
+  const bool is_awaited = current_.phase == phase::awaiting_payment;
+  switch (c.outcome) {
+    case payment_outcome::action_required:
+      if (is_awaited && !current_.charge->is_resumed)
+        refuse_payment(payment_authentication_problem(current_.charge->id));
+      return;
+    case payment_outcome::authorized: return resume_payment();
+    case payment_outcome::captured: return on_payment_captured();
+    case payment_outcome::failed:
+      add_event(payment_dropped{});
+      if (is_awaited) refuse_payment(payment_declined_problem(c.decline_code));
+      else if (current_.phase == phase::voiding) finish_voiding();
   }
-  if (std::holds_alternative<payment::action_required>(outcome))
-    return refuse_payment(payment_authentication_problem());
-  const auto* declined = std::get_if<payment::declined>(&outcome);
-  refuse_payment(payment_declined_problem(declined ? declined->decline_code : "cancelled"));
+}
+
+/// Claims the cart again and has the payment captured, if the purchase still costs the same.
+void saga::resume_payment() {
+  if (current_.charge->is_resumed || current_.phase == phase::voiding) return;
+  if (current_.charge->order_totals != order_totals_of(current_)) return drop_payment();
+  add_event(payment_resumed{});
+  send_pending_steps();
+}
+
+/// Cancels a payment that was interrupted by its second step. The checkout need not wait for that,
+/// because it has not asked for the capture.
+void saga::drop_payment() {
+  if (!current_.charge) return;
+  add_effect(make_step_effect(current_, {.kind = step_kind::cancel_charge}));
+  add_event(payment_dropped{});
 }
 
 void saga::on_complete_cart_answer(const step& done, const receive_answer& c) {
@@ -411,21 +456,9 @@ void saga::finish_releasing() {
 }
 
 /// Places one order for each seller, completes the cart and converts the reservations.
-void saga::on_payment_captured(const std::optional<charge_id>& charge) {
-  const auto slot = current_.purchase.buyer.slot;
-  std::vector<seller_order> orders;
-  for (const auto& line : current_.purchase.lines) {
-    const auto& seller = line.item.seller_id;
-    const bool has_order = std::any_of(orders.begin(), orders.end(), [&](const seller_order& one) {
-      return one.seller == seller;
-    });
-    if (!has_order)
-      orders.push_back(
-          {.order_id = ctx_.make_id<order_id>(slot, orders.size() + 1), .seller = seller});
-  }
-  change_phase(payment_captured{.charge_id = charge,
-                                .group = order::group_of(current_.id),
-                                .orders = std::move(orders),
+void saga::on_payment_captured() {
+  change_phase(payment_captured{.group = order::group_of(current_.id),
+                                .orders = plan_orders(current_),
                                 .at = ctx_.now});
   add_effect(cancel_timer{hold_timer});
   // The buyer does not wait for the listings: only this checkout can end its reservations, so they
@@ -438,17 +471,24 @@ void saga::on_payment_captured(const std::optional<charge_id>& charge) {
 /// Goes back to the phase `reserved`, in which the buyer can try another payment method.
 void saga::refuse_payment(problem why) {
   unclaim_cart(current_.attempt);
-  reply_to(*current_.waiting, std::move(why));
+  if (current_.waiting) reply_to(*current_.waiting, std::move(why));
   change_phase(payment_refused{});
 }
 
 void saga::cancel_payment(release_target next) {
   change_phase(voiding_started{next});
-  send_pending_steps();
+  if (current_.charge) send_pending_steps();
+  else finish_voiding();
+}
+
+void saga::finish_voiding() {
+  unclaim_cart(current_.attempt);
+  release_reserved_stock(current_.release_target);
 }
 
 /// Releases all reserved stock. If no stock is reserved, the phase `next` begins at once.
 void saga::release_reserved_stock(release_target next) {
+  drop_payment();
   change_phase(releasing_started{next});
   send_pending_steps();
   continue_if_all_answered();

@@ -8,6 +8,9 @@
 /// stock back) to open, expired or cancelled. So no stock stays reserved when a checkout has ended,
 /// and no payment stays captured without orders.
 ///
+/// A payment that needs a second step returns the checkout to `reserved`, so that the buyer can
+/// also choose another method. That payment is captured only if the checkout resumes it.
+///
 /// If the buyer has reserved a wanted item in another checkout, that one is cancelled first and the
 /// item reserved again (`take_over`): a buyer who starts again is not blocked by the first
 /// attempt. Only the latest reservation can take over others, so two checkouts never wait for each
@@ -21,7 +24,7 @@
 #include <utility>
 
 #include "actors/entity/state_machine.hpp"
-#include "actors/ports/payment.hpp"
+#include "actors/ports/psp.hpp"
 #include "actors/trade/checkout.hpp"
 
 namespace resalehub::checkout {
@@ -43,6 +46,7 @@ inline constexpr auto table = make_state_machine<phase>({
     {phase::reserved, action<update>, role::buyer, phase::reserved},
     {phase::reserved, action<extend>, role::buyer, phase::reserved},
     {phase::reserved, action<payment_started>, role::system, phase::awaiting_payment},
+    {phase::reserved, action<payment_resumed>, role::system, phase::awaiting_payment},
     {phase::reserved, action<releasing_started>, role::system, phase::releasing},
     {phase::awaiting_payment, action<cancel>, role::buyer, phase::voiding},
     {phase::awaiting_payment, action<voiding_started>, role::system, phase::voiding},
@@ -87,6 +91,7 @@ class saga {
 
   // -- the checkout's own commands ---
   void handle(const receive_answer& c);
+  void handle(const report_payment& c);
   void handle(const expire_reservation& c);
   void handle(const retry_step& c);
 
@@ -106,7 +111,6 @@ class saga {
   bool take_over_buyers_other_reservation(const step& refused, const problem& why);
   void on_take_over_answer(const step& done);
   void on_claim_cart_answer(const receive_answer& c);
-  void on_payment_answer(const step& done, const receive_answer& c);
   void on_complete_cart_answer(const step& done, const receive_answer& c);
 
   /// Begins the next phase if no step is pending.
@@ -114,7 +118,10 @@ class saga {
   void finish_reserving();
   void finish_releasing();
   void charge_buyer();
-  void on_payment_captured(const std::optional<charge_id>& charge);
+  void resume_payment();
+  void drop_payment();
+  void finish_voiding();
+  void on_payment_captured();
   void refuse_payment(problem why);
   void cancel_payment(release_target next);
   void release_reserved_stock(release_target next);

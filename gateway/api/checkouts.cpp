@@ -220,7 +220,8 @@ api_resource checkout_routes() {
                "Reserves the items first, if that has not been done. There is one order for "
                "each seller. If the payment is declined, the reservation stays until it "
                "expires, so you can send another payment method with a new key. A checkout with "
-               "a total of 0 needs no `payment_method`.",
+               "a total of 0 needs no `payment_method`. After `payment_action_required`, confirm "
+               "the payment that `meta.payment_id` names.",
            .key = idempotency_key_rule::required,
            .body = &json_body<checkout::complete_body>,
            .handler = complete_checkout,

@@ -8,18 +8,16 @@ namespace {
 
 struct capture_view {
   charge_id id;
-  money amount;
-  resalehub::checkout_id checkout_id;
+  sandbox_charge::capture_row captured;
 };
-BOOST_DESCRIBE_STRUCT(capture_view, (), (id, amount, checkout_id))
+BOOST_DESCRIBE_STRUCT(capture_view, (), (id, captured))
 
 result<std::string> captured_payment_to_json(listed_row& row) {
   sandbox_charge::capture_row captured;
   const auto id = row_key::id_at_end<charge_id>(row.key);
   if (!id || !unpack(row.value, captured))
     return problem{code::internal, "The server could not read a stored payment."};
-  return to_json(
-      capture_view{.id = *id, .amount = captured.amount, .checkout_id = captured.checkout_id});
+  return to_json(capture_view{.id = *id, .captured = captured});
 }
 
 handler_result list_captures(request_context& context) {
@@ -31,17 +29,44 @@ handler_result list_captures(request_context& context) {
 }  // namespace
 
 api_resource sandbox_payment_routes() {
-  return {.name = "Sandbox payments",
-          .description = "The payment provider of the sandbox, which moves no money.",
-          .routes = {{.method = http_method::get,
-                      .pattern = "/sandbox/payments",
-                      .summary = "Lists the payments that the sandbox has captured.",
-                      .caller = access::anonymous,
-                      .served_on = listener::admin,
-                      .rate = rate_class::none,
-                      .parameters = {limit_parameter, cursor_parameter},
-                      .handler = list_captures,
-                      .responses = {page_response_spec<capture_view>()}}}};
+  using api = entity_routes<charge_id, sandbox_charge::command, sandbox_charge::query, psp::report>;
+  return {
+      .name = "Sandbox payments",
+      .description = "The payment provider of the sandbox, which moves no money.",
+      .path_parameters = {{"id", "The `provider_ref` of the payment."}},
+      .example_values = R"({
+        "reference": "sch_VF413HFM8DKN4HV8VW6KXXS31Z5N3",
+        "decline_code": "",
+        "action_url": "",
+        "refunds": [],
+        "chargebacks": []
+      })",
+      .routes = {
+          admin_route({.method = http_method::get,
+                       .pattern = "/sandbox/payments",
+                       .summary = "Lists the payments that the sandbox has captured.",
+                       .parameters = {limit_parameter, cursor_parameter},
+                       .handler = list_captures,
+                       .responses = {page_response_spec<capture_view>()}}),
+          api::query<sandbox_charge::read>(
+              admin_route({.method = http_method::get,
+                           .pattern = "/sandbox/payments/{id}",
+                           .summary = "Returns what the sandbox knows about a payment."})),
+          api::command<sandbox_charge::start_refund, sandbox_charge::start_refund>(admin_route(
+              {.method = http_method::post,
+               .pattern = "/sandbox/payments/{id}/refunds",
+               .summary = "Starts a refund at the provider.",
+               .description =
+                   "`amount` is in minor units. Without it, all that is left is refunded.",
+               .problems = {code::refund_exceeds_captured}})),
+          api::command<sandbox_charge::set_chargeback, sandbox_charge::set_chargeback>(admin_route(
+              {.method = http_method::post,
+               .pattern = "/sandbox/payments/{id}/chargeback",
+               .summary = "Opens a chargeback, or changes its status.",
+               .description =
+                   "`amount` is in minor units. Without it, all that is left is disputed.",
+               .problems = {code::refund_exceeds_captured, code::invalid_transition}})),
+      }};
 }
 
 }  // namespace resalehub

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "actors/ports/psp.hpp"
 #include "actors/trade/order_terms.hpp"
 #include "base/money.hpp"
 #include "gateway/auth/access_token.hpp"
@@ -43,6 +44,7 @@ struct gateway_options {
   rate_rules rates;
   std::size_t rate_buckets_max;
   std::size_t token_cache_max;
+  psp::webhook_reader psp_webhooks;
 
   std::int64_t ticket_lifetime_s;
   std::vector<std::string>

@@ -4,7 +4,10 @@
 #include <iterator>
 
 #include "actors/catalog/category_tree.hpp"
+#include "actors/ports/sandbox_payment.hpp"
 #include "base/check.hpp"
+#include "base/json.hpp"
+#include "gateway/auth/psp_signature.hpp"
 
 namespace resalehub {
 namespace {
@@ -32,6 +35,18 @@ result<category_tree> load_categories(const std::string& path) {
   auto tree = category_tree::from_json_text(json);
   if (!tree) return problem{code::validation_failed, path + ": " + tree.problem().detail};
   return tree;
+}
+
+psp::webhook_reader make_sandbox_webhook_reader(const std::string& secret) {
+  const auto read = [secret](std::string_view signature, std::string_view body,
+                             instant now) -> result<psp::webhook> {
+    if (auto refusal = check_psp_signature(secret, signature, body, now)) return *refusal;
+    if (auto event = from_json<psp::webhook>(body)) return event;
+    return problem{code::malformed_request, "Send `id`, `type` and `payment_reference` as JSON."};
+  };
+  return {.provider = std::string{sandbox_charge::provider_name},
+          .signature_header = "sandbox-signature",
+          .read = read};
 }
 
 }  // namespace
@@ -79,6 +94,7 @@ gateway_options gateway_options_of(const options& set) {
       .rates = rate_rules_from_options(set),
       .rate_buckets_max = set.limits_callers_tracked,
       .token_cache_max = set.auth_token_cache,
+      .psp_webhooks = make_sandbox_webhook_reader(*set.payments_sandbox_webhook_secret),
       .ticket_lifetime_s = set.limits_websocket_ticket_ms->count() / 1000,
       .origins = *set.http_origins,
       .blocked_words = *set.questions_blocked_words,

@@ -78,7 +78,7 @@ std::optional<problem> parse_json_body(request_context& context) {
   const auto& request = context.request;
   const auto* type = context.row.body;
   if (type == nullptr) {
-    if (request.body.empty()) return std::nullopt;
+    if (request.body.empty() || context.row.takes_raw_body) return std::nullopt;
     return problem{code::unexpected_body, "Send this request without a body."};
   }
   std::string_view body = request.body;

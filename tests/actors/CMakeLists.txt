@@ -11,6 +11,8 @@ resalehub_test(actors
   feed/consumer_test.cpp
   feed/event_log_test.cpp
   feed/webhook_endpoint_test.cpp
+  money/payment_test.cpp
+  money/provider_event_test.cpp
   ports/sandbox_payment_test.cpp
   trade/cart_test.cpp
   trade/checkout_saga_test.cpp

@@ -158,7 +158,8 @@ class random_marketplace {
     const checkout_id id{who.slot, derive_ulid("c", std::to_string(++keys_))};
     send<checkout::command>(id, who, checkout::start{{}, {{*facts, 1}}});
     static const std::vector<std::string> methods{"pm_card_visa", "pm_card_visa_chargeDeclined",
-                                                  "pm_sandbox_timeout"};
+                                                  "pm_sandbox_timeout",
+                                                  "pm_sandbox_webhooks_thrice"};
     if (draw(3) == 0) send<checkout::command>(id, who, checkout::reserve{hold_for});
     send<checkout::command>(id, who, checkout::complete{any(methods), hold_for});
     if (draw(3) == 0) send<checkout::command>(id, who, checkout::cancel{});

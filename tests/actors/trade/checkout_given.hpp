@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "actors/money/payment.hpp"
 #include "actors/trade/cart.hpp"
 #include "actors/trade/checkout.hpp"
 #include "actors/trade/checkout_saga.hpp"
@@ -26,7 +27,7 @@ inline const auto bob = nth<user_id>(2);  // buys
 inline const auto bike = nth<listing_id>(1);
 inline const auto lamp = nth<listing_id>(2);
 inline const auto bob_cart = nth<cart_id>(1);
-inline const auto charge = nth<charge_id>(1);
+inline const auto charge = nth<payment_id>(1);
 inline const auto group = nth<order_group_id>(1);
 inline const money ten{1000, *currency::from_text("EUR")};
 inline const money dollars{1000, *currency::from_text("USD")};
@@ -43,7 +44,6 @@ inline constexpr step release_bike{.kind = step_kind::release, .attempt = 1, .nu
 inline constexpr step release_lamp{.kind = step_kind::release, .attempt = 1, .number = 2};
 inline constexpr step claim_cart{.kind = step_kind::claim_cart, .attempt = 1};
 inline constexpr step charge_bob{.kind = step_kind::charge, .attempt = 1};
-inline constexpr step cancel_charge{.kind = step_kind::cancel_charge, .attempt = 1};
 inline constexpr step complete_cart{.kind = step_kind::complete_cart};
 inline constexpr step close_cart{.kind = step_kind::close_cart};
 inline constexpr step order_from_ann{.kind = step_kind::place_order, .number = 0};
@@ -59,9 +59,11 @@ inline receive_answer refused(const step& which, code why) {
 inline receive_answer cart_answer(bool emptied) {
   return {.tag = packed(complete_cart), .value = packed(cart::complete_response{emptied})};
 }
-inline receive_answer payment_answer(const step& which, const payment::outcome& outcome) {
-  return {.tag = packed(which), .value = packed(outcome)};
-}
+inline const report_payment needs_action{payment_outcome::action_required};
+inline const report_payment was_authorized{payment_outcome::authorized};
+inline const report_payment was_captured{payment_outcome::captured};
+inline const report_payment has_failed{payment_outcome::failed, "generic_decline"};
+inline const charge_started charging{{.id = charge, .order_totals = {2000, 1000}}};
 
 // -- checkouts ------------------------------------------------------------------------------------
 
@@ -100,10 +102,7 @@ inline reserving_started reserving_for(std::optional<std::string> payment_method
           .payment_method = std::move(payment_method)};
 }
 inline payment_captured paid() {
-  return {.charge_id = charge,
-          .group = group,
-          .orders = {{nth<order_id>(1), ann}, {nth<order_id>(2), eve}},
-          .at = noon};
+  return {.group = group, .orders = {{nth<order_id>(1), ann}, {nth<order_id>(2), eve}}, .at = noon};
 }
 
 inline given_checkout with(std::vector<event> history) { return {self, history}; }
@@ -122,7 +121,7 @@ inline given_checkout reserved_one() { return after_reserved(); }
 inline given_checkout claiming() { return after_reserved(payment_started{first, "pm_card_visa"}); }
 template <class... More>
 inline given_checkout after_claimed(More... more) {
-  return after_reserved(payment_started{first, "pm_card_visa"}, cart_claimed{}, more...);
+  return after_reserved(payment_started{first, "pm_card_visa"}, cart_claimed{}, charging, more...);
 }
 inline given_checkout paying() { return after_claimed(); }
 inline given_checkout voiding_one() {
@@ -139,8 +138,16 @@ inline given_checkout expired_one() {
 }
 inline given_checkout cancelled_one() { return after_start(cancelled{}); }
 
-/// The steps that a decision sends, in order: those to entities, then those to the payment
-/// provider.
+/// The names of the commands that a decision sends to payments.
+inline std::string sent_to_payments(const command_outcome<state, event>& d) {
+  std::string names;
+  for (const auto& one : d.effects<send>())
+    if (payment::command sent; payment_id::has_same_kind(one.to) && unpack(one.command, sent))
+      names += name_of_alternative(sent);
+  return names;
+}
+
+/// The steps that a decision sends with a tag, in order.
 using steps = std::vector<step>;
 inline steps steps_of(const command_outcome<state, event>& d) {
   steps sent;
@@ -151,7 +158,6 @@ inline steps steps_of(const command_outcome<state, event>& d) {
     sent.push_back(one);
   };
   for (const auto& one : d.effects<send>()) add(one.tag);
-  for (const auto& one : d.effects<call_port>()) add(one.tag);
   return sent;
 }
 

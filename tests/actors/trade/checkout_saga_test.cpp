@@ -144,7 +144,7 @@ TEST_CASE("nothing is released when every line was refused") {
 TEST_CASE("an unexpected answer changes nothing") {
   reserving_one().after(self, accepted(hold_bike)).when(self, accepted(hold_bike)).then();
   reserved_one().when(self, accepted(hold_bike)).then();
-  reserved_one().when(self, payment_answer(charge_bob, payment::captured{charge})).then();
+  reserved_one().when(charge, was_captured).then();
   completed_one().when(self, cart_answer(true)).then();
 }
 
@@ -184,44 +184,62 @@ TEST_CASE("a purchase that costs nothing needs no payment") {
   auto g = with({free}).after(bob, complete{{}, reservation_ms}).after(self, accepted(hold_bike));
   if (has_cart) g.after(self, accepted(hold_lamp));
   const auto d = g.when(self, accepted(has_cart ? claim_cart : hold_lamp));
-  CHECK(d.effects<call_port>().empty());
+  CHECK(sent_to_payments(d).empty());
   CHECK(d.state().phase == phase::completing);
   CHECK_FALSE(d.state().charge);
   CHECK(d.state().orders.size() == 2);
 }
 
 TEST_CASE("a declined payment keeps the reservation for another payment method") {
-  const auto d =
-      paying().when(self, payment_answer(charge_bob, payment::declined{"generic_decline"}));
-  d.then(payment_refused{}).completes_deferred(nth_request(1), code::payment_declined);
+  const auto d = paying().when(charge, has_failed);
+  d.then(payment_dropped{}, payment_refused{})
+      .completes_deferred(nth_request(1), code::payment_declined);
   CHECK(d.state().phase == phase::reserved);
-  const auto again =
-      paying()
-          .after(self, payment_answer(charge_bob, payment::declined{"generic_decline"}))
-          .with_request_id(nth_request(2))
-          .when(bob, complete{"pm_card_visa", reservation_ms});
+  const auto again = paying()
+                         .after(charge, has_failed)
+                         .with_request_id(nth_request(2))
+                         .when(bob, complete{"pm_card_visa", reservation_ms});
   again.then(payment_started{second, "pm_card_visa"});
   CHECK(steps_of(again) == steps{{.kind = step_kind::claim_cart, .attempt = 2}});
 }
 
 TEST_CASE("a payment that needs authentication keeps the reservation") {
   paying()
-      .when(self, payment_answer(charge_bob, payment::action_required{}))
+      .when(charge, needs_action)
       .then(payment_refused{})
       .completes_deferred(nth_request(1), code::payment_action_required);
 }
 
-TEST_CASE("an unreadable provider response is retried, not treated as a decline") {
-  const auto d = paying().when(self, accepted(charge_bob));
-  d.then(step_refused{charge_bob, code::provider_error});
-  CHECK(d.effects<set_timer>().at(0).at == noon + step_retry_delay);
-  const auto again = paying().when(self, retry_step{charge_bob}).then(step_retried{charge_bob});
-  CHECK(again.effects<call_port>().at(0).key == to_text(self) + "/1");
-  reserved_one().when(self, retry_step{charge_bob}).then();
+TEST_CASE("a payment is captured after its second step only if the checkout still wants it") {
+  auto g = paying().after(charge, needs_action).with_request_id(nth_request(2));
+  constexpr step claim_again{.kind = step_kind::claim_cart, .attempt = 2};
+  SECTION("the cart is claimed again first") {
+    CHECK(steps_of(g.when(charge, was_authorized).then(payment_resumed{})) == steps{claim_again});
+    g.after(charge, was_authorized);
+    CHECK(sent_to_payments(g.when(self, accepted(claim_again))) == "capture");
+    CHECK(sent_to_payments(g.when(self, refused(claim_again, code::checkout_completed))) ==
+          "cancel");
+  }
+  SECTION("the reports overtake each other") {
+    CHECK(sent_to_payments(paying().when(charge, was_authorized)) == "capture");
+    paying().after(charge, was_authorized).when(charge, needs_action).then();
+  }
+  SECTION("the buyer has chosen another method") {
+    const complete other{"pm_card_visa", reservation_ms};
+    CHECK(sent_to_payments(g.when(bob, other)) == "cancel");
+    g.after(bob, other).when(charge, was_authorized).then();
+  }
+  SECTION("the reservation has expired") {
+    CHECK(sent_to_payments(g.when(self, expire_reservation{1})) == "cancel");
+  }
+  SECTION("the orders cost something else by now") {
+    const auto changed = after_claimed(charge_started{{charge, {1000, 2000}}}, payment_refused{});
+    CHECK(sent_to_payments(changed.when(charge, was_authorized)) == "cancel");
+  }
 }
 
 TEST_CASE("a captured payment creates one order per seller and closes the cart") {
-  const auto d = paying().when(self, payment_answer(charge_bob, payment::captured{charge}));
+  const auto d = paying().when(charge, was_captured);
   d.then_a<payment_captured>();
   CHECK(steps_of(d) == steps{order_from_eve, order_from_ann, complete_cart});
   CHECK(d.effects<cancel_timer>().at(0).timer == "hold");
@@ -246,13 +264,14 @@ TEST_CASE("a captured payment creates one order per seller and closes the cart")
 
 TEST_CASE("the cart is claimed before its checkout is paid") {
   SECTION("accepted: the charge follows") {
-    const auto d = claiming().when(self, accepted(claim_cart)).then(cart_claimed{});
-    CHECK(d.effects<call_port>().at(0).key == to_text(self) + "/1");
+    const auto d =
+        claiming().when(self, accepted(claim_cart)).then_a<cart_claimed, charge_started>();
+    CHECK(sent_to_payments(d) == "start");
   }
   SECTION("refused: nothing is charged, and the stock stays reserved") {
     const auto d = claiming().when(self, refused(claim_cart, code::invalid_transition));
     d.then(payment_refused{}).completes_deferred(nth_request(1), code::invalid_transition);
-    CHECK(d.effects<call_port>().empty());
+    CHECK(sent_to_payments(d).empty());
   }
   SECTION("refused for a reason that stays: the stock is released at once") {
     const auto changed = problem{code::invalid_transition, "no"}.with(
@@ -265,7 +284,7 @@ TEST_CASE("the cart is claimed before its checkout is paid") {
     CHECK(d.effects<send>().size() == 3);  // unclaim, and a release for each line
   }
   SECTION("unclaimed when the payment is declined") {
-    const auto d = paying().when(self, payment_answer(charge_bob, payment::declined{"no"}));
+    const auto d = paying().when(charge, has_failed);
     cart::command sent;
     REQUIRE(unpack(d.effects<send>().at(0).command, sent));
     CHECK(std::get<cart::unclaim>(sent).attempt == 1);
@@ -319,20 +338,15 @@ TEST_CASE("a reservation expires") {
   SECTION("awaiting payment: the payment is cancelled first") {
     const auto d =
         paying().when(self, expire_reservation{1}).then(voiding_started{release_target::expired});
-    CHECK(steps_of(d) == steps{cancel_charge});
-    CHECK(d.effects<call_port>().at(0).key == to_text(self) + "/1");
-    const auto g = voiding_one()
-                       .after(self, payment_answer(cancel_charge, payment::cancelled{}))
-                       .after(self, accepted(release_bike));
+    CHECK(sent_to_payments(d) == "cancel");
+    const auto g = voiding_one().after(charge, has_failed).after(self, accepted(release_bike));
     g.when(self, accepted(release_lamp))
         .then(line_released{2}, expired{})
         .completes_deferred(nth_request(1), code::reservation_expired);
   }
   SECTION("awaiting payment: the payment was captured in the meantime") {
-    voiding_one()
-        .when(self, payment_answer(cancel_charge, payment::captured{charge}))
-        .then_a<payment_captured>();
-    voiding_one().when(self, payment_answer(charge_bob, payment::captured{charge})).then();
+    voiding_one().when(charge, was_captured).then_a<payment_captured>();
+    voiding_one().when(nth<payment_id>(2), was_captured).then();
   }
   SECTION("the timer of an earlier reservation does nothing") {
     reserved_one().when(self, expire_reservation{0}).then();

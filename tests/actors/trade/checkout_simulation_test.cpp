@@ -3,6 +3,7 @@
 #include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/user.hpp"
 #include "actors/catalog/listing.hpp"
+#include "actors/money/payment.hpp"
 #include "actors/ports/sandbox_payment.hpp"
 #include "actors/trade/cart.hpp"
 #include "actors/trade/checkout.hpp"
@@ -81,6 +82,10 @@ class shop {
   /// Sends one of the commands that a client may send at any time.
   void act() {
     const auto& [id, buyer] = checkouts[world.draw(checkouts.size())];
+    if (const auto open = world.state_of<checkout::state>(id).charge; open && world.draw(2) == 0) {
+      const auto c = world.draw(4) == 0 ? payment::command{payment::cancel{}} : payment::confirm{};
+      asks.push_back(world.ask(open->id, buyer, packed(c)));
+    }
     switch (world.draw(8)) {
       case 0:
       case 1: return send(id, buyer, checkout::reserve{reservation_ms});
@@ -131,6 +136,15 @@ class shop {
                                   "pm_card_visa_chargeDeclined",
                                   "pm_card_authenticationRequired",
                                   "pm_sandbox_timeout",
+                                  "pm_sandbox_capture_declined",
+                                  "pm_sandbox_delayed",
+                                  "pm_sandbox_lost_webhook",
+                                  "pm_sandbox_answers_twice",
+                                  "pm_sandbox_webhook_first",
+                                  "pm_sandbox_webhooks_reversed",
+                                  "pm_sandbox_webhooks_thrice",
+                                  "pm_sandbox_failure_after_success",
+                                  "pm_sandbox_late_success",
                                   "pm_of_nobody"};
     return known[world.draw(std::size(known))];
   }
@@ -155,7 +169,7 @@ void shop::check_at_rest() {
     REQUIRE(s.cancelling.empty());
     REQUIRE((s.phase == phase::completed) == s.charge.has_value());
     if (s.phase != phase::completed) continue;
-    paid.insert(*s.charge);
+    paid.insert(sandbox_charge::derive_id(to_text(s.charge->id)));
     for (const auto& line : s.purchase.lines) sold[line.item.listing_id] += line.item.quantity;
     money total;
     for (const auto& one : s.orders) {
@@ -163,7 +177,7 @@ void shop::check_at_rest() {
       const auto o = world.state_of<order::state>(one.order_id);
       REQUIRE(o.phase == order::phase::paid);
       REQUIRE(o.checkout == id);
-      REQUIRE(o.details.charge == *s.charge);
+      REQUIRE(o.details.charge == s.charge->id);
       total = *add(total, o.details.total);
     }
     REQUIRE(total == s.purchase.total);
@@ -174,12 +188,15 @@ void shop::check_at_rest() {
     REQUIRE(!left.claim.has_value());
   }
 
-  // Every captured payment belongs to a completed checkout, and so does every order.
+  // Every payment that is kept belongs to a completed checkout, and so does every order.
   std::set<charge_id> captured;
   for (const auto& id : world.all_of(charge_id::kind)) {
     const auto s = world.state_of<sandbox_charge::state>(id);
-    REQUIRE(s.phase != sandbox_charge::phase::unanswered);
-    if (s.phase == sandbox_charge::phase::captured) captured.insert(charge_id{id});
+    using sandbox_charge::phase;
+    REQUIRE(
+        (s.phase == phase::captured || s.phase == phase::failed || s.phase == phase::cancelled));
+    if (s.phase == phase::captured && s.refunds.empty()) captured.insert(charge_id{id});
+    REQUIRE(s.refunds.size() <= 1);
   }
   REQUIRE(captured == paid);
   const auto orders = world.all_of(order_id::kind);

@@ -64,8 +64,7 @@ TEST_CASE("a card number is refused as payment method") {
 
 TEST_CASE("users cannot send the checkout's internal commands") {
   for (const auto& c :
-       std::vector<command>{expire_reservation{1}, retry_step{complete_cart},
-                            payment_answer(charge_bob, payment::captured{charge})}) {
+       std::vector<command>{expire_reservation{1}, retry_step{complete_cart}, was_captured}) {
     paying().when(bob, c).refused(code::not_found);
     paying().when(ann, c).refused(code::not_found);
   }
@@ -112,13 +111,13 @@ TEST_CASE("a checkout is cancelled") {
     g.when(bob, cancel{})
         .then(cancel_requested{second}, voiding_started{release_target::cancelled});
     g.after(bob, cancel{})
-        .when(self, payment_answer(cancel_charge, payment::cancelled{}))
-        .then(releasing_started{release_target::cancelled});
+        .when(charge, has_failed)
+        .then(payment_dropped{}, releasing_started{release_target::cancelled});
   }
   SECTION("awaiting payment: refused if the payment was captured") {
     auto g = cancelling(paying())
                  .after(bob, cancel{})
-                 .after(self, payment_answer(cancel_charge, payment::captured{charge}))
+                 .after(charge, was_captured)
                  .after(self, cart_answer(true));
     for (const auto& one : {close_cart, order_from_ann}) g.after(self, accepted(one));
     g.when(self, accepted(order_from_eve))
@@ -152,12 +151,12 @@ TEST_CASE("only the buyer can see a checkout") {
   const auto json = open_one().view_for(bob);
   CHECK(
       json.starts_with(R"({"id":")" + to_text(self) + R"(","status":"open","lines":[{"id":"1",)"));
-  CHECK(json.ends_with(
-      R"("totals":{"items":{"amount":3000,"currency":"EUR"},)"
-      R"("total":{"amount":3000,"currency":"EUR"}},"reservation_expires_at":null,)"
-      R"("order_group_id":null,"order_ids":[],"created_at":"2026-01-01T12:00:00.000Z",)"
-      R"("version":1,)"
-      R"("allowed_actions":["reserve","complete","cancel"]})"));
+  CHECK(json.ends_with(R"("totals":{"items":{"amount":3000,"currency":"EUR"},)"
+                       R"("total":{"amount":3000,"currency":"EUR"}},"reservation_expires_at":null,)"
+                       R"("order_group_id":null,"order_ids":[],"payment_id":null,)"
+                       R"("created_at":"2026-01-01T12:00:00.000Z",)"
+                       R"("version":1,)"
+                       R"("allowed_actions":["reserve","complete","cancel"]})"));
   CHECK(reserved_one().view_for(bob).find(
             R"("reservation_expires_at":"2026-01-01T12:15:00.000Z")") != std::string::npos);
   CHECK(completed_one().view_for(bob).find(R"("order_ids":[")" + to_text(nth<order_id>(1))) !=
@@ -203,15 +202,14 @@ TEST_CASE("any accepted sequence keeps a checkout's amounts consistent") {
       if (s.pending_steps.empty()) return expire_reservation{s.round};
       const auto pending = static_cast<long>(random() % s.pending_steps.size());
       const auto& one = *std::next(s.pending_steps.begin(), pending);
-      if (one.kind == step_kind::charge || one.kind == step_kind::cancel_charge) {
-        const payment::outcome outcomes[] = {payment::captured{charge}, payment::declined{"no"},
-                                             payment::action_required{}, payment::cancelled{}};
-        return payment_answer(one, outcomes[random() % 4]);
-      }
       if (random() % 5 == 0) return refused(one, code::insufficient_stock);
       if (one == complete_cart) return cart_answer(random() % 2 == 0);
       return accepted(one);
     };
+    if (s.charge && random() % 3 == 0) {
+      const report_payment reports[] = {has_failed, needs_action, was_authorized, was_captured};
+      return {s.charge->id, reports[random() % (s.phase == phase::reserved ? 3 : 4)]};
+    }
     switch (random() % 24) {
       case 0: return {bob, start{bob_cart, wanted()}};
       case 1:
@@ -235,7 +233,7 @@ TEST_CASE("any accepted sequence keeps a checkout's amounts consistent") {
       REQUIRE((waits || !s.waiting));
       REQUIRE((waits || s.cancelling.empty()));
       REQUIRE((s.phase == phase::completing || s.phase == phase::completed) ==
-              s.charge.has_value());
+              (s.charge && s.group));
       if (s.phase == phase::open || s.phase == phase::expired || s.phase == phase::cancelled ||
           s.phase == phase::completed)
         REQUIRE(s.held_lines.empty());
@@ -262,6 +260,9 @@ TEST_CASE("golden bytes of checkout events decode") {
        take_over_finished{1},
        reserved{},
        payment_started{first, "pm_card_visa"},
+       charging,
+       payment_resumed{},
+       payment_dropped{},
        payment_refused{},
        voiding_started{release_target::expired},
        paid(),

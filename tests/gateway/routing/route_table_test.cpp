@@ -107,6 +107,7 @@ TEST_CASE("every route with a body refuses invalid bodies") {
       with.fields = std::move(fields);
       return api.call(method_of(*row), target_of(*row), with);
     };
+    if (row->takes_raw_body) continue;
     if (row->body == nullptr) {
       CHECK(answer("{}", {}).code() == "unexpected_body");
       continue;

@@ -1,8 +1,8 @@
-#include "actors/ports/payment.hpp"
+#include "actors/ports/psp.hpp"
 
 #include <algorithm>
 
-namespace resalehub::payment {
+namespace resalehub::psp {
 
 namespace {
 
@@ -29,4 +29,8 @@ std::optional<problem> check_payment_method(std::string_view method) {
                        "a payment method is a token such as pm_card_visa");
 }
 
-}  // namespace resalehub::payment
+milliseconds backoff(std::uint32_t repeats) {
+  return milliseconds{std::min(2000 << std::min(repeats, 11U), 3'600'000)};
+}
+
+}  // namespace resalehub::psp

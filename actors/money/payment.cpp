@@ -1,0 +1,345 @@
+#include "actors/money/payment.hpp"
+
+#include <algorithm>
+
+#include "actors/entity/refusals.hpp"
+#include "actors/entity/row_key.hpp"
+#include "actors/entity/typed_entity.hpp"
+#include "actors/money/payment_books.hpp"
+#include "actors/money/payment_flow.hpp"
+#include "base/json.hpp"
+
+namespace resalehub::payment {
+
+namespace {
+
+std::optional<std::uint32_t> find_refund(const state& s, const refund_id& id) {
+  for (std::uint32_t n = 0; n < s.refunds.size(); ++n)
+    if (s.refunds[n].id == id) return n;
+  return std::nullopt;
+}
+
+bool needs_retry(const refund& one) {
+  return one.phase == refund_phase::failed || one.phase == refund_phase::reversed;
+}
+
+money as_money(const state& s, std::int64_t amount) { return {amount, s.details.amount.currency}; }
+
+refund_view make_refund_view(const state& s, const refund& one) {
+  return {.id = one.id,
+          .payment_id = s.id,
+          .order_id = one.order,
+          .status = one.phase,
+          .amount = as_money(s, one.amount),
+          .reason = one.reason,
+          .created_at = one.created_at};
+}
+
+// -- decide ---------------------------------------------------------------------------------------
+
+using decision_result = result<decision<event>>;
+
+decision_result handle(const state& s, const start& c, const context& ctx, flow& d) {
+  if (s.phase != phase::absent) return d.finish();
+  d.add_event(started{.id = payment_id{ctx.self},
+                      .checkout = checkout_id{ctx.caller},
+                      .details = c.details,
+                      .at = ctx.now});
+  d.send_step({.kind = step_kind::authorize});
+  return d.finish();
+}
+
+decision_result handle(const state&, const capture&, const context&, flow& d) {
+  d.request_capture();
+  return d.finish();
+}
+
+/// No money moves before the capture is requested, so the payment ends without waiting for the
+/// provider. A checkout whose `cancel` is refused gets the outcome of the capture.
+decision_result handle(const state& s, const cancel& c, const context& ctx, flow& d) {
+  const auto who = checkout_id::has_same_kind(ctx.caller) ? role::saga : role::buyer;
+  if (s.phase != phase::voided) {
+    if (auto to = table.next(s.phase, c, who); !to) return to.problem();
+    d.add_event(voided{});
+    d.send_step({.kind = step_kind::cancel});
+  }
+  return d.finish(who == role::saga ? empty_reply() : reply{});
+}
+
+decision_result handle(const state& s, const confirm& c, const context& ctx, flow& d) {
+  const reply later{.content = reply_deferred{}};
+  if (s.confirming == ctx.request) return decision<event>{.reply = later};
+  // The provider's webhook may be faster than the buyer.
+  const bool is_confirmed = s.phase == phase::authorized || s.phase == phase::capture_pending ||
+                            s.phase == phase::captured;
+  if (is_confirmed || s.confirming) return decision<event>{};
+  if (auto to = table.next(s.phase, c, role::buyer); !to) return to.problem();
+  d.add_event(confirming_changed{ctx.request});
+  d.send_step({.kind = step_kind::confirm});
+  return d.finish(later);
+}
+
+decision_result handle(const state&, const show&, const context&, flow&) {
+  return decision<event>{.reply = {.created = true}};
+}
+
+decision_result handle(const state& s, const request_refund& c, const context& ctx, flow& d) {
+  if (!find_refund(s, c.id))
+    d.add_event(refund_created{{.id = c.id,
+                                .order = order_id{ctx.caller},
+                                .amount = c.amount.amount,
+                                .reason = c.reason,
+                                .created_at = ctx.now}});
+  return d.finish();
+}
+
+decision_result handle(const state& s, const retry_refund& c, const context&, flow& d) {
+  const auto number = find_refund(s, c.id);
+  if (!number) return entity_not_found();
+  if (!needs_retry(s.refunds[*number]))
+    return invalid_transition_problem("retry", name_of(s.refunds[*number].phase), {});
+  d.move_refund(*number, refund_phase::requested);
+  auto made = d.finish();
+  made.reply.content =
+      reply_bytes{to_json(make_refund_view(s, d.current_state().refunds[*number]))};
+  return made;
+}
+
+decision_result handle(const state& s, const psp::report& c, const context&, flow& d) {
+  if (!s.reference.empty() && c.reference != s.reference) return entity_not_found();
+  d.take_report(c, {.kind = step_kind::look_up});
+  return d.finish();
+}
+
+decision_result handle(const state&, const psp::refresh&, const context&, flow& d) {
+  d.send_step({.kind = step_kind::look_up});
+  return d.finish(reply{});
+}
+
+decision_result handle(const state&, const step& c, const context&, flow& d) {
+  d.send_step(c);
+  return d.finish();
+}
+
+decision_result handle(const state&, const receive_answer& c, const context&, flow& d) {
+  d.take_answer(c);
+  return d.finish();
+}
+
+bool may_send(const state& s, const command& c, const entity_id& caller) {
+  using std::holds_alternative;
+  if (s.id.is_none())
+    return checkout_id::has_same_kind(caller) &&
+           (holds_alternative<start>(c) || holds_alternative<cancel>(c));
+  if (holds_alternative<start>(c) || holds_alternative<capture>(c)) return caller == s.checkout;
+  if (holds_alternative<cancel>(c)) return caller == s.checkout || caller == s.details.buyer;
+  if (holds_alternative<confirm>(c) || holds_alternative<show>(c)) return caller == s.details.buyer;
+  if (holds_alternative<request_refund>(c))
+    return s.phase == phase::captured && order_id::has_same_kind(caller) &&
+           share_number(s, order_id{caller}) < s.details.shares.size();
+  return !user_id::has_same_kind(caller);
+}
+
+}  // namespace
+
+result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+  if (!may_send(s, c, ctx.caller)) return entity_not_found();
+  flow d{s, ctx};
+  return std::visit([&](const auto& one) { return handle(s, one, ctx, d); }, c);
+}
+
+// -- apply ----------------------------------------------------------------------------------------
+
+namespace {
+
+void apply_event(state& s, const started& e) {
+  s.id = e.id;
+  s.checkout = e.checkout;
+  s.details = e.details;
+  s.created_at = e.at;
+  s.phase = phase::processing;
+}
+void apply_event(state& s, const identified& e) { s.reference = e.reference; }
+void apply_event(state& s, const action_required& e) {
+  s.phase = phase::requires_action;
+  s.action_url = e.url;
+}
+void apply_event(state& s, const confirming_changed& e) { s.confirming = e.request; }
+void apply_event(state& s, const authorized&) { s.phase = phase::authorized; }
+void apply_event(state& s, const capture_requested&) { s.phase = phase::capture_pending; }
+void apply_event(state& s, const captured&) {
+  s.phase = phase::captured;
+  s.captured = s.details.amount.amount;
+}
+void apply_event(state& s, const failed& e) {
+  s.phase = phase::failed;
+  s.decline_code = e.decline_code;
+}
+void apply_event(state& s, const voided&) {
+  s.phase = phase::voided;
+  s.decline_code = "cancelled";
+}
+void apply_event(state& s, const captured_late& e) {
+  s.phase = phase::auto_refund;
+  s.captured = e.amount;
+  s.details.shares = {{.order = {}, .amount = e.amount}};
+}
+void apply_event(state& s, const refund_created& e) { s.refunds.push_back(e.refund); }
+void apply_event(state& s, const refund_lowered& e) { s.refunds.at(e.number).amount = e.amount; }
+void apply_event(state& s, const refund_moved& e) {
+  auto& one = s.refunds.at(e.number);
+  one.phase = e.to;
+  if (e.to == refund_phase::submitted) ++one.attempt;
+}
+void apply_event(state& s, const provider_refund_noted& e) {
+  s.provider_refunds.insert(e.reference);
+}
+void apply_event(state& s, const chargeback_changed& e) {
+  std::erase_if(s.chargebacks, [&](const chargeback& one) {
+    return one.reported.reference == e.chargeback.reported.reference;
+  });
+  s.chargebacks.push_back(e.chargeback);
+}
+
+}  // namespace
+
+void apply(state& s, const event& e) {
+  std::visit([&](const auto& one) { apply_event(s, one); }, e);
+  ++s.version;
+}
+
+// -- ask, show, index -----------------------------------------------------------------------------
+
+std::string view_json(const state& s, const entity_id&) {
+  const auto unless_empty = [](const std::string& value) {
+    return value.empty() ? std::nullopt : std::optional{value};
+  };
+  const auto totals = totals_of(s);
+  view v{.id = s.id,
+         .checkout_id = s.checkout,
+         .status = status_of(s),
+         .amount = s.details.amount,
+         .captured = as_money(s, totals.captured),
+         .refunded = as_money(s, totals.refunded),
+         .charged_back = as_money(s, totals.charged_back),
+         .next_action = {},
+         .decline_code = unless_empty(s.decline_code),
+         .provider_ref = unless_empty(s.reference),
+         .refunds = {},
+         .chargebacks = {},
+         .created_at = s.created_at,
+         .version = s.version,
+         .allowed_actions = table.allowed_actions(s.phase, role::buyer)};
+  if (s.phase == phase::requires_action)
+    v.next_action = next_action_view{
+        .type = s.action_url.empty() ? next_action_type::confirm : next_action_type::redirect,
+        .url = unless_empty(s.action_url)};
+  for (const auto& one : s.refunds) v.refunds.push_back(make_refund_view(s, one));
+  for (const auto& [one, shares] : s.chargebacks)
+    v.chargebacks.push_back(
+        {.provider_ref = one.reference, .status = one.status, .amount = as_money(s, one.amount)});
+  return to_json(v);
+}
+
+std::string push_body_json(const state& s) {
+  return to_json(
+      payment_updated{.payment_id = s.id, .checkout_id = s.checkout, .status = status_of(s)});
+}
+
+result<answer> ask(const state& s, const query& q, const context& ctx) {
+  if (s.id.is_none() || (!ctx.caller.is_none() && ctx.caller != s.details.buyer))
+    return entity_not_found();
+  const auto* wanted = std::get_if<read_refund>(&q);
+  if (wanted == nullptr) return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  const auto number = find_refund(s, wanted->id);
+  if (!number) return entity_not_found();
+  return answer{.bytes = to_json(make_refund_view(s, s.refunds[*number])), .version = s.version};
+}
+
+void add_index_rows(const state& s, std::vector<index_row>& rows) {
+  for (const auto& one : s.refunds)
+    rows.push_back(
+        {.index = std::string{refunds_index}, .key = to_text(one.id), .value = to_text(s.id)});
+  if (has_open_chargeback(s) || std::any_of(s.refunds.begin(), s.refunds.end(), needs_retry))
+    rows.push_back({.index = std::string{attention_index},
+                    .key = row_key::newest_first(s.created_at, s.id),
+                    .value = {}});
+}
+
+// -- public events --------------------------------------------------------------------------------
+
+namespace {
+
+constexpr auto payment_events = make_event_types<event_data>({
+    {"payment.action_required", "The buyer must confirm a payment in a second step."},
+    {"payment.authorized", "The buyer's bank approved a payment."},
+    {"payment.captured", "The money of a payment arrived."},
+    {"payment.failed", "A payment was declined."},
+    {"payment.voided", "A payment was cancelled before its capture."},
+    {"payment.chargeback_updated", "A chargeback was opened, or changed without being lost."},
+    {"payment.charged_back", "The buyer's bank took money back."},
+});
+constexpr auto refund_events = make_event_types<refund_event_data>({
+    {"refund.created", "A refund was requested."},
+    {"refund.succeeded", "The money of a refund was sent to the buyer."},
+    {"refund.failed", "The money of a refund did not reach the buyer."},
+});
+
+void add_refund_events(const state& s, const event& e, feed_writer& feed) {
+  const auto add = [&](event_name<refund_event_data> type, const refund& one) {
+    feed.add(type,
+             {.refund_id = one.id,
+              .buyer_id = s.details.buyer,
+              .order_id = one.order,
+              .amount = as_money(s, one.amount)},
+             {s.details.buyer});
+  };
+  if (const auto* created = std::get_if<refund_created>(&e))
+    add(refund_events["refund.created"], created->refund);
+  if (const auto* moved = std::get_if<refund_moved>(&e)) {
+    const auto& one = s.refunds[moved->number];
+    if (one.phase == refund_phase::succeeded) add(refund_events["refund.succeeded"], one);
+    if (needs_retry(one)) add(refund_events["refund.failed"], one);
+  }
+}
+
+}  // namespace
+
+void add_feed_events(const state& s, const event& e, feed_writer& feed) {
+  if (s.id.is_none()) return;
+  const auto add = [&](event_name<event_data> type, std::optional<std::int64_t> amount = {}) {
+    feed.add(type,
+             {.buyer_id = s.details.buyer,
+              .checkout_id = s.checkout,
+              .status = status_of(s),
+              .amount = as_money(s, amount.value_or(s.details.amount.amount))},
+             {s.details.buyer});
+  };
+  if (std::holds_alternative<action_required>(e)) add(payment_events["payment.action_required"]);
+  if (std::holds_alternative<authorized>(e)) add(payment_events["payment.authorized"]);
+  if (std::holds_alternative<captured>(e) || std::holds_alternative<captured_late>(e))
+    add(payment_events["payment.captured"], s.captured);
+  if (std::holds_alternative<failed>(e)) add(payment_events["payment.failed"]);
+  if (std::holds_alternative<voided>(e)) add(payment_events["payment.voided"]);
+  if (const auto* changed = std::get_if<chargeback_changed>(&e)) {
+    const auto& one = changed->chargeback.reported;
+    if (one.status == psp::chargeback_status::lost)
+      add(payment_events["payment.charged_back"], one.amount);
+    else add(payment_events["payment.chargeback_updated"], one.amount);
+  }
+  add_refund_events(s, e, feed);
+}
+
+// -- kind -----------------------------------------------------------------------------------------
+
+const entity_kind& kind() {
+  static const entity_kind made{.prefix = payment_id::kind,
+                                .name = "payment",
+                                .make_entity = make_entity<state, command, event, query>,
+                                .transitions = table.describe(),
+                                .event_types = describe_events(payment_events, refund_events),
+                                .hidden = {"action_url", "url"}};
+  return made;
+}
+
+}  // namespace resalehub::payment

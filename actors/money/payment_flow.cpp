@@ -1,0 +1,332 @@
+#include "actors/money/payment_flow.hpp"
+
+#include <algorithm>
+
+#include "actors/entity/channels.hpp"
+#include "actors/money/payment_books.hpp"
+#include "actors/trade/checkout.hpp"
+#include "actors/trade/order.hpp"
+#include "base/bug.hpp"
+#include "base/check.hpp"
+
+namespace resalehub::payment {
+
+namespace {
+
+/// A provider answers a repeated key with the first outcome, so the retry of a refund that has
+/// certainly failed needs a new key.
+std::string key_of(const refund& one) {
+  return to_text(one.id) + '/' + std::to_string(one.attempt);
+}
+
+const psp::refund_report* find_in_report(const psp::report& report, const refund& one) {
+  const bool is_providers = one.attempt == 0 && !one.provider_reference.empty();
+  const auto key = key_of(one);
+  for (const auto& listed : report.refunds)
+    if (is_providers ? listed.reference == one.provider_reference : listed.key == key)
+      return &listed;
+  return nullptr;
+}
+
+bool has_ended_unpaid(const state& s) {
+  return s.phase == phase::failed || s.phase == phase::voided;
+}
+
+bool is_authorizing(const state& s) {
+  return s.phase == phase::processing || s.phase == phase::requires_action;
+}
+
+/// Returns the report for the order of each share, without a version.
+std::vector<order::report_payment> make_order_reports(const state& s) {
+  std::vector<order::report_payment> reports;
+  for (const auto& one : positions_of(s))
+    reports.push_back({.refunded = one.refunded + one.refunded_by_provider,
+                       .refunding = std::min(one.submitted + one.waiting, one.kept()),
+                       .charged_back = one.charged_back,
+                       .is_chargeback_open = has_open_chargeback(s),
+                       .refunds = {}});
+  for (const auto& one : s.refunds) reports[share_number(s, one.order)].refunds.insert(one.id);
+  return reports;
+}
+
+}  // namespace
+
+void flow::add_event(event e) {
+  payment::apply(current_, e);
+  decision_.events.push_back(std::move(e));
+}
+
+/// Adds the event and returns true if the table allows it in the current phase.
+template <class Event>
+bool flow::try_transition(Event e) {
+  const bool is_allowed = std::any_of(table.rows.begin(), table.rows.end(), [&](const auto& row) {
+    return row.from == current_.phase && row.action == action<Event>;
+  });
+  if (is_allowed) add_event(std::move(e));
+  return is_allowed;
+}
+
+void flow::request_capture() {
+  if (try_transition(capture_requested{})) send_step({.kind = step_kind::capture});
+}
+
+// -- steps ----------------------------------------------------------------------------------------
+
+std::optional<psp::request> flow::request_for(const step& which) const {
+  const auto& s = current_;
+  switch (which.kind) {
+    case step_kind::authorize:
+      if (s.phase != phase::processing) break;
+      return psp::authorize{.amount = s.details.amount,
+                            .method = s.details.method,
+                            .checkout_id = s.checkout};
+    case step_kind::confirm:
+      if (!s.confirming) break;
+      return psp::confirm{s.reference};
+    case step_kind::capture:
+      if (s.phase != phase::capture_pending) break;
+      return psp::capture{s.reference};
+    case step_kind::cancel:
+      if (!has_ended_unpaid(s) || s.id.is_none()) break;
+      return psp::cancel{s.reference};
+    case step_kind::look_up:
+      if (s.reference.empty()) break;
+      return psp::look_up{s.reference};
+    case step_kind::refund: {
+      const auto& one = s.refunds.at(which.number);
+      if (one.phase != refund_phase::submitted) break;
+      return psp::refund{.reference = s.reference,
+                         .key = key_of(one),
+                         .amount = {one.amount, s.details.amount.currency}};
+    }
+    case step_kind::report_to_order: break;
+  }
+  return std::nullopt;
+}
+
+void flow::send_step(const step& which) {
+  if (which.kind == step_kind::report_to_order) {
+    auto report = make_order_reports(current_).at(which.number);
+    report.version = current_.version;
+    decision_.effects.emplace_back(send_to<std::variant<order::report_payment>>(
+        *current_.details.shares[which.number].order, std::move(report), packed(which)));
+  }
+  if (const auto request = request_for(which))
+    decision_.effects.emplace_back(call_port{.port = std::string{psp::port},
+                                             .key = to_text(current_.id),
+                                             .request = packed(*request),
+                                             .tag = packed(which)});
+}
+
+void flow::repeat_later(step which) {
+  const auto due = ctx_.now + psp::backoff(which.repeats++);
+  decision_.effects.emplace_back(set_timer_at<std::variant<step>>(
+      std::string{name_of(which.kind)} + '/' + std::to_string(which.number), due, which));
+}
+
+void flow::take_answer(const receive_answer& answer) {
+  step done{};
+  check(unpack(answer.tag, done), "the tag of an answer is a packed step");
+  // A refusal says nothing about the money. An order refuses as long as it is not placed.
+  if (answer.refused) return repeat_later(done);
+  if (done.kind == step_kind::report_to_order) return;
+  psp::report report{};
+  if (!unpack(answer.value, report)) return repeat_later(done);
+  take_report(report, done);
+  if (done.kind == step_kind::confirm && is_authorizing(current_)) reply_to_confirm();
+  if (done.kind == step_kind::capture && request_for(done)) repeat_later(done);
+  if (done.kind == step_kind::refund && request_for(done) &&
+      find_in_report(report, current_.refunds[done.number]) == nullptr)
+    repeat_later(done);
+}
+
+// -- reports of the provider ----------------------------------------------------------------------
+
+void flow::take_report(const psp::report& report, const step& cause) {
+  if (current_.reference.empty() && !report.reference.empty())
+    add_event(identified{report.reference});
+  take_status(report, cause);
+  if (current_.captured > 0) {
+    take_refund_outcomes(report);
+    for (const auto& one : report.refunds)
+      if (one.key.empty()) take_provider_refund(one);
+    for (const auto& one : report.chargebacks) take_chargeback(one);
+  }
+  // Poll while the provider owes an outcome, because its webhook may be lost.
+  const bool has_pending_refund =
+      std::any_of(report.refunds.begin(), report.refunds.end(),
+                  [](const auto& one) { return one.status == psp::refund_status::pending; });
+  if (is_authorizing(current_) || has_pending_refund)
+    repeat_later({.kind = step_kind::look_up, .repeats = cause.repeats});
+}
+
+void flow::take_status(const psp::report& report, const step& cause) {
+  using status = psp::payment_status;
+  if (report.status == status::failed || report.status == status::cancelled) {
+    // Only the answer to the capture can say that the capture has failed.
+    if (current_.phase != phase::capture_pending || cause.kind == step_kind::capture)
+      try_transition(failed{report.status == status::failed ? report.decline_code : "cancelled"});
+  } else if (has_ended_unpaid(current_) && report.status != status::captured) {
+    if (cause.kind == step_kind::cancel) repeat_later(cause);
+    else send_step({.kind = step_kind::cancel});
+  } else if (report.status == status::requires_action) {
+    try_transition(action_required{report.action_url});
+  } else if (report.status != status::processing) {
+    // During a second step the checkout may have changed or ended, so it must agree again.
+    if (try_transition(authorized{}) && before_.phase == phase::processing) request_capture();
+    if (report.status == status::captured) take_capture(report.captured);
+  }
+}
+
+void flow::take_capture(std::int64_t amount) {
+  if (amount == current_.details.amount.amount) try_transition(captured{});
+  else try_transition(failed{"wrong_amount"});
+  if (has_bug(bug::late_success_ignored) || !try_transition(captured_late{amount})) return;
+  add_event(refund_created{{.id = {current_.id.slot, current_.id.unique},
+                            .order = {},
+                            .amount = amount,
+                            .reason = "late_payment",
+                            .created_at = ctx_.now}});
+}
+
+// -- refunds and chargebacks ----------------------------------------------------------------------
+
+void flow::move_refund(std::uint32_t number, refund_phase to) {
+  const std::pair move{current_.refunds.at(number).phase, to};
+  check(std::find(refund_moves.begin(), refund_moves.end(), move) != refund_moves.end(),
+        "a refund follows its transitions");
+  add_event(refund_moved{.number = number, .to = to});
+}
+
+void flow::take_refund_outcomes(const psp::report& report) {
+  const bool is_contested =
+      has_open_chargeback(current_) ||
+      std::any_of(report.chargebacks.begin(), report.chargebacks.end(), psp::is_open);
+  for (std::uint32_t n = 0; n < current_.refunds.size(); ++n) {
+    const auto* listed = find_in_report(report, current_.refunds[n]);
+    if (listed == nullptr || listed->status == psp::refund_status::pending) continue;
+    const bool has_failed = listed->status == psp::refund_status::failed;
+    const auto from = current_.refunds[n].phase;
+    if (from == refund_phase::succeeded && has_failed) move_refund(n, refund_phase::reversed);
+    if (from != refund_phase::submitted) continue;
+    if (has_failed) move_refund(n, is_contested ? refund_phase::requested : refund_phase::failed);
+    else move_refund(n, refund_phase::succeeded);
+  }
+}
+
+void flow::take_provider_refund(const psp::refund_report& reported) {
+  if (reported.status == psp::refund_status::pending) return;
+  if (current_.provider_refunds.contains(reported.reference) && !has_bug(bug::refund_counted_twice))
+    return;
+  add_event(provider_refund_noted{reported.reference});
+  if (reported.status == psp::refund_status::failed) return;
+  const auto parts = divide_among_orders(current_, reported.amount);
+  replace_waiting_refunds(parts);
+  for (const auto& part : parts) {
+    const auto number = static_cast<std::uint32_t>(current_.refunds.size());
+    add_event(refund_created{{.id = ctx_.make_id<refund_id>(current_.id.slot, number),
+                              .order = part.order,
+                              .amount = part.amount,
+                              .reason = "provider",
+                              .created_at = ctx_.now,
+                              .provider_reference = reported.reference}});
+    move_refund(number, refund_phase::succeeded);
+  }
+}
+
+void flow::take_chargeback(const psp::chargeback_report& reported) {
+  for (const auto& [known, shares] : current_.chargebacks)
+    if (known.reference == reported.reference && !can_follow(known.status, reported.status)) return;
+  std::vector<share> parts;
+  if (reported.status == psp::chargeback_status::lost)
+    parts = divide_among_orders(current_, reported.amount);
+  replace_waiting_refunds(parts);
+  add_event(chargeback_changed{{.reported = reported, .shares = std::move(parts)}});
+}
+
+/// The buyer has got these amounts in another way, and must not get them again as refunds.
+void flow::replace_waiting_refunds(const std::vector<share>& parts) {
+  for (auto [order, left] : parts) {
+    for (std::uint32_t n = 0; n < current_.refunds.size(); ++n) {
+      const auto& one = current_.refunds[n];
+      if (one.order != order || !is_waiting(one)) continue;
+      const auto replaced = std::min(left, one.amount);
+      left -= replaced;
+      lower_refund(n, one.amount - replaced);
+    }
+  }
+}
+
+void flow::lower_refund(std::uint32_t number, std::int64_t amount_max) {
+  if (amount_max <= 0) move_refund(number, refund_phase::superseded);
+  else if (amount_max < current_.refunds[number].amount)
+    add_event(refund_lowered{.number = number, .amount = amount_max});
+}
+
+/// Lowers the waiting refunds to what is left of their shares, and submits the requested ones. No
+/// other function submits a refund.
+void flow::submit_refunds() {
+  std::vector<std::int64_t> left;
+  for (const auto& one : positions_of(current_)) left.push_back(one.kept() - one.submitted);
+  for (std::uint32_t n = 0; n < current_.refunds.size(); ++n) {
+    const auto& one = current_.refunds[n];
+    if (!is_waiting(one)) continue;
+    auto& left_of_share = left[share_number(current_, one.order)];
+    lower_refund(n, left_of_share);
+    left_of_share -= one.amount;
+    if (one.phase != refund_phase::requested || has_open_chargeback(current_)) continue;
+    move_refund(n, refund_phase::submitted);
+    send_step({.kind = step_kind::refund, .number = n});
+  }
+}
+
+// -- the consequences of a decision ---------------------------------------------------------------
+
+decision<event> flow::finish(reply response) {
+  decision_.reply = std::move(response);
+  if (!current_.refunds.empty() || !current_.chargebacks.empty()) {
+    submit_refunds();
+    report_to_orders();
+  }
+  if (current_.captured > 0)
+    ledger::post_payment(decision_.effects, ctx_, current_.details.amount.currency,
+                         totals_of(before_), totals_of(current_));
+  if (current_.phase == phase::processing || current_.phase == phase::capture_pending)
+    return std::move(decision_);
+  if (current_.phase != before_.phase) report_to_checkout();
+  if (current_.captured > 0 || has_ended_unpaid(current_)) reply_to_confirm();
+  if (before_.phase != phase::absent && status_of(current_) != status_of(before_))
+    decision_.effects.emplace_back(push{.channel = user_channel(current_.details.buyer),
+                                        .type = "payment.updated",
+                                        .body = {}});
+  return std::move(decision_);
+}
+
+void flow::report_to_orders() {
+  if (current_.phase != phase::captured) return;
+  const auto before = make_order_reports(before_);
+  const auto after = make_order_reports(current_);
+  for (std::uint32_t n = 0; n < after.size(); ++n)
+    if (before[n] != after[n]) send_step({.kind = step_kind::report_to_order, .number = n});
+}
+
+void flow::report_to_checkout() {
+  using outcome = checkout::payment_outcome;
+  checkout::report_payment report{.outcome = outcome::failed,
+                                  .decline_code = current_.decline_code};
+  if (current_.phase == phase::requires_action) report.outcome = outcome::action_required;
+  if (current_.phase == phase::authorized) report.outcome = outcome::authorized;
+  if (current_.phase == phase::captured) report.outcome = outcome::captured;
+  const auto to = before_.phase == phase::absent ? checkout_id{ctx_.caller} : current_.checkout;
+  decision_.effects.emplace_back(
+      send_to<std::variant<checkout::report_payment>>(to, std::move(report)));
+}
+
+void flow::reply_to_confirm() {
+  if (!current_.confirming) return;
+  decision_.deferred_replies.push_back(
+      {.request = *current_.confirming, .by = current_.details.buyer});
+  add_event(confirming_changed{});
+}
+
+}  // namespace resalehub::payment

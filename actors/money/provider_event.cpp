@@ -1,0 +1,113 @@
+#include "actors/money/provider_event.hpp"
+
+#include "actors/entity/refusals.hpp"
+#include "actors/entity/row_key.hpp"
+#include "actors/entity/typed_entity.hpp"
+#include "base/bug.hpp"
+#include "base/json.hpp"
+
+namespace resalehub::provider_event {
+
+// -- decide ---------------------------------------------------------------------------------------
+
+namespace {
+
+constexpr auto table = make_state_machine<phase>({
+    {phase::absent, action<psp::webhook>, role::saga, phase::pending},
+    {phase::pending, action<delivered>, role::system, phase::delivered},
+    {phase::pending, action<abandoned>, role::system, phase::abandoned},
+    {phase::abandoned, action<psp::webhook>, role::saga, phase::pending},
+});
+
+constexpr const char* look_up_tag = "look_up";
+constexpr const char* deliver_tag = "deliver";
+
+effect first_step(const psp::webhook& hook) {
+  if (hook.entity)
+    return send_to<std::variant<psp::refresh>>(*hook.entity, psp::refresh{}, deliver_tag);
+  return call_port{.port = std::string{psp::port},
+                   .key = hook.payment_reference,
+                   .request = packed(psp::request{psp::look_up{hook.payment_reference}}),
+                   .tag = look_up_tag};
+}
+
+decision<event> handle(const state& s, const psp::webhook& c, const context& ctx) {
+  if (!table.next(s.phase, c, role::saga)) return {};
+  const received stored{.id = provider_event_id{ctx.self}, .webhook = c, .at = ctx.now};
+  if (has_bug(bug::webhook_lost)) return {.events = {stored, delivered{}}};
+  return {.events = {stored}, .effects = {first_step(c)}};
+}
+
+decision<event> handle(const state& s, const retry&, const context&) {
+  if (s.phase != phase::pending) return {};
+  return {.effects = {first_step(s.webhook)}};
+}
+
+decision<event> handle(const state& s, const receive_answer& c, const context& ctx) {
+  if (s.phase != phase::pending) return {};
+  if (!c.refused && c.tag == deliver_tag) return {.events = {delivered{}}};
+  if (psp::report report{}; !c.refused && unpack(c.value, report))
+    return {
+        .effects = {send_to<std::variant<psp::report>>(report.payment_id, report, deliver_tag)}};
+  if (s.failures + 1 >= attempts_max) return {.events = {abandoned{}}};
+  return {.events = {postponed{}},
+          .effects = {set_timer_at<command>("retry", ctx.now + psp::backoff(s.failures), retry{})}};
+}
+
+}  // namespace
+
+result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+  if (user_id::has_same_kind(ctx.caller)) return entity_not_found();
+  auto made = std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
+  made.reply = empty_reply();
+  return made;
+}
+
+// -- apply ----------------------------------------------------------------------------------------
+
+void apply(state& s, const event& e) {
+  if (const auto* first = std::get_if<received>(&e))
+    s = {.id = first->id,
+         .webhook = first->webhook,
+         .received_at = first->at,
+         .phase = phase::pending,
+         .version = s.version};
+  if (std::holds_alternative<postponed>(e)) ++s.failures;
+  if (std::holds_alternative<delivered>(e)) s.phase = phase::delivered;
+  if (std::holds_alternative<abandoned>(e)) s.phase = phase::abandoned;
+  ++s.version;
+}
+
+// -- ask, show, index -----------------------------------------------------------------------------
+
+std::string view_json(const state& s, const entity_id&) {
+  return to_json(view{.id = s.id,
+                      .status = s.phase,
+                      .event = s.webhook,
+                      .failures = s.failures,
+                      .received_at = s.received_at});
+}
+
+result<answer> ask(const state& s, const query&, const context& ctx) {
+  if (s.phase == phase::absent || !ctx.caller.is_none()) return entity_not_found();
+  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+}
+
+void add_index_rows(const state& s, std::vector<index_row>& rows) {
+  if (s.failures == 0 || s.phase == phase::delivered) return;
+  rows.push_back({.index = std::string{undelivered_index},
+                  .key = row_key::newest_first(s.received_at, s.id),
+                  .value = {}});
+}
+
+// -- kind -----------------------------------------------------------------------------------------
+
+const entity_kind& kind() {
+  static const entity_kind made{.prefix = provider_event_id::kind,
+                                .name = "provider_event",
+                                .make_entity = make_entity<state, command, event, query>,
+                                .transitions = table.describe()};
+  return made;
+}
+
+}  // namespace resalehub::provider_event

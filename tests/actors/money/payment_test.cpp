@@ -1,0 +1,233 @@
+#include "actors/money/payment.hpp"
+
+#include "actors/money/payment_books.hpp"
+#include "actors/money/payment_flow.hpp"
+#include "actors/trade/order.hpp"
+#include "tests/support/every_entity.hpp"
+#include "tests/support/transitions.hpp"
+
+namespace resalehub::payment {
+
+DECLARE_RULES()
+
+namespace {
+
+using namespace given_words;
+using given_payment = given<state, command, event, query>;
+using outcome = command_outcome<state, event>;
+using status = psp::payment_status;
+using psp::chargeback_status;
+using psp::refund_status;
+
+const auto self = nth<payment_id>(1);
+const auto bob = nth<user_id>(2);
+const auto purchase = nth<checkout_id>(1);
+const auto bike_order = nth<order_id>(1);
+const auto lamp_order = nth<order_id>(2);
+
+money cents(std::int64_t amount) { return {amount, *currency::from_text("EUR")}; }
+const start begin{{bob, cents(3000), "pm_card_visa", {{bike_order, 2000}, {lamp_order, 1000}}}};
+
+psp::report is(status now) { return {self, "pi_1", now, now == status::captured ? 3000 : 0}; }
+psp::report with_refund(psp::refund_report one) {
+  auto report = is(status::captured);
+  report.refunds = {std::move(one)};
+  return report;
+}
+psp::report outcome_of(const refund& one, refund_status now) {
+  return with_refund(
+      {"re_1", to_text(one.id) + '/' + std::to_string(one.attempt), one.amount, now});
+}
+psp::report with_chargeback(chargeback_status now, std::int64_t amount) {
+  auto report = is(status::captured);
+  report.chargebacks = {{"dp_1", amount, now}};
+  return report;
+}
+receive_answer answer_to(step_kind kind, const psp::report& report) {
+  return {.tag = packed(step{kind}), .value = packed(report)};
+}
+request_refund refund_of(std::int64_t amount, std::uint8_t n = 1) {
+  return {nth<refund_id>(n), cents(amount), "cancelled"};
+}
+
+given_payment processing() { return given_payment{self}.after(purchase, begin); }
+given_payment capturing() { return processing().after({}, is(status::authorized)); }
+given_payment paid() { return capturing().after({}, is(status::captured)); }
+
+/// The requests to the provider, with the amounts of refunds.
+std::string calls_of(const outcome& d) {
+  std::string calls;
+  for (const auto& one : d.effects<call_port>()) {
+    psp::request request;
+    REQUIRE(unpack(one.request, request));
+    calls += name_of_alternative(request);
+    if (const auto* back = std::get_if<psp::refund>(&request))
+      calls += ' ' + std::to_string(back->amount.amount);
+  }
+  return calls;
+}
+
+order::report_payment report_in(const outcome& d, std::size_t number = 0) {
+  std::variant<order::report_payment> sent;
+  REQUIRE(unpack(d.effects<send>().at(number).command, sent));
+  return std::get<0>(sent);
+}
+
+}  // namespace
+
+TEST_CASE("only the owners of a payment can use it", "[payment]") {
+  const auto eve = nth<user_id>(3);
+  CHECK(paid().ask(eve, read{}).problem().code == code::not_found);
+  for (const auto& c : std::vector<command>{cancel{}, confirm{}, show{}})
+    processing().when(eve, c).refused(code::not_found);
+  for (const auto& c : std::vector<command>{capture{}, refund_of(1), is(status::captured)})
+    paid().when(bob, c).refused(code::not_found);
+  paid().when(nth<order_id>(9), refund_of(1)).refused(code::not_found);
+}
+
+TEST_CASE("an unknown outcome is asked about again and never fails a payment", "[payment]") {
+  const auto tag = packed(step{step_kind::capture});
+  for (const auto& unknown :
+       {receive_answer{tag, "unreadable"}, receive_answer{tag, {}, problem{code::forbidden, "no"}},
+        answer_to(step_kind::capture, is(status::processing))}) {
+    command again;
+    REQUIRE(
+        unpack(capturing().when(self, unknown).then().effects<set_timer>().at(0).command, again));
+    CHECK(calls_of(capturing().when(self, again)) == "capture");
+  }
+  capturing().when(purchase, cancel{}).refused(code::invalid_transition);
+  capturing().when({}, is(status::failed)).then();
+}
+
+TEST_CASE("a cancelled payment is never captured", "[payment]") {
+  const auto g = processing().after(purchase, cancel{});
+  CHECK(calls_of(g.when({}, is(status::authorized))) == "cancel");
+  g.when(purchase, capture{}).then();
+  given_payment{self}.after(purchase, cancel{}).when(purchase, begin).then();
+}
+
+TEST_CASE("a capture of another amount buys nothing and is refunded", "[payment]") {
+  auto less = is(status::captured);
+  less.captured = 2999;
+  const auto d = capturing().when({}, less);
+  CHECK(d.state().phase == phase::auto_refund);
+  CHECK(calls_of(d) == "refund 2999");
+}
+
+TEST_CASE("refunds never exceed the share of their order", "[payment]") {
+  auto g = paid().after(lamp_order, refund_of(700));
+  g.when(lamp_order, refund_of(700)).then();
+  CHECK(calls_of(g.when(lamp_order, refund_of(700, 2))) == "refund 300");
+  const auto d = g.after(lamp_order, refund_of(700, 2)).when(lamp_order, refund_of(1, 3));
+  CHECK(calls_of(d).empty());
+  CHECK(report_in(d).refunds.size() == 3);
+  CHECK(report_in(d).refunding == 1000);
+}
+
+TEST_CASE("a refund of the provider is divided among the orders, once", "[payment]") {
+  const auto report = with_refund({"re_9", "", 1000, refund_status::succeeded});
+  const auto d = paid().when({}, report);
+  CHECK(report_in(d, 0).refunded == 667);
+  CHECK(report_in(d, 1).refunded == 333);
+  CHECK(calls_of(d).empty());
+  paid().after({}, report).when({}, report).then();
+  paid().after({}, with_refund({"re_9", "", 1000, refund_status::failed})).when({}, report).then();
+}
+
+TEST_CASE("a buyer is not paid by both a chargeback and a refund", "[payment]") {
+  auto g = paid().after({}, with_chargeback(chargeback_status::needs_response, 1000));
+  CHECK(calls_of(g.when(lamp_order, refund_of(1000))).empty());
+  g.after(lamp_order, refund_of(1000));
+  CHECK(calls_of(g.when({}, with_chargeback(chargeback_status::won, 1000))) == "refund 1000");
+  CHECK(calls_of(g.when({}, with_chargeback(chargeback_status::lost, 400))) == "refund 600");
+  const auto lost = with_chargeback(chargeback_status::lost, 1000);
+  const auto d = g.when({}, lost);
+  CHECK(calls_of(d).empty());
+  CHECK(report_in(d, 0).charged_back == 0);
+  CHECK(report_in(d, 1).charged_back == 1000);
+  g.after({}, lost).when({}, with_chargeback(chargeback_status::under_review, 1000)).then();
+}
+
+TEST_CASE("any reports keep the books of a payment right, and take every refund transition",
+          "[payment]") {
+  std::set<std::pair<refund_phase, refund_phase>> moves;
+  std::mt19937_64 random{1};
+  const auto draw = [&](const state& s, std::uint8_t n) -> command {
+    const auto amount = static_cast<std::int64_t>(1 + random() % 1500);
+    const auto result = static_cast<refund_status>(random() % 3);
+    const auto dice = random() % 10;
+    if (dice == 0) return with_refund({std::to_string(random() % 3), "", amount, result});
+    if (dice == 1) return with_chargeback(static_cast<chargeback_status>(random() % 8), 2 * amount);
+    if (dice < 4 || s.refunds.empty()) return refund_of(amount, n);
+    const auto& one = s.refunds[random() % s.refunds.size()];
+    if (dice < 6 && (one.phase == refund_phase::failed || one.phase == refund_phase::reversed))
+      return retry_refund{one.id};
+    return outcome_of(one, result);
+  };
+  for (int run = 0; run < 200; ++run) {
+    auto g = paid();
+    std::int64_t posted = 0;
+    for (std::uint8_t n = 1; n <= 25; ++n) {
+      auto s = g.state();
+      const auto c = draw(s, n);
+      const auto caller = random() % 2 == 0 ? bike_order : lamp_order;
+      const auto d = g.when(caller, c);
+      g.after(caller, c);
+      for (const auto& e : d.made().events) {
+        if (const auto* moved = std::get_if<refund_moved>(&e))
+          moves.emplace(s.refunds[moved->number].phase, moved->to);
+        payment::apply(s, e);
+      }
+      for (const auto& row : d.effects<store_row>()) {
+        ledger::transaction one{};
+        REQUIRE(unpack(row.value, one));
+        for (const auto& entry : one.entries)
+          if (entry.account == ledger::account_kind::provider) posted += entry.amount;
+      }
+      REQUIRE(posted == totals_of(s).refunded + totals_of(s).charged_back);
+      std::int64_t kept = 0;
+      std::int64_t submitted = 0;
+      for (const auto& one : positions_of(s)) {
+        REQUIRE(one.kept() >= one.waiting);
+        kept += one.kept();
+        submitted += one.submitted;
+      }
+      REQUIRE(kept == std::max<std::int64_t>(3000 - posted, 0));
+      if (!calls_of(d).empty()) REQUIRE((submitted <= kept && !has_open_chargeback(s)));
+    }
+  }
+  CHECK(moves.size() == refund_moves.size());
+}
+
+TEST_CASE("a payment takes every transition of its table", "[payment]") {
+  check_transitions<given_payment>(
+      {given_payment{self}},
+      [](const state&) -> std::vector<tried_command<command>> {
+        return {{role::saga, purchase, begin},
+                {role::saga, purchase, capture{}},
+                {role::saga, purchase, cancel{}},
+                {role::buyer, bob, cancel{}},
+                {role::buyer, bob, confirm{}},
+                {role::system, self, is(status::requires_action)},
+                {role::system, self, is(status::authorized)},
+                {role::system, self, is(status::captured)},
+                {role::system, self, answer_to(step_kind::capture, is(status::failed))}};
+      },
+      // A payment that was voided before its start has no buyer.
+      {"authorized confirm", "capture_pending confirm", "captured confirm", "voided confirm",
+       "voided cancel"});
+  processing().after(bob, cancel{}).when(bob, confirm{}).refused(code::invalid_transition);
+}
+
+TEST_CASE("golden bytes of payment events decode", "[payment]") {
+  check_golden<event>(
+      "payment",
+      {started{self, purchase, begin.details, noon}, identified{"pi_1"},
+       action_required{"https://example.org"}, confirming_changed{nth_request(1)}, authorized{},
+       capture_requested{}, captured{}, failed{"generic_decline"}, voided{}, captured_late{3000},
+       refund_created{{nth<refund_id>(1), bike_order, 5, "cancelled", noon}}, refund_lowered{0, 4},
+       refund_moved{0, refund_phase::submitted}, provider_refund_noted{"re_1"},
+       chargeback_changed{{{"dp_1", 5, chargeback_status::lost}, {{bike_order, 5}}}}});
+}
+
+}  // namespace resalehub::payment
