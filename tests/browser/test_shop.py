@@ -172,6 +172,18 @@ def test_another_card_is_taken_after_a_declined_one(browse, market):
     expect(heading(page, "It is yours")).to_be_visible()
 
 
+def test_second_step_of_a_payment_survives_a_reload(browse, market):
+    page = browse(market.person())
+    buy_now(page, market.seller().sell())
+    for choice in ("Use another card", "Confirm the payment"):
+        page.get_by_role("radio", name="Visa, needs confirmation").check(force=True)
+        button(page, "Pay €45.00").click()
+        expect(heading(page, "Your bank asks for a confirmation")).to_be_focused()
+        page.reload()
+        button(page, choice).click()
+    expect(heading(page, "It is yours")).to_be_visible()
+
+
 def test_expired_reservation_can_be_made_again(browse):
     with Node({"checkout.reservation_ms": 4000}) as node:
         market = Market(node.http, node.admin)

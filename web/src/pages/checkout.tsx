@@ -20,6 +20,7 @@ import { Icon } from '../ui/icons';
 import { LinePicture } from '../ui/line_picture';
 import { Load, Loading, Message, Page } from '../ui/page';
 import { ProblemNote, problemText } from '../ui/problem';
+import { SecondStep } from './checkout_second_step';
 
 const methods = [
   'pm_card_visa',
@@ -33,6 +34,7 @@ const noPayment = 'none';
 
 /** States that end by themselves. */
 const passing = ['reserving', 'awaiting_payment', 'voiding', 'releasing', 'completing'];
+const isPassing = ({ status, payment_id }: Checkout) => passing.includes(status) || (status === 'reserved' && !!payment_id);
 
 /** States that do not change any more. Their message is the heading of the page, and gets the focus. */
 const final = ['completing', 'completed', 'expired', 'cancelled'];
@@ -45,7 +47,7 @@ export default function CheckoutPage() {
   const query = useQuery({
     queryKey: checkoutKey(id),
     queryFn: () => bodyOf(api.GET('/v1/checkouts/{id}', { params: { path: { id } } })),
-    refetchInterval: ({ state }) => (passing.includes(state.data?.status ?? '') ? 1000 : false),
+    refetchInterval: ({ state }) => (state.data && isPassing(state.data) ? 1000 : false),
   });
   const status = query.data?.status ?? '';
   return (
@@ -92,7 +94,7 @@ function Steps({ checkout }: { checkout: Checkout }) {
       sessionStorage.removeItem(paying);
     } catch (error) {
       if (error instanceof Problem && error.status > 0 && error.status < 500) sessionStorage.removeItem(paying);
-      void reload();
+      await reload();
       throw error;
     }
   });
@@ -128,7 +130,7 @@ function Steps({ checkout }: { checkout: Checkout }) {
       return (
         <section className="payment">
           <Countdown until={checkout.reservation_expires_at!} onEnd={reload} />
-          <Payment checkout={checkout} isPending={pay.isPending} error={pay.error} onPay={startPaying} />
+          {checkout.payment_id ? <SecondStep id={checkout.payment_id} onChange={reload} /> : <Payment checkout={checkout} isPending={pay.isPending} error={pay.error} onPay={startPaying} />}
           <Button kind="plain" onPress={() => cancel.run()} isPending={cancel.isPending}>
             {t.checkout.cancel}
           </Button>

@@ -167,6 +167,14 @@ const de: Texts = {
     pay: (price) => `${price} bezahlen`,
     take: 'Nehmen',
     paying: 'Wird bezahlt …',
+    secondStep: {
+      title: 'Deine Bank bittet um eine Bestätigung',
+      text: (price) => `Bestätige, dass du ${price} bezahlen möchtest. Vorher wird nichts abgebucht.`,
+      confirm: 'Zahlung bestätigen',
+      toBank: 'Weiter zu deiner Bank',
+      confirmed: 'Ich habe bestätigt',
+      otherCard: 'Andere Karte nehmen',
+    },
     stillReserved: 'Alles bleibt für dich reserviert. Nimm eine andere Karte.',
     waiting: 'Wir warten auf deine Bank. Du kannst die Seite schließen, es geht nichts verloren.',
     cancel: 'Kauf abbrechen',
@@ -337,7 +345,7 @@ const de: Texts = {
     forbidden: 'Das geht nicht mit deinen eigenen Sachen, oder dein Konto darf es nicht.',
     payment_declined: 'Die Bank hat die Karte abgelehnt. Du hast nichts bezahlt.',
     payment_action_required:
-      'Die Bank verlangt eine Bestätigung, die mit dieser Testkarte nicht möglich ist. Du hast nichts bezahlt.',
+      'Die Zahlung wurde nicht bestätigt. Du hast nichts bezahlt.',
     reservation_expired: 'Die Reservierung ist abgelaufen. Du hast nichts bezahlt.',
     insufficient_stock: 'So viele sind nicht mehr da.',
     currency_mismatch: 'In einem Korb müssen alle Preise die gleiche Währung haben.',
