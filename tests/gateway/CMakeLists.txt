@@ -15,6 +15,7 @@ resalehub_test(gateway
   api/live_messages_test.cpp
   api/market_test.cpp
   api/pages_test.cpp
+  api/payments_test.cpp
   api/questions_test.cpp
   api/people_test.cpp
   api/sessions_test.cpp
