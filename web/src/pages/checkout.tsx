@@ -34,7 +34,8 @@ const noPayment = 'none';
 
 /** States that end by themselves. */
 const passing = ['reserving', 'awaiting_payment', 'voiding', 'releasing', 'completing'];
-const isPassing = ({ status, payment_id }: Checkout) => passing.includes(status) || (status === 'reserved' && !!payment_id);
+const isPassing = ({ status, payment_id }: Checkout) =>
+  passing.includes(status) || (status === 'reserved' && !!payment_id);
 
 /** States that do not change any more. Their message is the heading of the page, and gets the focus. */
 const final = ['completing', 'completed', 'expired', 'cancelled'];
@@ -130,7 +131,11 @@ function Steps({ checkout }: { checkout: Checkout }) {
       return (
         <section className="payment">
           <Countdown until={checkout.reservation_expires_at!} onEnd={reload} />
-          {checkout.payment_id ? <SecondStep id={checkout.payment_id} onChange={reload} /> : <Payment checkout={checkout} isPending={pay.isPending} error={pay.error} onPay={startPaying} />}
+          {checkout.payment_id ? (
+            <SecondStep id={checkout.payment_id} onChange={reload} />
+          ) : (
+            <Payment checkout={checkout} isPending={pay.isPending} error={pay.error} onPay={startPaying} />
+          )}
           <Button kind="plain" onPress={() => cancel.run()} isPending={cancel.isPending}>
             {t.checkout.cancel}
           </Button>

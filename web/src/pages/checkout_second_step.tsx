@@ -43,7 +43,11 @@ export function SecondStep({ id, onChange }: { id: string; onChange: () => Promi
                 {t.toBank}
               </a>
             )}
-            <Button kind={action?.url ? 'secondary' : 'primary'} onPress={() => confirm.run()} isPending={confirm.isPending}>
+            <Button
+              kind={action?.url ? 'secondary' : 'primary'}
+              onPress={() => confirm.run()}
+              isPending={confirm.isPending}
+            >
               {action?.url ? t.confirmed : t.confirm}
             </Button>
             <Button onPress={() => cancel.run()} isPending={cancel.isPending}>

@@ -344,8 +344,7 @@ const de: Texts = {
     not_found: 'Das gibt es nicht mehr, oder es gehört nicht dir.',
     forbidden: 'Das geht nicht mit deinen eigenen Sachen, oder dein Konto darf es nicht.',
     payment_declined: 'Die Bank hat die Karte abgelehnt. Du hast nichts bezahlt.',
-    payment_action_required:
-      'Die Zahlung wurde nicht bestätigt. Du hast nichts bezahlt.',
+    payment_action_required: 'Die Zahlung wurde nicht bestätigt. Du hast nichts bezahlt.',
     reservation_expired: 'Die Reservierung ist abgelaufen. Du hast nichts bezahlt.',
     insufficient_stock: 'So viele sind nicht mehr da.',
     currency_mismatch: 'In einem Korb müssen alle Preise die gleiche Währung haben.',
