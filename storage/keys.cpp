@@ -123,6 +123,11 @@ std::string prefix_end_key(std::string_view prefix) {
   return after;
 }
 
+entity_id entity_of_event(std::string_view key) {
+  check(key.size() == partition_bytes + entity_bytes + 8, "an event's key is well-formed");
+  return read_entity_id(key, partition_bytes);
+}
+
 std::uint64_t version_of_event(std::string_view key) {
   constexpr std::size_t version_at = partition_bytes + entity_bytes;
   check(key.size() == version_at + 8, "an event's key is well-formed");

@@ -43,6 +43,7 @@ std::string outbox_prefix(partition_number partition);
 /// none.
 std::string prefix_end_key(std::string_view prefix);
 
+entity_id entity_of_event(std::string_view key);
 /// Returns the version that the entity has after the events of this row.
 std::uint64_t version_of_event(std::string_view key);
 /// Returns the part of an index row's key that comes after the index name.

@@ -46,6 +46,7 @@ class loaded_entity {
   /// Returns the state as JSON, with only what this viewer may see; empty if the entity has no
   /// view.
   virtual std::string view_json(const entity_id&) const { return {}; }
+  virtual std::vector<index_row> index_rows() const { return {}; }  ///< derived from the state
 };
 
 struct entity_kind {

@@ -123,6 +123,8 @@ class typed_entity final : public loaded_entity {
     return call_view_json(state_, viewer);
   }
 
+  std::vector<index_row> index_rows() const override { return collect_index_rows(state_); }
+
  private:
   void apply_events(const std::vector<Event>& events, const context& ctx, packed_decision& out) {
     const bool rows_may_change = std::any_of(events.begin(), events.end(), may_change_index_rows);

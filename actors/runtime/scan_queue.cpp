@@ -3,6 +3,7 @@
 #include <utility>
 #include <vector>
 
+#include "actors/runtime/entity_audit.hpp"
 #include "base/bug.hpp"
 
 namespace resalehub {
@@ -55,10 +56,12 @@ void scan_queue::refuse_all(const problem& why) {
 void scan_queue::read_rows_and_respond(std::uint64_t number, const scan& request) {
   using scan_outcome = result<std::vector<listed_row>>;
   reads_.start(
-      [partition = partition_, clock = ports_.clock,
+      [partition = partition_, clock = ports_.clock, kinds = ports_.kinds,
        request](const state_store& store) -> scan_outcome {
         if (request.deadline <= clock->steady_now())
           return problem{code::deadline_exceeded, "the scan was not served in time"};
+        if (request.index == audit_index)
+          return read_audit_rows(store, partition, request, kinds, clock->now());
         return read_index_rows(store, partition, request);
       },
       [this, number](scan_outcome rows) {

@@ -1,0 +1,92 @@
+#include "actors/runtime/entity_audit.hpp"
+
+#include <map>
+
+#include "actors/runtime/stored_rows.hpp"
+
+namespace resalehub {
+namespace {
+
+/// A page must fit into a message between nodes.
+constexpr std::size_t audit_page_bytes = 512 * 1024;
+constexpr milliseconds timer_delay_max{1000};
+/// A timer that is due within this time may be the backoff of a step in progress.
+constexpr milliseconds timer_due_soon{60'000};
+
+std::optional<std::string> first_key_in(const state_store& store, const state_store::range& range) {
+  std::optional<std::string> found;
+  store.scan(range, [&](std::string_view key, std::string_view) {
+    found = key;
+    return false;
+  });
+  return found;
+}
+
+audited_entity audit_entity(const state_store& store, keys::partition_number partition,
+                            const entity_id& id, const entity_kind& kind) {
+  audited_entity found{.id = id};
+  const auto prefix = keys::entity_record_key(partition, id);
+  const auto stored = store.get(family::records, prefix);
+  const auto record = stored ? decode_entity_record(*stored) : stored_entity_record{};
+  // The first starts from nothing, the second from the snapshot, like an entity that is loaded.
+  const auto rebuilt = kind.make_entity();
+  const auto restored = stored ? kind.make_entity() : nullptr;
+  if (restored) restored->restore(record.state);
+  store.scan({family::events, prefix, keys::prefix_end_key(prefix)},
+             [&](std::string_view, std::string_view row) {
+               for (const auto& event : decode_commit(row).events) {
+                 rebuilt->apply_event(event);
+                 if (++found.version > record.version && restored) restored->apply_event(event);
+               }
+               return true;
+             });
+  found.state = rebuilt->snapshot();
+  if (restored && restored->snapshot() != found.state)
+    found.stale_projections.emplace_back("snapshot");
+  for (const auto& row : rebuilt->index_rows())
+    if (store.get(family::rows, keys::index_row_key(partition, row.index, row.key)) != row.value)
+      found.stale_projections.push_back(row.index);
+  found.is_busy = first_key_in(store, {family::queue, keys::outbox_key(partition, id, 0),
+                                       keys::outbox_key(partition, id, UINT64_MAX)})
+                      .has_value();
+  return found;
+}
+
+}  // namespace
+
+std::vector<listed_row> read_audit_rows(const state_store& store, keys::partition_number partition,
+                                        const scan& request, const decltype(host_ports::kinds)& kinds,
+                                        instant now) {
+  // The key of a row is greater than the keys of the entity's events, so the next page starts there.
+  const auto key_of = [&](const entity_id& id) {
+    return keys::event_key(partition, id, UINT64_MAX);
+  };
+  std::map<std::string, audited_entity> page;
+  const auto end = keys::prefix_end_key(keys::partition_prefix(partition));
+  auto from = std::max(request.from, keys::partition_prefix(partition));
+  for (std::size_t bytes = 0; page.size() < request.limit && bytes < audit_page_bytes;) {
+    const auto key = first_key_in(store, {family::events, from, end});
+    if (!key) break;
+    const auto id = keys::entity_of_event(*key);
+    from = key_of(id);
+    const auto* kind = kinds(id.kind);
+    if (kind == nullptr) continue;  // a newer version of the program has stored it
+    bytes += (page[from] = audit_entity(store, partition, id, *kind)).state.size();
+  }
+  store.scan({family::queue, keys::timer_prefix(partition),
+              keys::timer_key(partition, now + timer_due_soon, {}, "")},
+             [&](std::string_view key, std::string_view) {
+               const auto timer = keys::parse_timer(key);
+               const auto owner = page.find(key_of(timer.entity));
+               if (owner == page.end()) return true;
+               owner->second.is_busy = true;
+               if (timer.due + timer_delay_max < now)
+                 owner->second.overdue_timers.emplace_back(timer.name);
+               return true;
+             });
+  std::vector<listed_row> rows;
+  for (const auto& [key, entity] : page) rows.push_back({partition, key, packed(entity)});
+  return rows;
+}
+
+}  // namespace resalehub

@@ -1,0 +1,15 @@
+#pragma once
+/// Computes the rows of `audit_index` (actors/entity/audit.hpp). It rebuilds each entity from all
+/// its events, without an actor, and compares the result with the stored snapshot and index rows.
+/// Called on a thread that may wait for the disk.
+
+#include "actors/entity/audit.hpp"
+#include "actors/runtime/host_ports.hpp"
+
+namespace resalehub {
+
+std::vector<listed_row> read_audit_rows(const state_store& store, keys::partition_number partition,
+                                        const scan& request, const decltype(host_ports::kinds)& kinds,
+                                        instant now);
+
+}  // namespace resalehub
