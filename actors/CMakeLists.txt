@@ -18,6 +18,7 @@ add_library(resalehub_runtime STATIC
   runtime/commit_rows.cpp
   runtime/disk_space.cpp
   runtime/entity_actor.cpp
+  runtime/entity_audit.cpp
   runtime/entity_cache.cpp
   runtime/entity_host.cpp
   runtime/event_scan.cpp
@@ -27,6 +28,7 @@ add_library(resalehub_runtime STATIC
   runtime/partition_feed.cpp
   runtime/request_table.cpp
   runtime/sandbox_payment_port.cpp
+  runtime/sandbox_payout_port.cpp
   runtime/scan_queue.cpp
   runtime/stored_rows.cpp
   runtime/timers.cpp

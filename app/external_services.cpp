@@ -6,6 +6,8 @@
 #include "actors/ports/psp.hpp"
 #include "actors/ports/webhook.hpp"
 #include "actors/runtime/sandbox_payment_port.hpp"
+#include "actors/runtime/sandbox_payout_port.hpp"
+#include "actors/ports/payout.hpp"
 #include "gateway/providers/webhook_sender.hpp"
 
 namespace resalehub {
@@ -13,6 +15,7 @@ namespace {
 
 /// `start` attaches a driver to each of these.
 constexpr std::string_view external_port_names[] = {
+    payout_port::name,
     psp::port,
     webhook::port,
 };
@@ -21,6 +24,7 @@ constexpr std::string_view external_port_names[] = {
 
 result<done> external_services::start(entity_router& entities, const secret_key& cluster_secret) {
   attach(psp::port, make_sandbox_payment_port(entities));
+  attach(payout_port::name, make_sandbox_payout_port(entities));
   attach(webhook::port, make_webhook_sender({.keys = derive_secrets(cluster_secret),
                                              .timeout = *options_.webhooks_timeout_ms,
                                              .first_retry = *options_.webhooks_first_retry_ms},

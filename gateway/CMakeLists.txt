@@ -53,6 +53,7 @@ add_library(resalehub_gateway STATIC
   api/pages.cpp
   api/payments.cpp
   api/provider_events.cpp
+  api/payouts.cpp
   api/questions.cpp
   api/rooms.cpp
   api/routes.cpp

@@ -141,11 +141,10 @@ result<decision<event>> handle(const state& s, const set_destination& c, const c
 result<decision<event>> handle(const state& s, const pay_out&, const context& ctx) {
   if (ctx.caller != ctx.self && !ctx.caller.is_none()) return entity_not_found();
   const auto seller = seller_of(ctx.self);
-  decision<event> d;
-  std::vector<payout_id> made;
+  decision<event> d{.reply = empty_reply()};
   for (const auto& one : s.currencies) {
     if (!is_payable(s, one)) continue;
-    const auto id = made.emplace_back(next_payout_id(ctx.self, one));
+    const auto id = next_payout_id(ctx.self, one);
     const money amount{one.sums.available, one.currency};
     d.events.emplace_back(claimed{.payout = id, .amount = amount});
     ledger::post_payout(d.effects, ctx, ledger::reason::claim, id, seller, amount);
@@ -154,7 +153,6 @@ result<decision<event>> handle(const state& s, const pay_out&, const context& ct
                 .details = {.id = id, .seller_id = seller, .amount = amount, .created_at = ctx.now},
                 .account_ref = s.destination.account_ref}));
   }
-  d.reply.content = reply_bytes{packed(made)};
   return with_schedule(s, std::move(d), ctx);
 }
 

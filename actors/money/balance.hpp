@@ -94,8 +94,7 @@ struct reopen {
 struct set_destination {  ///< Sent by the payout account. The reply is empty.
   balance::destination destination;
 };
-/// Sent by the timer or an operator. The reply is the packed vector of the new payouts' ids.
-struct pay_out {};
+struct pay_out {};  ///< Sent by the timer or an operator. The reply is empty.
 using command = std::variant<book, reopen, set_destination, pay_out>;
 RESALEHUB_DESCRIBE(book, order, currency, change)
 RESALEHUB_DESCRIBE(reopen, amount)

@@ -109,9 +109,7 @@ std::optional<call_port> current_call(const state& s) {
   return call("payout/", payout_port::create_payout{s.account_ref, s.details.id, s.details.amount});
 }
 
-set_timer refresh_at(instant at) {
-  return set_timer_at<command>("refresh", at, payout_port::refresh{});
-}
+set_timer refresh_at(instant at) { return set_timer_at<command>("refresh", at, psp::refresh{}); }
 
 /// Decides one event, with its ledger transaction and the step that follows it.
 decision<event> advance(state s, const event& e, const context& ctx) {
@@ -127,8 +125,8 @@ decision<event> advance(state s, const event& e, const context& ctx) {
     ledger::post_payout(d.effects, ctx, ledger::reason::bank_return, ctx.self, seller, amount);
   // The provider may have restricted the account; then no further payout should be made.
   if (std::holds_alternative<returned>(e) || std::holds_alternative<failed>(e))
-    d.effects.emplace_back(send_to<payout_account::command>(payout_account::derive_id(seller),
-                                                            payout_port::refresh{}));
+    d.effects.emplace_back(
+        send_to<payout_account::command>(payout_account::derive_id(seller), psp::refresh{}));
 
   if (std::holds_alternative<paid>(e)) {
     ledger::post_payout(d.effects, ctx, ledger::reason::payout, ctx.self, seller, amount);
@@ -182,7 +180,7 @@ result<decision<event>> handle(const state& s, const receive_answer& c, const co
   return d;
 }
 
-result<decision<event>> handle(const state& s, const payout_port::refresh&, const context& ctx) {
+result<decision<event>> handle(const state& s, const psp::refresh&, const context& ctx) {
   if (s.phase == phase::absent || user_id::has_same_kind(ctx.caller)) return entity_not_found();
   decision<event> d{.reply = empty_reply()};
   // In other states the current call is in the outbox already.

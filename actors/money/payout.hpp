@@ -60,8 +60,7 @@ struct create {  ///< Sent by the balance. The reply is empty.
 struct retry {};
 struct mark_paid {};  ///< The operator has paid the seller by hand at the provider.
 struct cancel {};
-using command =
-    std::variant<create, retry, mark_paid, cancel, payout_port::refresh, receive_answer>;
+using command = std::variant<create, retry, mark_paid, cancel, psp::refresh, receive_answer>;
 RESALEHUB_DESCRIBE(create, details, account_ref)
 RESALEHUB_DESCRIBE(retry)
 RESALEHUB_DESCRIBE(mark_paid)

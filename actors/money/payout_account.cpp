@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/entity/channels.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "base/json.hpp"
@@ -103,6 +104,7 @@ void record_report(state& s, decision<event>& d, const payout_port::account_repo
     record(s, d, requirements_changed{report.requirements, changes_phase});
   if (!changes_phase) return;
   record(s, d, verdict);
+  d.effects.emplace_back(push{.channel = user_channel(s.seller), .type = "payout_account.updated", .body = to_json(view_of(s))});
   d.effects.emplace_back(report_to_balance(s));
 }
 
@@ -147,7 +149,7 @@ result<decision<event>> handle(state s, const onboard& c, const context& ctx) {
   return d;
 }
 
-result<decision<event>> handle(state s, const payout_port::refresh&, const context& ctx) {
+result<decision<event>> handle(state s, const psp::refresh&, const context& ctx) {
   if (s.account_ref.empty() || user_id::has_same_kind(ctx.caller)) return entity_not_found();
   decision<event> d{.reply = empty_reply()};
   request_read(s, d, ctx);
@@ -170,7 +172,7 @@ result<decision<event>> handle(state s, const receive_answer& c, const context& 
   answer_waiting_requests(s, d, outcome);
   if (!s.account_ref.empty())
     d.effects.emplace_back(
-        set_timer_at<command>("refresh", ctx.now + onboarding_time, payout_port::refresh{}));
+        set_timer_at<command>("refresh", ctx.now + onboarding_time, psp::refresh{}));
   return d;
 }
 

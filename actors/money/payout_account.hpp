@@ -42,7 +42,7 @@ struct onboard {
   std::string country;
   balance::payout_schedule schedule;
 };
-using command = std::variant<onboard, payout_port::refresh, receive_answer>;
+using command = std::variant<onboard, psp::refresh, receive_answer>;
 RESALEHUB_DESCRIBE(onboard, country, schedule)
 
 // -- events ---------------------------------------------------------------------------------------

@@ -6,7 +6,7 @@
 /// - `refused` means that the call had no effect and never will with this key. If the effect is
 ///   unknown, the port fails with a retryable problem, and the outbox repeats the call.
 /// - A webhook of the provider only makes the entity read the current state (its command
-///   `refresh`), so the order and the number of webhooks do not matter.
+///   `psp::refresh`), so the order and the number of webhooks do not matter.
 ///
 /// A `..._ref` is the provider's id of an object. The provider stores our id with its object.
 
@@ -18,16 +18,13 @@
 
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
+#include "actors/ports/psp.hpp"
 #include "base/described.hpp"
 #include "base/money.hpp"
 
 namespace resalehub::payout_port {
 
 inline constexpr std::string_view name = "payout";
-
-/// The command that a webhook sends to the payout account or the payout that it is about.
-struct refresh {};
-RESALEHUB_DESCRIBE(refresh)
 
 // -- requests -------------------------------------------------------------------------------------
 

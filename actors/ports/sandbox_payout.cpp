@@ -48,7 +48,7 @@ bank_status payout_status(behaviour chosen) {
 }
 
 send webhook_about(const entity_id& object) {
-  return send_to<std::variant<payout_port::refresh>>(object, payout_port::refresh{});
+  return send_to<std::variant<psp::refresh>>(object, psp::refresh{});
 }
 
 decision<event> answer_with(const payout_port::outcome& outcome, std::vector<event> events = {}) {

@@ -55,9 +55,10 @@ audited_entity audit_entity(const state_store& store, keys::partition_number par
 }  // namespace
 
 std::vector<listed_row> read_audit_rows(const state_store& store, keys::partition_number partition,
-                                        const scan& request, const decltype(host_ports::kinds)& kinds,
-                                        instant now) {
-  // The key of a row is greater than the keys of the entity's events, so the next page starts there.
+                                        const scan& request,
+                                        const decltype(host_ports::kinds)& kinds, instant now) {
+  // The key of a row is greater than the keys of the entity's events, so the next page starts
+  // there.
   const auto key_of = [&](const entity_id& id) {
     return keys::event_key(partition, id, UINT64_MAX);
   };

@@ -5,11 +5,12 @@
 
 #include "actors/entity/audit.hpp"
 #include "actors/runtime/host_ports.hpp"
+#include "storage/state_store.hpp"
 
 namespace resalehub {
 
 std::vector<listed_row> read_audit_rows(const state_store& store, keys::partition_number partition,
-                                        const scan& request, const decltype(host_ports::kinds)& kinds,
-                                        instant now);
+                                        const scan& request,
+                                        const decltype(host_ports::kinds)& kinds, instant now);
 
 }  // namespace resalehub

@@ -31,8 +31,8 @@ task<std::optional<problem>> fetch_matching_entities(const request_context& cont
   co_return std::nullopt;
 }
 
-/// Returns a scan of the `rows` rows after `last_key` in the index, or of its first rows if there
-/// is no `last_key`.
+}  // namespace
+
 scan make_scan_after_key(const request_context& context, const list_query& list,
                          const std::optional<std::string>& last_key, std::size_t rows) {
   scan out;
@@ -47,8 +47,6 @@ scan make_scan_after_key(const request_context& context, const list_query& list,
   if (last_key && !list.descending) out.from = *last_key + '\0';
   return out;
 }
-
-}  // namespace
 
 namespace {
 

@@ -46,6 +46,11 @@ struct list_query {
   std::function<bool(const std::string& json)> matches_entity{};
 };
 
+/// Returns a scan of the `rows` rows after `last_key` in the index, or of its first rows if there
+/// is no `last_key`.
+scan make_scan_after_key(const request_context& context, const list_query& list,
+                         const std::optional<std::string>& last_key, std::size_t rows);
+
 /// Responds with one page of the list: the JSON of the entities whose ids are in the index rows.
 handler_result respond_with_entity_list(const request_context& context, list_query list);
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "actors/runtime/sandbox_payment_port.hpp"
+#include "actors/runtime/sandbox_payout_port.hpp"
 #include "base/message_pack.hpp"
 #include "storage/storage_failure.hpp"
 #include "tests/simulation/flaky_payment_port.hpp"
@@ -125,6 +126,8 @@ void process::open_payment(const process_environment& environment) {
     payment_ = std::make_unique<flaky_payment_port>(
         std::move(payment_), environment.time, random_stream(environment.seed, provider_stream));
   external_ports["payment"] = payment_.get();
+  payout_ = make_sandbox_payout_port(*own_router_);
+  external_ports["payout"] = payout_.get();
 }
 
 node_actors_ports process::ports_for(const process_environment& environment) {

@@ -4,6 +4,7 @@
 
 #include "actors/entity_kinds.hpp"
 #include "actors/ports/sandbox_payment.hpp"
+#include "actors/ports/sandbox_payout.hpp"
 #include "base/check.hpp"
 #include "base/message_pack.hpp"
 
@@ -123,6 +124,9 @@ void entity_simulator::carry_out(const entity_id& self, effect& e) {
   if (auto* s = std::get_if<send>(&e)) {
     const auto answer_to = s->tag.empty() ? entity_id{} : self;
     deliveries_.push_back({s->to, self, s->command, random_request_id(), answer_to, s->tag});
+  } else if (auto* p = std::get_if<call_port>(&e); p && p->port == payout_port::name) {
+    const auto call = sandbox_bank::command_for_call(p->key, p->request);
+    deliveries_.push_back({call.to, {}, call.command, random_request_id(), self, p->tag});
   } else if (auto* c = std::get_if<call_port>(&e)) {
     deliveries_.push_back(
         {sandbox_charge::derive_id(c->key), {}, c->request, random_request_id(), self, c->tag});

@@ -4,6 +4,7 @@
 
 #include "actors/entity_kinds.hpp"
 #include "actors/ports/sandbox_payment.hpp"
+#include "actors/ports/sandbox_payout.hpp"
 #include "actors/runtime/event_scan.hpp"
 #include "base/check.hpp"
 
@@ -96,6 +97,9 @@ void in_memory_entities::carry_out(const entity_id& self, std::vector<effect>& e
       outbox_.push_back({self, std::move(*what), request});
     } else if (auto* read = std::get_if<call_port>(&one); read && read->port == events_port) {
       read_events(self, *read);
+    } else if (auto* pay = std::get_if<call_port>(&one); pay && pay->port == payout_port::name) {
+      const auto bank = sandbox_bank::command_for_call(pay->key, pay->request);
+      outbox_.push_back({self, {bank.to, bank.command, pay->tag}, request});
     } else if (auto* call = std::get_if<call_port>(&one)) {
       outbox_.push_back(
           {self, {sandbox_charge::derive_id(call->key), call->request, call->tag}, request});
