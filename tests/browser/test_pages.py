@@ -36,6 +36,7 @@ PAGES = {
     "conversation": ("mara", "/messages/{room}"),
     "sell": ("aino", "/sell"),
     "events": ("aino", "/account/events"),
+    "payouts": ("aino", "/sell/payouts?list=earnings"),
     "sell_new": ("aino", "/sell/new"),
     "integration": ("aino", "/sell/integration"),
     "webhook_endpoint": ("aino", "/sell/integration/{endpoint}"),

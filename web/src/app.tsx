@@ -40,6 +40,7 @@ const router = createBrowserRouter([
               { path: '/orders/:id', ...page(() => import('./pages/order')) },
               { path: '/sell', ...page(() => import('./pages/sell')) },
               { path: '/sell/new', ...page(() => import('./pages/sell_new')) },
+              { path: '/sell/payouts', ...page(() => import('./pages/payouts')) },
               { path: '/sell/:id', ...page(() => import('./pages/sell_listing')) },
               { path: '/sell/integration', ...page(() => import('./pages/integration')) },
               { path: '/sell/integration/:id', ...page(() => import('./pages/webhook_endpoint')) },

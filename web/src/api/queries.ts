@@ -157,5 +157,7 @@ export function useLiveAccount() {
       'cart.updated': 'cart',
     }[message.type];
     if (key) reloadAccountData(key);
+    if ([...interruptions, 'order.updated', 'payout.updated', 'payout_account.updated'].includes(message.type))
+      reloadAccountData('money');
   });
 }

@@ -34,6 +34,9 @@ export default function Sell() {
           <Icon name="sell" />
           {t.sell.new}
         </Link>
+        <Link className="button" to="/sell/payouts">
+          {t.payouts.title}
+        </Link>
         <Link className="button secondary" to="/sell/integration">
           {t.webhooks.title}
         </Link>
