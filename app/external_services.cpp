@@ -3,11 +3,11 @@
 #include <atomic>
 #include <utility>
 
+#include "actors/ports/payout.hpp"
 #include "actors/ports/psp.hpp"
 #include "actors/ports/webhook.hpp"
 #include "actors/runtime/sandbox_payment_port.hpp"
 #include "actors/runtime/sandbox_payout_port.hpp"
-#include "actors/ports/payout.hpp"
 #include "gateway/providers/webhook_sender.hpp"
 
 namespace resalehub {

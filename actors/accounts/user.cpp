@@ -4,7 +4,6 @@
 
 #include "actors/accounts/email_claim.hpp"
 #include "actors/entity/refusals.hpp"
-#include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "base/json.hpp"
 
@@ -13,8 +12,6 @@ namespace resalehub::user {
 user_id id_for_signup(std::string_view idempotency_key, std::string_view email) {
   return {derive_slot(idempotency_key, email), derive_ulid("signup", idempotency_key, email)};
 }
-
-std::string sales_index(const user_id& seller) { return "sales/" + to_text(seller); }
 
 std::optional<problem> check_address(const address& checked, const std::string& pointer) {
   const auto& country = checked.country.value;
@@ -236,7 +233,7 @@ decision_result handle(const state& s, const remove_address& c, const context& c
   return decision<event>{.events = {address_removed{c.id}}, .reply = empty_reply()};
 }
 
-// -- decide: seller, cart, sales ------------------------------------------------------------------
+// -- decide: seller, cart -------------------------------------------------------------------------
 
 decision_result handle(const state& s, const open_seller& c, const context& ctx) {
   if (ctx.caller != s.id) return entity_not_found();
@@ -267,16 +264,6 @@ decision_result handle(const state& s, const close_cart& c, const context& ctx) 
   decision<event> d{.reply = empty_reply()};
   if (s.cart == c.cart_id) d.events.push_back(cart_closed{});
   return d;
-}
-
-decision_result handle(const state& s, const record_sale& c, const context& ctx) {
-  if (!order_id::has_same_kind(ctx.caller)) return entity_not_found();
-  return decision<event>{
-      .events = {sale_recorded{order_id{ctx.caller}}},
-      .reply = empty_reply(),
-      .effects = {store_row{.index = sales_index(s.id),
-                            .key = row_key::newest_first(c.placed_at, ctx.caller),
-                            .value = {}}}};
 }
 
 }  // namespace
@@ -351,7 +338,6 @@ void apply_event(state& s, const address_removed& e) { s.addresses.erase(e.id); 
 void apply_event(state& s, const seller_opened&) { s.is_seller = true; }
 void apply_event(state& s, const cart_opened& e) { s.cart = e.cart_id; }
 void apply_event(state& s, const cart_closed&) { s.cart.reset(); }
-void apply_event(state& s, const sale_recorded&) { ++s.sales; }
 
 }  // namespace
 

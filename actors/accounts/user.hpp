@@ -31,10 +31,6 @@ inline constexpr milliseconds refresh_repeat_time{30'000};
 /// that a retried sign-up reaches the same entity. Two people may choose the same key.
 user_id id_for_signup(std::string_view idempotency_key, std::string_view email);
 
-/// Returns the name of the index that lists a seller's orders, newest first. Each row is stored by
-/// `record_sale` and has no value.
-std::string sales_index(const user_id& seller);
-
 /// A language tag (BCP 47) such as "de" or "en-GB".
 using language_tag = text<2, 35, text_form::printable_ascii>;
 
@@ -154,11 +150,10 @@ struct state {
   std::vector<std::uint64_t> devices;
   std::map<std::string, address> addresses;  ///< The key is the address id that the client chose.
   std::optional<cart_id> cart;               ///< the open cart, if there is one
-  std::uint64_t sales = 0;
   std::uint64_t version = 0;
 };
 RESALEHUB_DESCRIBE(state, id, phase, profile, password_hash, is_seller, created_at, waiting,
-                   sessions, sessions_started, devices, addresses, cart, sales, version)
+                   sessions, sessions_started, devices, addresses, cart, version)
 
 // -- commands of the gateway ----------------------------------------------------------------------
 
@@ -233,12 +228,9 @@ struct open_cart {};
 struct close_cart {
   resalehub::cart_id cart_id;
 };
-struct record_sale {  ///< Sent by a new order to its seller. The reply is empty.
-  instant placed_at;
-};
 using command = std::variant<sign_up, open_session, refresh, end_session, open_seller, open_cart,
-                             close_cart, record_sale, receive_answer, use_ticket, edit,
-                             change_password, save_address, remove_address, merge_guest_cart>;
+                             close_cart, receive_answer, use_ticket, edit, change_password,
+                             save_address, remove_address, merge_guest_cart>;
 RESALEHUB_DESCRIBE(sign_up, profile, password_hash, client, merge)
 RESALEHUB_DESCRIBE(open_session, client, merge)
 RESALEHUB_DESCRIBE(refresh, session, generation, device)
@@ -251,7 +243,6 @@ RESALEHUB_DESCRIBE(use_ticket, session)
 RESALEHUB_DESCRIBE(open_seller)
 RESALEHUB_DESCRIBE(open_cart)
 RESALEHUB_DESCRIBE(close_cart, cart_id)
-RESALEHUB_DESCRIBE(record_sale, placed_at)
 
 // -- events ---------------------------------------------------------------------------------------
 
@@ -300,13 +291,10 @@ struct cart_opened {
   resalehub::cart_id cart_id;
 };
 struct cart_closed {};
-struct sale_recorded {
-  resalehub::order_id order_id;
-};
-using event = std::variant<registration_started, registered, registration_refused, session_opened,
-                           session_refreshed, session_ended, session_revoked, seller_opened,
-                           cart_opened, cart_closed, sale_recorded, edited, password_changed,
-                           address_saved, address_removed>;
+using event =
+    std::variant<registration_started, registered, registration_refused, session_opened,
+                 session_refreshed, session_ended, session_revoked, seller_opened, cart_opened,
+                 cart_closed, edited, password_changed, address_saved, address_removed>;
 RESALEHUB_DESCRIBE(registration_started, id, profile, password_hash, waiting)
 RESALEHUB_DESCRIBE(registered, at)
 RESALEHUB_DESCRIBE(registration_refused)
@@ -321,7 +309,6 @@ RESALEHUB_DESCRIBE(session_revoked, session)
 RESALEHUB_DESCRIBE(seller_opened)
 RESALEHUB_DESCRIBE(cart_opened, cart_id)
 RESALEHUB_DESCRIBE(cart_closed)
-RESALEHUB_DESCRIBE(sale_recorded, order_id)
 
 // -- public events --------------------------------------------------------------------------------
 

@@ -104,7 +104,9 @@ void record_report(state& s, decision<event>& d, const payout_port::account_repo
     record(s, d, requirements_changed{report.requirements, changes_phase});
   if (!changes_phase) return;
   record(s, d, verdict);
-  d.effects.emplace_back(push{.channel = user_channel(s.seller), .type = "payout_account.updated", .body = to_json(view_of(s))});
+  d.effects.emplace_back(push{.channel = user_channel(s.seller),
+                              .type = "payout_account.updated",
+                              .body = to_json(view_of(s))});
   d.effects.emplace_back(report_to_balance(s));
 }
 

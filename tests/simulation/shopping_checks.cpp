@@ -6,6 +6,7 @@
 #include "actors/accounts/user.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity_kinds.hpp"
+#include "actors/money/earning.hpp"
 #include "base/json.hpp"
 #include "tests/simulation/shopping.hpp"
 
@@ -231,7 +232,7 @@ std::string shopping::describe_missing_sales() {
   scan request;
   request.limit = all_rows;
   for (const auto& seller : sellers_) {
-    request.index = user::sales_index(seller);
+    request.index = earning::sales_index(seller);
     request.slot = seller.slot;
     std::set<order_id> there;
     for (const auto& row : rows_of(any_machine(), request))

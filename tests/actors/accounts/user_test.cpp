@@ -17,7 +17,6 @@ const auto ann = nth<user_id>(1);
 const auto bob = nth<user_id>(2);
 const auto ann_cart = nth<cart_id>(1);
 const auto purchase = nth<checkout_id>(1);
-const auto sale = nth<order_id>(1);
 const address home{.name = "Ann Lee",
                    .line1 = "Harbour Street 5",
                    .postal_code = "20095",
@@ -94,10 +93,10 @@ TEST_CASE("an unknown or ended session is refused") {
 }
 
 TEST_CASE("another user's account is not found") {
-  for (const auto& c : std::vector<command>{
-           open_session{}, refresh{1, 1}, end_session{1}, use_ticket{1}, open_seller{}, open_cart{},
-           close_cart{ann_cart}, record_sale{noon}, edit{}, change_password{},
-           save_address{"home", home}, remove_address{"home"}})
+  for (const auto& c :
+       std::vector<command>{open_session{}, refresh{1, 1}, end_session{1}, use_ticket{1},
+                            open_seller{}, open_cart{}, close_cart{ann_cart}, edit{},
+                            change_password{}, save_address{"home", home}, remove_address{"home"}})
     active().when(bob, c).refused(code::not_found);
   for (const auto& q : std::vector<query>{read{}, read_credentials{}, read_session{1},
                                           read_seller_status{}, list_sessions{1}, list_addresses{}})
@@ -220,12 +219,6 @@ TEST_CASE("closing a cart has an effect only on the user's current cart") {
   active().when(purchase, close_cart{ann_cart}).then();
 }
 
-TEST_CASE("an order adds a row to its seller's list") {
-  const auto d = selling().when(sale, record_sale{noon}).then(sale_recorded{sale});
-  REQUIRE(d.effects<store_row>().size() == 1);
-  CHECK(d.effects<store_row>()[0].index == sales_index(ann));
-}
-
 TEST_CASE("the view of an account contains no secrets") {
   CHECK(
       selling().view_for(ann) ==
@@ -251,7 +244,6 @@ TEST_CASE("every command in every phase of an account is accepted or refused by 
              {ann, open_seller{}},
              {ann, open_cart{}},
              {purchase, close_cart{ann_cart}},
-             {sale, record_sale{noon}},
              {ann, edit{{.locale = "de"}}},
              {ann, change_password{"hash", "new", 1}},
              {ann, save_address{"home", home}},
@@ -265,7 +257,6 @@ TEST_CASE("every command in every phase of an account is accepted or refused by 
         "open_seller: not_found not_found ok\n"
         "open_cart: not_found not_found ok\n"
         "close_cart: not_found not_found -\n"
-        "record_sale: not_found not_found ok\n"
         "edit: not_found not_found ok\n"
         "change_password: not_found not_found ok\n"
         "save_address: not_found not_found ok\n"
@@ -298,11 +289,11 @@ TEST_CASE("any accepted sequence keeps sessions bounded and the seller account o
 
 TEST_CASE("golden bytes of user events decode") {
   check_golden<event>(
-      "user", {begun, registered{noon}, registration_refused{}, session_opened{1, noon},
-               session_refreshed{1, noon}, session_ended{1}, session_revoked{1}, seller_opened{},
-               cart_opened{ann_cart}, cart_closed{}, sale_recorded{sale},
-               edited{{.display_name = "Anna", .locale = "de"}}, password_changed{"new", 1},
-               address_saved{"home", home}, address_removed{"home"}});
+      "user",
+      {begun, registered{noon}, registration_refused{}, session_opened{1, noon},
+       session_refreshed{1, noon}, session_ended{1}, session_revoked{1}, seller_opened{},
+       cart_opened{ann_cart}, cart_closed{}, edited{{.display_name = "Anna", .locale = "de"}},
+       password_changed{"new", 1}, address_saved{"home", home}, address_removed{"home"}});
 }
 
 }  // namespace resalehub::user

@@ -346,7 +346,12 @@ const de: Texts = {
     changeAccount: 'Angaben ändern',
     testBank: 'Wähle eine Testbank',
     testBankHint: 'Dieser Shop bewegt kein echtes Geld. Wähle, was deine Bank mit Auszahlungen macht.',
-    testBanks: { pays: 'Nimmt sie an', delays: 'Verzögert sie', fails: 'Lehnt sie ab', returns: 'Gibt die letzte zurück' },
+    testBanks: {
+      pays: 'Nimmt sie an',
+      delays: 'Verzögert sie',
+      fails: 'Lehnt sie ab',
+      returns: 'Gibt die letzte zurück',
+    },
     payouts: 'Auszahlungen',
     noPayouts: 'Noch keine Auszahlungen.',
     payoutStatuses: {
