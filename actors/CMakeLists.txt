@@ -86,6 +86,8 @@ add_library(resalehub_actors STATIC
   trade/order.cpp
   trade/order_amounts.cpp
   trade/sale_line.cpp
+  verify/invariants.cpp
+  verify/verifier.cpp
 )
 target_link_libraries(resalehub_actors PUBLIC resalehub_entity)
 # The rules change often, so a change of one entity must not compile the others.

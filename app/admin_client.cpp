@@ -81,6 +81,10 @@ result<parsed_json<entity_location>> admin_client::locate_entity(const std::stri
   return fetch<entity_location>({"GET", "/admin/where/" + id, ""});
 }
 
+result<parsed_json<verify::verification>> admin_client::verify_market() {
+  return fetch<verify::verification>({"GET", "/admin/verify", ""});
+}
+
 result<inspected> admin_client::inspect_entity(const std::string& id) {
   auto found = fetch<inspected>({"GET", "/admin/entities/" + id, ""});
   if (!found) return std::move(found).problem();

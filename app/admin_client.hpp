@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "actors/runtime/inspection.hpp"
+#include "actors/verify/report.hpp"
 #include "gateway/api/cluster_admin_views.hpp"
 #include "gateway/providers/http_client.hpp"
 
@@ -37,6 +38,7 @@ class admin_client {
   result<parsed_json<std::vector<node_summary>>> nodes();
   result<parsed_json<std::vector<partition_summary>>> partitions();
   result<parsed_json<entity_location>> locate_entity(const std::string& id);
+  result<parsed_json<verify::verification>> verify_market();
 
   result<inspected> inspect_entity(const std::string& id);
   /// Returns the entity with all its events, which are loaded page by page.

@@ -191,23 +191,38 @@ void add_ctl_actions(CLI::App& ctl, ctl_options& set) {
         ->check(check_url_path_segment);
 }
 
+void add_admin_flags(CLI::App& command, const options& defaults, ctl_options& set) {
+  set.admin_address = *defaults.admin_address + ":" + defaults.admin_port.text();
+  auto* admin = command.add_option("--admin", set.admin_address, "Admin listener of any node.")
+                    ->type_name("ADDRESS:PORT")
+                    ->check(check_endpoint)
+                    ->capture_default_str();
+  command
+      .add_option("--dir", set.folder,
+                  "Folder of a cluster that was started with `resalehub up`, instead of --admin.")
+      ->type_name("FOLDER")
+      ->excludes(admin);
+  command.add_option("--token", set.token, token_help)->type_name("TOKEN")->envname(token_variable);
+  command.add_flag("--json", set.json, "Print JSON.");
+}
+
+void add_verify_command(CLI::App& app, const options& defaults, command_line& into) {
+  auto* command =
+      app.add_subcommand("verify", "Check the money, stock and data of a running cluster.");
+  command->callback([&into] {
+    into.chosen = subcommand::ctl;
+    into.ctl.action = ctl_action::verify;
+  });
+  add_admin_flags(*command, defaults, into.ctl);
+}
+
 void add_ctl_command(CLI::App& app, const options& defaults, command_line& into) {
   auto& set = into.ctl;
   auto* ctl = app.add_subcommand("ctl", "Show and change a running cluster.");
   ctl->callback(make_setter(into.chosen, subcommand::ctl));
   ctl->require_subcommand(1);
   ctl->fallthrough();
-  set.admin_address = *defaults.admin_address + ":" + defaults.admin_port.text();
-  auto* admin = ctl->add_option("--admin", set.admin_address, "Admin listener of any node.")
-                    ->type_name("ADDRESS:PORT")
-                    ->check(check_endpoint)
-                    ->capture_default_str();
-  ctl->add_option("--dir", set.folder,
-                  "Folder of a cluster that was started with `resalehub up`, instead of --admin.")
-      ->type_name("FOLDER")
-      ->excludes(admin);
-  ctl->add_option("--token", set.token, token_help)->type_name("TOKEN")->envname(token_variable);
-  ctl->add_flag("--json", set.json, "Print JSON.");
+  add_admin_flags(*ctl, defaults, set);
   add_ctl_actions(*ctl, set);
 }
 
@@ -221,6 +236,7 @@ std::optional<int> parse_command_line(int count, const char* const* words, comma
   add_up_command(app, into);
   add_cert_commands(app, into);
   add_ctl_command(app, defaults, into);
+  add_verify_command(app, defaults, into);
   try {
     app.parse(count, const_cast<char**>(words));  // CLI11 does not modify the arguments
     return std::nullopt;

@@ -24,6 +24,7 @@ constexpr milliseconds transfer_poll_interval{50};
 constexpr int transfer_polls_max = 300;
 /// The timeout is short, so that one hanging node does not block `ctl top`.
 constexpr milliseconds metrics_timeout{1500};
+constexpr milliseconds verify_timeout = std::chrono::hours{1};
 
 int print_refusal(const std::string& reason) { return print_error(reason, exit_refused); }
 
@@ -58,6 +59,25 @@ std::string format_entity(const inspected& entity) {
   return out;
 }
 
+std::string format_verification(const verify::verification& found) {
+  using std::to_string;
+  std::vector<text_row> rows;
+  for (const auto& one : found.ledger)
+    rows.push_back({one.currency.text(), to_string(one.provider), to_string(one.payments),
+                    to_string(one.sellers), to_string(one.payouts), to_string(one.commission)});
+  auto out =
+      format_table({"CURRENCY", "PROVIDER", "PAYMENTS", "SELLERS", "PAYOUTS", "COMMISSION"}, rows);
+  for (const auto& one : found.violations) {
+    out += "violated: " + std::string{name_of(one.invariant)} + ": " + one.detail + ':';
+    for (const auto& id : one.entities) out += ' ' + to_text(id);
+    out += '\n';
+  }
+  return out + to_string(found.entities_checked) + " entities, " +
+         to_string(found.transactions_checked) + " transactions, " +
+         to_string(found.in_flight.size()) + " checks in flight, " +
+         to_string(found.violations.size()) + " violations";
+}
+
 /// Returns the node with this name, or null. A new node may have the name of a removed one: then
 /// returns the new one.
 const node_summary* find_node(const std::vector<node_summary>& nodes, const std::string& name) {
@@ -86,6 +106,7 @@ class ctl_command {
   int wait_for_drain();
   int transfer_leader();
   int wait_for_new_leader();
+  int verify_market();
   int run_top();
   std::vector<top_row> sample_node_metrics(const std::vector<node_summary>& nodes);
 
@@ -112,6 +133,7 @@ int ctl_command::run() {
                                       : cluster_.remove_drained_node(name));
     case ctl_action::transfer: return transfer_leader();
     case ctl_action::top: return run_top();
+    case ctl_action::verify: return verify_market();
   }
   return exit_usage_error;
 }
@@ -212,6 +234,16 @@ int ctl_command::wait_for_new_leader() {
                        " yet: run the command again");
 }
 
+// -- verify
+// ------------------------------------------------------------------------------------------
+
+int ctl_command::verify_market() {
+  const auto found = cluster_.verify_market();
+  if (!found) return print_refusal(found.problem().detail);
+  print(options_.json ? found->json : format_verification(found->value));
+  return found->value.violations.empty() ? 0 : exit_refused;
+}
+
 // -- top ------------------------------------------------------------------------------------------
 
 int ctl_command::run_top() {
@@ -273,7 +305,9 @@ result<std::vector<std::string>> admin_addresses(const ctl_options& options) {
 int run_ctl(const ctl_options& options, const clock_port& clock, stop_signals& signals) {
   auto addresses = admin_addresses(options);
   if (!addresses) return print_error(addresses.problem().detail);
-  admin_client cluster{{.addresses = *std::move(addresses), .token = options.token}};
+  admin_client_options client{.addresses = *std::move(addresses), .token = options.token};
+  if (options.action == ctl_action::verify) client.timeout = verify_timeout;
+  admin_client cluster{std::move(client)};
   return ctl_command{options, cluster, clock, signals}.run();
 }
 

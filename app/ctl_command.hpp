@@ -1,6 +1,6 @@
 #pragma once
-/// `resalehub ctl`: shows and changes a running cluster through the admin API of its nodes. Runs on
-/// the main thread.
+/// `resalehub ctl` and `resalehub verify`: show, change and check a running cluster through the
+/// admin API of its nodes. Runs on the main thread.
 
 #include <cstdint>
 #include <string>
@@ -10,7 +10,18 @@
 
 namespace resalehub {
 
-enum class ctl_action { nodes, partitions, where, inspect, drain, keep, remove, transfer, top };
+enum class ctl_action {
+  nodes,
+  partitions,
+  where,
+  inspect,
+  drain,
+  keep,
+  remove,
+  transfer,
+  top,
+  verify
+};
 
 struct ctl_options {
   ctl_action action = ctl_action::nodes;

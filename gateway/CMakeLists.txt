@@ -29,6 +29,7 @@ include(${CMAKE_SOURCE_DIR}/cmake/web.cmake)
 
 # Routes, authentication, JSON, live channels, and the shop.
 add_library(resalehub_gateway STATIC
+  api/books.cpp
   api/carts.cpp
   api/checkouts.cpp
   api/cluster_admin.cpp

@@ -16,7 +16,7 @@ FOLDERS = [
     "base", "config", "storage",
     "actors/entity", "actors/ports", "actors/runtime",
     "actors/accounts", "actors/catalog", "actors/trade", "actors/money", "actors/community",
-    "actors/promotion", "actors/feed", "actors",
+    "actors/promotion", "actors/feed", "actors/verify", "actors",
     "cluster/network", "cluster/raft", "cluster/placement", "cluster/node",
     "gateway/server", "gateway/auth", "gateway/routing", "gateway/api", "gateway/providers",
     "app",

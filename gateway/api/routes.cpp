@@ -7,6 +7,7 @@ namespace resalehub {
 #include "actors/entity_kinds.inc"
 #undef ENTITY_KIND
 api_resource session_routes();
+api_resource book_routes();
 api_resource live_channel_routes();
 api_resource documentation_routes();
 api_resource monitoring_routes();
@@ -24,7 +25,7 @@ const std::vector<api_resource>& api_resources() {
 #include "actors/entity_kinds.inc"
 #undef ENTITY_KIND
                                  live_channel_routes, documentation_routes, monitoring_routes,
-                                 cluster_admin_routes, sandbox_payment_routes})
+                                 cluster_admin_routes, book_routes, sandbox_payment_routes})
       if (auto one = function(); !one.routes.empty()) out.push_back(std::move(one));
     return out;
   }();

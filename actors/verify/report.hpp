@@ -1,0 +1,59 @@
+#pragma once
+/// The result of `resalehub verify` and GET /admin/verify (docs/verify.md). Values, any thread.
+
+#include <string>
+#include <vector>
+
+#include "base/id.hpp"
+#include "base/money.hpp"
+
+namespace resalehub::verify {
+
+enum class invariant {
+  ledger_balanced,
+  money_accounted,
+  stock_accounted,
+  orders_paid,
+  earnings_claimed_once,
+  messages_dense,
+  projections_current,
+  events_delivered,
+  timers_punctual,
+};
+BOOST_DESCRIBE_ENUM(invariant, ledger_balanced, money_accounted, stock_accounted, orders_paid,
+                    earnings_claimed_once, messages_dense, projections_current, events_delivered,
+                    timers_punctual)
+
+struct mismatch {
+  verify::invariant invariant;
+  std::vector<entity_id> entities;
+  std::string detail;
+};
+RESALEHUB_DESCRIBE(mismatch, invariant, entities, detail)
+
+/// The ledger accounts of one currency by their kind, in minor units. The first is the sum of the
+/// others.
+struct trial_balance {
+  resalehub::currency currency;
+  std::int64_t provider = 0;
+  std::int64_t payments = 0;
+  std::int64_t sellers = 0;
+  std::int64_t payouts = 0;
+  std::int64_t commission = 0;
+};
+RESALEHUB_DESCRIBE(trial_balance, currency, provider, payments, sellers, payouts, commission)
+
+inline constexpr std::size_t reported_mismatches_max = 1000;
+
+struct verification {
+  std::uint64_t entities_checked = 0;
+  std::uint64_t transactions_checked = 0;
+  std::vector<trial_balance> ledger;
+  std::vector<mismatch> violations;  ///< at most `reported_mismatches_max`, like `in_flight`
+  /// Mismatches that prove nothing, because one of the entities involved was at work.
+  std::vector<mismatch> in_flight;
+};
+RESALEHUB_DESCRIBE(verification, entities_checked, transactions_checked, ledger, violations,
+                   in_flight)
+
+}  // namespace resalehub::verify
