@@ -27,6 +27,7 @@ const router = createBrowserRouter([
           { path: '/', ...page(() => import('./pages/browse')) },
           { path: '/listings/:id', ...page(() => import('./pages/listing')) },
           { path: '/people/:id', ...page(() => import('./pages/person')) },
+          { path: '/cart', ...page(() => import('./pages/cart')) },
           { path: '/sign-in', ...page(() => import('./pages/sign_in')) },
           { path: '/sign-up', ...page(() => import('./pages/sign_up')) },
           {
@@ -34,11 +35,13 @@ const router = createBrowserRouter([
             children: [
               { path: '/account', ...page(() => import('./pages/account')) },
               { path: '/account/events', ...page(() => import('./pages/events')) },
-              { path: '/cart', ...page(() => import('./pages/cart')) },
+              { path: '/offers', ...page(() => import('./pages/offers')) },
               { path: '/checkouts/:id', ...page(() => import('./pages/checkout')) },
               { path: '/orders', ...page(() => import('./pages/orders')) },
               { path: '/orders/:id', ...page(() => import('./pages/order')) },
               { path: '/sell', ...page(() => import('./pages/sell')) },
+              { path: '/sell/coupons', ...page(() => import('./pages/sell_coupons')) },
+              { path: '/sell/vacation', ...page(() => import('./pages/sell_vacation')) },
               { path: '/sell/new', ...page(() => import('./pages/sell_new')) },
               { path: '/sell/payouts', ...page(() => import('./pages/payouts')) },
               { path: '/sell/:id', ...page(() => import('./pages/sell_listing')) },

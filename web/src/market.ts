@@ -3,6 +3,8 @@ export const currencies = ['EUR', 'CHF', 'GBP', 'DKK', 'SEK', 'NOK', 'PLN', 'CZK
 
 export const conditions = ['new', 'like_new', 'good', 'fair', 'poor'] as const;
 
+export const shippingMethods = ['standard', 'express', 'pickup'] as const;
+
 /** Countries of the addresses, by ISO 3166 code. */
 export const countries =
   'AT BE BG CH CY CZ DE DK EE ES FI FR GB GR HR HU IE IS IT LI LT LU LV MT NL NO PL PT RO SE SI SK'.split(' ');

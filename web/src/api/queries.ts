@@ -1,6 +1,7 @@
 /** What several pages load, and how it stays current. */
 import { type InfiniteData, QueryClient, useInfiniteQuery, useQuery } from '@tanstack/react-query';
 
+import { findCart } from './cart';
 import { api, bodyOf, Problem } from './client';
 import { useLive } from './live';
 import { hasSession, onSessionChange } from './session';
@@ -44,10 +45,10 @@ export function useMe() {
   return useQuery(meQuery).data;
 }
 
-/** The open cart of the signed-in person. */
+/** The open cart: null for a visitor who has none. */
 export function useCart() {
   const me = useMe();
-  return useQuery({ queryKey: ['cart'], queryFn: () => bodyOf(api.POST('/v1/carts', { body: {} })), enabled: !!me });
+  return useQuery({ queryKey: ['cart'], queryFn: findCart, enabled: me !== undefined });
 }
 /** Shows the cart of a response, unless a later one has arrived already. */
 export function showCart(cart: Cart) {
@@ -55,6 +56,8 @@ export function showCart(cart: Cart) {
     known?.id === cart.id && known.version > cart.version ? known : cart,
   );
 }
+
+export const vacationQuery = { queryKey: ['vacation'], queryFn: () => bodyOf(api.GET('/v1/me/seller/vacation')) };
 
 /** The categories and the market's main currency. */
 export const categoriesQuery = {
@@ -137,7 +140,7 @@ export function useUnread(): number {
 const secondReloads = new Map<string, ReturnType<typeof setTimeout>>();
 
 /** A new room or order can reach its list up to a second after its live message, so these lists load twice. */
-function reloadAccountData(key: string) {
+export function reloadAccountData(key: string) {
   void reload(key);
   if (key === 'cart') return;
   clearTimeout(secondReloads.get(key));
@@ -149,11 +152,13 @@ function reloadAccountData(key: string) {
 export function useLiveAccount() {
   const me = useMe();
   useLive(me ? 'user' : undefined, (message) => {
-    if (interruptions.includes(message.type)) for (const key of ['rooms', 'orders', 'cart']) reloadAccountData(key);
+    if (interruptions.includes(message.type))
+      for (const key of ['rooms', 'orders', 'offers', 'cart']) reloadAccountData(key);
     const key = {
       'room.updated': 'rooms',
       'unread.updated': 'rooms',
       'order.updated': 'orders',
+      'offer.updated': 'offers',
       'cart.updated': 'cart',
     }[message.type];
     if (key) reloadAccountData(key);

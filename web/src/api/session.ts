@@ -5,6 +5,7 @@
 
 const renewalKey = 'session.renew_at';
 const startKey = 'session.started_at';
+const guestKey = 'session.guest_token';
 
 /** A 401 from these routes refuses the credentials in the body, so renewing the session does not help. */
 const signInPaths = /\/v1\/auth\/(login|signup)$/;
@@ -18,6 +19,13 @@ function csrfToken(): string | undefined {
 /** True if this browser has a session. The session may have ended at the server; `GET /v1/me` tells. */
 export function hasSession(): boolean {
   return csrfToken() !== undefined;
+}
+
+/** The token of a visitor who has a cart. It gives access to nothing else. */
+export const guestToken = () => localStorage.getItem(guestKey) ?? undefined;
+export function setGuestToken(token: string | undefined) {
+  if (token) localStorage.setItem(guestKey, token);
+  else localStorage.removeItem(guestKey);
 }
 
 /** Calls `listener` after somebody has signed in or out, in this tab or another one. */
@@ -40,6 +48,7 @@ function scheduleRenewal(expiresInSeconds: number) {
 /** Call after a sign-up or a sign-in. */
 export function startSession(expiresInSeconds: number) {
   scheduleRenewal(expiresInSeconds);
+  setGuestToken(undefined);
   localStorage.setItem(startKey, String(Date.now()));
   notifyListeners();
 }
@@ -78,6 +87,8 @@ async function sendOnce(request: Request): Promise<Response> {
   const copy = request.clone();
   const token = csrfToken();
   if (token && request.method !== 'GET') copy.headers.set('X-CSRF-Token', token);
+  const guest = !token && new URL(request.url).pathname.startsWith('/v1/carts') && guestToken();
+  if (guest) copy.headers.set('Authorization', `Bearer ${guest}`);
   return fetch(copy);
 }
 

@@ -9,8 +9,11 @@ export type CartLine = Schemas['line_view'];
 export type CartProblem = Schemas['cart_line_problem'];
 export type Category = Schemas['category'];
 export type Checkout = Schemas['checkout_view'];
+export type CheckoutUpdate = Schemas['checkout_update_body_request'];
+export type Coupon = Schemas['coupon_view'];
 export type Listing = Schemas['listing_view'];
 export type ListingDetails = Omit<Schemas['listing_create_body_request'], 'quantity'>;
+export type Offer = Schemas['offer_view'];
 export type Message = Schemas['room_message'];
 export type Order = Schemas['order_view'];
 export type Question = Schemas['question_view'];
@@ -26,6 +29,8 @@ type Body<Name extends keyof operations> = operations[Name] extends {
 }
   ? Response
   : never;
+export type CouponPage = Body<'get_v1_me_seller_coupons'>;
+export type OfferPage = Body<'get_v1_offers'>;
 export type ListingPage = Body<'get_v1_listings'>;
 export type OrderPage = Body<'get_v1_orders'>;
 export type QuestionPage = Body<'get_v1_listings_id_questions'>;

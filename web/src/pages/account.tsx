@@ -8,18 +8,16 @@ import { Link } from 'react-router-dom';
 import { api, bodyOf } from '../api/client';
 import { useMe } from '../api/queries';
 import { endSession } from '../api/session';
-import type { Address } from '../api/types';
-import { countries } from '../market';
 import { formatDate } from '../texts/format';
-import { currentLanguage, useTexts } from '../texts/language';
+import { useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
+import { addressesQuery, AddressForm, countryName } from '../ui/address_form';
 import { Avatar } from '../ui/avatar';
 import { Button } from '../ui/button';
 import { Field, Form } from '../ui/form';
 import { notify } from '../ui/notices';
 import { Load, Page, PageHeading } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
-import { Select } from '../ui/select';
 
 export default function Account() {
   const t = useTexts();
@@ -127,17 +125,12 @@ function Password() {
   );
 }
 
-const addressesKey = ['addresses'];
-
 function Addresses() {
   const t = useTexts();
   const client = useQueryClient();
   const [edited, setEdited] = useState<string>();
-  const query = useQuery({
-    queryKey: addressesKey,
-    queryFn: async () => (await bodyOf(api.GET('/v1/me/addresses'))).data,
-  });
-  const reload = () => client.invalidateQueries({ queryKey: addressesKey });
+  const query = useQuery(addressesQuery);
+  const reload = () => client.invalidateQueries(addressesQuery);
   const close = async () => {
     await reload();
     setEdited(undefined);
@@ -189,73 +182,6 @@ function Addresses() {
         <Button onPress={() => setEdited('')}>{t.account.addAddress}</Button>
       )}
     </section>
-  );
-}
-
-const countryName = (code: string) => new Intl.DisplayNames(currentLanguage(), { type: 'region' }).of(code) ?? code;
-
-function AddressForm({ address, onDone }: { address?: Address; onDone: () => Promise<void> }) {
-  const t = useTexts();
-  const [id] = useState(() => address?.id ?? Date.now().toString(36));
-  const names = countries
-    .map((code) => ({ id: code, name: countryName(code) }))
-    .sort((one, other) => one.name.localeCompare(other.name));
-  return (
-    <Form
-      submit={t.actions.save}
-      label={t.account.addresses}
-      onSubmit={async (values) => {
-        const body = Object.fromEntries(Object.entries(values).filter(([, value]) => value !== '')) as unknown as Omit<
-          Address,
-          'id'
-        >;
-        await bodyOf(api.PUT('/v1/me/addresses/{id}', { params: { path: { id } }, body }));
-        await onDone();
-      }}
-      actions={<Button onPress={onDone}>{t.actions.cancel}</Button>}
-    >
-      <Field
-        name="name"
-        label={t.account.addressName}
-        defaultValue={address?.name}
-        autoComplete="name"
-        isRequired
-        autoFocus
-      />
-      <Field
-        name="line1"
-        label={t.account.line1}
-        defaultValue={address?.line1}
-        autoComplete="address-line1"
-        isRequired
-      />
-      <Field name="line2" label={t.account.line2} defaultValue={address?.line2 ?? ''} autoComplete="address-line2" />
-      <div className="side-by-side">
-        <Field
-          name="postal_code"
-          label={t.account.postalCode}
-          defaultValue={address?.postal_code}
-          autoComplete="postal-code"
-          isRequired
-        />
-        <Field
-          name="city"
-          label={t.account.city}
-          defaultValue={address?.city}
-          autoComplete="address-level2"
-          isRequired
-        />
-      </div>
-      <Select
-        name="country"
-        label={t.account.country}
-        placeholder={t.sell.choose}
-        choices={names}
-        defaultValue={address?.country}
-        isRequired
-      />
-      <Field name="phone" type="tel" label={t.account.phone} defaultValue={address?.phone ?? ''} autoComplete="tel" />
-    </Form>
   );
 }
 

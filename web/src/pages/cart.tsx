@@ -3,23 +3,41 @@ import './cart.css';
 
 import { Link, useNavigate } from 'react-router-dom';
 
-import { api, bodyOf, keyed } from '../api/client';
-import { showCart, useCart } from '../api/queries';
+import { api, bodyOf, keyed, Problem } from '../api/client';
+import { showCart, useCart, useMe } from '../api/queries';
 import type { Cart, CartLine, CartProblem } from '../api/types';
 import { formatMoney, type Money } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
+import { Field, Form } from '../ui/form';
 import { LinePicture } from '../ui/line_picture';
 import { Load, Message, Page } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
 import { Stepper } from '../ui/stepper';
+import { Totals } from '../ui/totals';
 
 export default function CartPage() {
   const t = useTexts();
   return (
     <Page title={t.cart.title}>
-      <Load query={useCart()}>{(cart) => (cart.lines.length === 0 ? <EmptyCart /> : <FilledCart cart={cart} />)}</Load>
+      <Load query={useCart()}>
+        {(cart) => (
+          <>
+            {cart?.lines.length ? <FilledCart cart={cart} /> : <EmptyCart />}
+            {!!cart?.saved_for_later.length && (
+              <section className="cart-saved" aria-labelledby="saved">
+                <h2 id="saved">{t.cart.saved}</h2>
+                <ul className="lines">
+                  {cart.saved_for_later.map((line) => (
+                    <Line key={line.id} cart={cart} line={line} isSaved />
+                  ))}
+                </ul>
+              </section>
+            )}
+          </>
+        )}
+      </Load>
     </Page>
   );
 }
@@ -37,9 +55,11 @@ function EmptyCart() {
 
 function FilledCart({ cart }: { cart: Cart }) {
   const t = useTexts();
+  const me = useMe();
   const navigate = useNavigate();
   const sellers = [...new Map(cart.lines.map((line) => [line.seller_id, line.seller])).entries()];
   const checkOut = useAction(async () => {
+    if (!me) return navigate('/sign-in?next=/cart');
     const checkout = await bodyOf(api.POST('/v1/checkouts', { params: { header: keyed }, body: { cart_id: cart.id } }));
     navigate(`/checkouts/${checkout.id}?from=cart`);
   });
@@ -62,12 +82,8 @@ function FilledCart({ cart }: { cart: Cart }) {
         ))}
       </div>
       <aside className="summary">
-        <dl className="totals">
-          <div className="total">
-            <dt>{t.cart.total}</dt>
-            <dd>{formatMoney(cart.totals.items)}</dd>
-          </div>
-        </dl>
+        <Totals totals={cart.totals} coupons={cart.coupons} />
+        <p className="quiet">{t.cart.shippingLater}</p>
         {cart.problems.length > 0 && <p className="quiet">{t.cart.solveFirst(cart.problems.length)}</p>}
         <Button
           kind="primary"
@@ -75,15 +91,48 @@ function FilledCart({ cart }: { cart: Cart }) {
           isPending={checkOut.isPending}
           onPress={() => checkOut.run()}
         >
-          {t.cart.checkOut}
+          {me ? t.cart.checkOut : t.listing.signInToBuy}
         </Button>
         <ProblemNote error={checkOut.error} />
+        {cart.allowed_actions.includes('add_coupon') && <Coupons cart={cart} />}
       </aside>
     </div>
   );
 }
 
-function Line({ cart, line }: { cart: Cart; line: CartLine }) {
+function Coupons({ cart }: { cart: Cart }) {
+  const t = useTexts();
+  const path = '/v1/carts/{id}/coupons/{code}';
+  const paramsOf = (code: string) => ({ path: { id: cart.id, code } });
+  const remove = useAction(async (code: string) =>
+    showCart(await bodyOf(api.DELETE(path, { params: paramsOf(code) }))),
+  );
+  const add = ({ code = '' }) =>
+    bodyOf(api.POST(path, { params: paramsOf(code.trim()), body: {} })).then(showCart, (error: Problem) => {
+      throw error.code === 'not_found' ? new Problem(404, 'unknown_coupon') : error;
+    });
+  return (
+    <>
+      <Form submit={t.coupons.apply} onSubmit={add} isSecondary resets>
+        <Field name="code" label={t.coupons.code} autoComplete="off" maxLength={32} isRequired />
+      </Form>
+      {cart.coupons.map(({ code, amount }) => (
+        <div key={code} className="buttons">
+          <span className="row-text">
+            <strong>{code}</strong>
+            {amount.amount === 0 && <span className="quiet">{t.coupons.reasons.not_applicable}</span>}
+          </span>
+          <Button kind="plain" aria-label={t.cart.removeNamed(code)} onPress={() => remove.run(code)}>
+            {t.actions.remove}
+          </Button>
+        </div>
+      ))}
+      <ProblemNote error={remove.error} />
+    </>
+  );
+}
+
+function Line({ cart, line, isSaved }: { cart: Cart; line: CartLine; isSaved?: boolean }) {
   const t = useTexts();
   const params = { path: { id: cart.id, line_id: line.id } };
   const change = useAction(async (body: { quantity?: number; unit_price?: Money }) =>
@@ -92,6 +141,10 @@ function Line({ cart, line }: { cart: Cart; line: CartLine }) {
   const remove = useAction(async () =>
     showCart(await bodyOf(api.DELETE('/v1/carts/{id}/items/{line_id}', { params }))),
   );
+  const move = useAction(async () => {
+    const action = isSaved ? 'move-to-cart' : 'save-for-later';
+    showCart(await bodyOf(api.POST(`/v1/carts/{id}/items/{line_id}/${action}`, { params, body: {} })));
+  });
   const problems = cart.problems.filter((problem) => problem.line_id === line.id);
   return (
     <li className="line">
@@ -102,13 +155,18 @@ function Line({ cart, line }: { cart: Cart; line: CartLine }) {
       </div>
       <strong className="line-total">{formatMoney(line.line_total)}</strong>
       <div className="line-actions">
-        <Stepper
-          label={t.cart.quantityOf(line.title)}
-          value={change.isPending ? (change.input?.quantity ?? line.quantity) : line.quantity}
-          max={999}
-          isPending={change.isPending}
-          onChange={(quantity) => change.run({ quantity })}
-        />
+        {!isSaved && (
+          <Stepper
+            label={t.cart.quantityOf(line.title)}
+            value={change.isPending ? (change.input?.quantity ?? line.quantity) : line.quantity}
+            max={999}
+            isPending={change.isPending}
+            onChange={(quantity) => change.run({ quantity })}
+          />
+        )}
+        <Button kind="plain" onPress={() => move.run()} isPending={move.isPending}>
+          {isSaved ? t.cart.moveToCart : t.cart.saveForLater}
+        </Button>
         <Button
           kind="plain"
           aria-label={t.cart.removeNamed(line.title)}
@@ -127,7 +185,7 @@ function Line({ cart, line }: { cart: Cart; line: CartLine }) {
           remove={() => remove.run()}
         />
       ))}
-      <ProblemNote error={change.error ?? remove.error} />
+      <ProblemNote error={change.error ?? remove.error ?? move.error} />
     </li>
   );
 }

@@ -4,7 +4,7 @@
  */
 import './checkout.css';
 
-import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { useIsMutating, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { Label } from 'react-aria-components/Label';
 import { Radio, RadioGroup } from 'react-aria-components/RadioGroup';
@@ -21,6 +21,8 @@ import { LinePicture } from '../ui/line_picture';
 import { Load, Loading, Message, Page } from '../ui/page';
 import { ProblemNote, problemText } from '../ui/problem';
 import { SecondStep } from './checkout_second_step';
+import { Totals } from '../ui/totals';
+import { Shipping, shippingMutation } from './checkout_shipping';
 
 const methods = [
   'pm_card_visa',
@@ -105,6 +107,9 @@ function Steps({ checkout }: { checkout: Checkout }) {
     if (method) startPaying(method);
   }, [paying, startPaying]);
 
+  const extend = useAction(async () =>
+    show(await bodyOf(api.POST('/v1/checkouts/{id}/extend', { params: { path: params.path }, body: {} }))),
+  );
   const cancel = useAction(async () => {
     sessionStorage.removeItem(paying);
     show(await bodyOf(api.DELETE('/v1/checkouts/{id}', { params: { path: params.path } })));
@@ -130,7 +135,9 @@ function Steps({ checkout }: { checkout: Checkout }) {
     case 'reserved':
       return (
         <section className="payment">
-          <Countdown until={checkout.reservation_expires_at!} onEnd={reload} />
+          <Countdown until={checkout.reservation_expires_at!} onEnd={reload} onExtend={() => extend.run()} />
+          <ProblemNote error={extend.error} />
+          {!checkout.payment_id && <Shipping checkout={checkout} onChange={show} />}
           {checkout.payment_id ? (
             <SecondStep id={checkout.payment_id} onChange={reload} />
           ) : (
@@ -163,9 +170,10 @@ function Waiting({ text, children }: { text: string; children?: React.ReactNode 
   );
 }
 
-function Countdown({ until, onEnd }: { until: string; onEnd: () => void }) {
+function Countdown({ until, onEnd, onExtend }: { until: string; onEnd: () => void; onExtend: () => void }) {
   const t = useTexts();
   const [now, setNow] = useState(serverNow);
+  const [isExtended, setExtended] = useState(false);
   const left = new Date(until).getTime() - now;
   const isOver = left <= 0;
   useEffect(() => {
@@ -178,6 +186,17 @@ function Countdown({ until, onEnd }: { until: string; onEnd: () => void }) {
       <p>
         {t.checkout.reservedFor} <strong role="timer">{formatCountdown(left)}</strong>
       </p>
+      {left < 180_000 && !isExtended && (
+        <Button
+          kind="plain"
+          onPress={() => {
+            setExtended(true);
+            onExtend();
+          }}
+        >
+          {t.checkout.extend}
+        </Button>
+      )}
       <span className="hidden" role="status">
         {left < 60_000 && t.checkout.lastMinute}
       </span>
@@ -195,6 +214,7 @@ interface PaymentProps {
 function Payment({ checkout, isPending, error, onPay }: PaymentProps) {
   const t = useTexts();
   const [method, setMethod] = useState<string>(methods[0]);
+  const isReady = useIsMutating(shippingMutation) === 0 && checkout.requirements.length === 0;
   const isFree = checkout.totals.total.amount === 0;
   return (
     <>
@@ -215,7 +235,12 @@ function Payment({ checkout, isPending, error, onPay }: PaymentProps) {
           {error instanceof Problem && error.status === 402 && <p>{t.checkout.stillReserved}</p>}
         </ProblemNote>
       )}
-      <Button kind="primary" isPending={isPending} onPress={() => onPay(isFree ? noPayment : method)}>
+      <Button
+        kind="primary"
+        isDisabled={!isReady}
+        isPending={isPending}
+        onPress={() => onPay(isFree ? noPayment : method)}
+      >
         {isPending ? t.checkout.paying : isFree ? t.checkout.take : t.checkout.pay(formatMoney(checkout.totals.total))}
       </Button>
     </>
@@ -248,7 +273,8 @@ function WayOn({ checkout, quantity, text }: { checkout: Checkout; quantity?: nu
   const [address] = useSearchParams();
   const [line] = checkout.lines;
   const again = useAction(async () => {
-    const body = { listing_id: line!.listing_id, quantity: quantity ?? line!.quantity };
+    const { offer_id } = checkout;
+    const body = offer_id ? { offer_id } : { listing_id: line!.listing_id, quantity: quantity ?? line!.quantity };
     const next = await bodyOf(api.POST('/v1/checkouts', { params: { header: keyed }, body }));
     navigate(`/checkouts/${next.id}`, { replace: true });
   });
@@ -304,6 +330,8 @@ function Refused({ checkout, error, onRetry }: { checkout: Checkout; error: Erro
   } else if (problem?.code === 'price_changed' && price) {
     text = t.checkout.newPrice(formatMoney(price));
     wayOn = <WayOn checkout={checkout} text={t.cart.acceptPrice(formatMoney(price))} />;
+  } else if (problem?.code === 'price_changed') {
+    wayOn = <WayOn checkout={checkout} text={t.checkout.again} />;
   } else if (problem && problem.status < 500 && problem.status > 0) {
     wayOn = (
       <Link className="button primary" to="/cart">
@@ -339,12 +367,11 @@ function Summary({ checkout }: { checkout: Checkout }) {
           </li>
         ))}
       </ul>
-      <dl className="totals">
-        <div className="total">
-          <dt>{t.cart.total}</dt>
-          <dd>{formatMoney(checkout.totals.total)}</dd>
-        </div>
-      </dl>
+      <Totals
+        totals={checkout.totals}
+        coupons={checkout.coupons}
+        shipping={checkout.shipments.length > 0 ? checkout.totals.shipping : undefined}
+      />
     </aside>
   );
 }

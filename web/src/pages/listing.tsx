@@ -5,6 +5,7 @@ import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
 import { Link, useLocation, useNavigate, useParams } from 'react-router-dom';
 
+import { openCart } from '../api/cart';
 import { api, bodyOf, keyed } from '../api/client';
 import { listingsQuery, showCart, useListing, useMe } from '../api/queries';
 import type { Listing } from '../api/types';
@@ -15,6 +16,7 @@ import { Button } from '../ui/button';
 import { Icon } from '../ui/icons';
 import { ListingCard, Picture, Price } from '../ui/listing';
 import { notify } from '../ui/notices';
+import { OfferForm } from '../ui/offer_form';
 import { Load, Loading, Page, PageHeading } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
 import { Questions } from '../ui/questions';
@@ -83,6 +85,12 @@ function ListingDetails({ listing }: { listing: Listing }) {
               <Link to={`/people/${listing.seller_id}`}>{listing.seller.display_name}</Link>
             </dd>
           </div>
+          {listing.shipping_options?.map(({ method, price }) => (
+            <div key={method}>
+              <dt>{t.shipping.methods[method]}</dt>
+              <dd>{price.amount ? formatMoney(price) : t.listing.free}</dd>
+            </div>
+          ))}
           {listing.published_at && (
             <div>
               <dt>{t.listing.since}</dt>
@@ -143,6 +151,7 @@ function Buying({ listing }: { listing: Listing }) {
   const navigate = useNavigate();
   const { pathname } = useLocation();
   const [wanted, setQuantity] = useState(1);
+  const [isOffering, setOffering] = useState(false);
   const quantity = Math.max(1, Math.min(wanted, listing.available));
   const body = { listing_id: listing.id, quantity };
 
@@ -151,7 +160,7 @@ function Buying({ listing }: { listing: Listing }) {
     navigate(`/checkouts/${checkout.id}`);
   });
   const addToCart = useAction(async () => {
-    const cart = await bodyOf(api.POST('/v1/carts', { body: {} }));
+    const cart = await openCart();
     const params = { path: { id: cart.id }, header: keyed };
     showCart(await bodyOf(api.POST('/v1/carts/{id}/items', { params, body })));
     notify(t.listing.added, { to: '/cart', text: t.listing.toCart });
@@ -171,12 +180,19 @@ function Buying({ listing }: { listing: Listing }) {
   const own = checkouts?.find(
     ({ status, lines }) => status === 'reserved' && lines.some((line) => line.listing_id === listing.id),
   );
+  const cartButton = (
+    <Button onPress={() => addToCart.run()} isPending={addToCart.isPending}>
+      {t.listing.addToCart}
+    </Button>
+  );
   if (!me) {
     return (
       <div className="buttons">
         <Link className="button primary" to={`/sign-in?next=${encodeURIComponent(pathname)}`}>
           {isOnSale ? t.listing.signInToBuy : t.listing.signInToAsk}
         </Link>
+        {isOnSale && cartButton}
+        <ProblemNote error={addToCart.error} />
       </div>
     );
   }
@@ -196,15 +212,27 @@ function Buying({ listing }: { listing: Listing }) {
             <Button kind="primary" onPress={() => buy.run()} isPending={buy.isPending}>
               {t.listing.buy}
             </Button>
-            <Button onPress={() => addToCart.run()} isPending={addToCart.isPending}>
-              {t.listing.addToCart}
-            </Button>
+            {cartButton}
+            {listing.allow_offers !== false && listing.price.amount > 0 && (
+              <Button onPress={() => setOffering(true)}>{t.offers.make}</Button>
+            )}
           </>
         )}
         <Button onPress={() => ask.run()} isPending={ask.isPending}>
           {t.listing.ask}
         </Button>
       </div>
+      {isOffering && isOnSale && (
+        <OfferForm
+          listPrice={listing.price}
+          onSend={async (amount) => {
+            const params = { path: { id: listing.id }, header: keyed };
+            await bodyOf(api.POST('/v1/listings/{id}/offers', { params, body: { amount, quantity } }));
+            navigate('/offers');
+          }}
+          onCancel={() => setOffering(false)}
+        />
+      )}
       <ProblemNote error={buy.error ?? addToCart.error ?? ask.error} />
     </>
   );

@@ -9,8 +9,7 @@ import { useTexts } from '../texts/language';
 import { LinePicture } from '../ui/line_picture';
 import { More } from '../ui/more';
 import { Load, Message, Page } from '../ui/page';
-
-const roles = ['buyer', 'seller'] as const;
+import { TradeTabs } from '../ui/trade_tabs';
 
 export default function Orders() {
   const t = useTexts();
@@ -25,17 +24,7 @@ export default function Orders() {
   });
   return (
     <Page title={t.orders.title} width="medium">
-      <nav className="tabs" aria-label={t.orders.title}>
-        {roles.map((one) => (
-          <Link
-            key={one}
-            to={one === 'buyer' ? '/orders' : '/orders?role=seller'}
-            aria-current={one === role ? 'page' : undefined}
-          >
-            {t.orders.roles[one]}
-          </Link>
-        ))}
-      </nav>
+      <TradeTabs current={role} />
       <Load query={{ ...query, data: query.data?.pages.flatMap((page) => page.data) }}>
         {(orders) =>
           orders.length === 0 ? (
@@ -58,7 +47,7 @@ export default function Orders() {
   );
 }
 
-function OrderRow({ order, role }: { order: Order; role: (typeof roles)[number] }) {
+function OrderRow({ order, role }: { order: Order; role: 'buyer' | 'seller' }) {
   const t = useTexts();
   const [first, ...others] = order.lines;
   const other = role === 'buyer' ? order.seller : order.buyer;

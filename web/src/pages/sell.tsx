@@ -1,8 +1,9 @@
 /** One's own listings, in all states. */
-import { useInfiniteQuery } from '@tanstack/react-query';
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { Link, useSearchParams } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
+import { useMe, vacationQuery } from '../api/queries';
 import type { Listing, ListingPage } from '../api/types';
 import { useTexts } from '../texts/language';
 import { Icon } from '../ui/icons';
@@ -14,6 +15,8 @@ const statuses = ['', 'published', 'draft', 'paused', 'sold_out', 'closed'] as c
 
 export default function Sell() {
   const t = useTexts();
+  const isSeller = !!useMe()?.capabilities.includes('seller');
+  const isAway = useQuery({ ...vacationQuery, enabled: isSeller }).data?.status === 'away';
   const [address] = useSearchParams();
   const status = statuses.find((one) => one === address.get('status')) ?? '';
   const query = useInfiniteQuery({
@@ -40,6 +43,16 @@ export default function Sell() {
         <Link className="button secondary" to="/sell/integration">
           {t.webhooks.title}
         </Link>
+        {isSeller && (
+          <>
+            <Link className="button secondary" to="/sell/coupons">
+              {t.coupons.title}
+            </Link>
+            <Link className="button secondary" to="/sell/vacation">
+              {isAway ? t.vacation.isOn : t.vacation.title}
+            </Link>
+          </>
+        )}
       </div>
       <nav aria-label={t.sell.status}>
         <ul className="chips">

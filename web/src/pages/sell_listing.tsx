@@ -23,8 +23,8 @@ import { RoomList } from '../ui/rooms';
 const changes = ['publish', 'pause', 'resume', 'close'] as const;
 
 /** The form is filled again only when one of its fields has changed: a restock or a pause keeps unsaved edits. */
-const formKey = ({ id, title, description, category, condition, price }: Listing) =>
-  JSON.stringify([id, title, description, category, condition, price]);
+const formKey = ({ id, title, description, category, condition, price, shipping_options, allow_offers }: Listing) =>
+  JSON.stringify([id, title, description, category, condition, price, shipping_options, allow_offers]);
 
 export default function SellListing() {
   const t = useTexts();

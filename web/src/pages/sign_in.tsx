@@ -2,7 +2,7 @@ import { Link, useNavigate, useSearchParams } from 'react-router-dom';
 
 import { api, bodyOf, Problem } from '../api/client';
 import { queryClient } from '../api/queries';
-import { startSession } from '../api/session';
+import { guestToken, startSession } from '../api/session';
 import { useTexts } from '../texts/language';
 import { Field, Form } from '../ui/form';
 import { Page } from '../ui/page';
@@ -24,7 +24,9 @@ export default function SignIn() {
       <Form
         submit={t.signIn.submit}
         onSubmit={async ({ email = '', password = '' }) => {
-          const call = api.POST('/v1/auth/login', { body: { email: email.trim(), password, cookie: true } });
+          const call = api.POST('/v1/auth/login', {
+            body: { email: email.trim(), password, cookie: true, guest_token: guestToken() },
+          });
           const { user, expires_in } = await bodyOf(call).catch((error: Problem) => {
             throw error.code === 'unauthenticated' ? new Problem(401, 'wrong_password') : error;
           });

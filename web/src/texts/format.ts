@@ -41,6 +41,9 @@ export function formatDate(time: string, style: Intl.DateTimeFormatOptions = { d
   return new Intl.DateTimeFormat(currentLanguage(), style).format(new Date(time));
 }
 
+/** The last second of the day in a date field, in the time zone of this device. */
+export const endOfDay = (day?: string) => (day ? new Date(`${day}T23:59:59`).toISOString() : undefined);
+
 /** The time for today, the weekday within a week, otherwise the date. */
 export function formatRecent(time: string, now = new Date()): string {
   const days = (new Date(now).setHours(0, 0, 0, 0) - new Date(time).setHours(0, 0, 0, 0)) / 86_400_000;

@@ -5,14 +5,14 @@ import { FieldError } from 'react-aria-components/FieldError';
 import { Label } from 'react-aria-components/Label';
 import { Radio, RadioGroup } from 'react-aria-components/RadioGroup';
 
-import { Problem } from '../api/client';
 import { categoriesQuery } from '../api/queries';
 import type { Listing, ListingDetails } from '../api/types';
-import { conditions, currencies } from '../market';
-import { moneyForField, parseMoney } from '../texts/format';
+import { conditions, currencies, shippingMethods } from '../market';
+import { moneyForField } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { useCategoryChoices } from './category';
 import { Field, Form } from './form';
+import { moneyIn } from './money_field';
 import { Load } from './page';
 import { Select } from './select';
 
@@ -41,14 +41,21 @@ function Fields({
   const categories = useCategoryChoices();
   const currency = listing?.price.currency ?? mainCurrency;
   function send(values: Record<string, string>) {
-    const price = parseMoney(values.price ?? '', values.currency || currency);
-    if (!price)
-      throw new Problem(422, 'validation_failed', '', [
-        { pointer: '/price', code: 'price', detail: t.fieldProblems.price },
-      ]);
+    const price = moneyIn(values, 'price', values.currency || currency);
+    const shipping_options = shippingMethods
+      .filter((method) => values[method] || (method === 'standard' && values.express))
+      .map((method) => ({ method, price: moneyIn(values, method, price.currency) }));
     const { title = '', description = '', category = '' } = values;
     return onSubmit(
-      { title, description, category, condition: values.condition as Listing['condition'], price },
+      {
+        title,
+        description,
+        category,
+        condition: values.condition as Listing['condition'],
+        price,
+        shipping_options,
+        allow_offers: values.offers === 'yes',
+      },
       values,
     );
   }
@@ -105,6 +112,35 @@ function Fields({
         rows={7}
         maxLength={20000}
       />
+      <fieldset className="field-group">
+        <legend>{t.shipping.title}</legend>
+        <p className="quiet">{t.shipping.hint}</p>
+        <div className="side-by-side">
+          {shippingMethods.map((method) => {
+            const option = listing?.shipping_options?.find((one) => one.method === method);
+            return (
+              <Field
+                key={method}
+                name={method}
+                label={t.shipping.methods[method]}
+                placeholder={t.shipping.notOffered}
+                defaultValue={option && moneyForField(option.price)}
+                inputMode="decimal"
+              />
+            );
+          })}
+        </div>
+      </fieldset>
+      <RadioGroup name="offers" className="choices field" defaultValue={listing?.allow_offers === false ? 'no' : 'yes'}>
+        <Label>{t.offers.allow}</Label>
+        <div>
+          {(['yes', 'no'] as const).map((answer) => (
+            <Radio key={answer} value={answer} className="react-aria-Radio chip">
+              {t.offers[answer]}
+            </Radio>
+          ))}
+        </div>
+      </RadioGroup>
     </Form>
   );
 }

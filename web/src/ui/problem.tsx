@@ -6,6 +6,8 @@ import { Icon } from './icons';
 /** Our own words for the problems that people meet. The API's English details serve for the others. */
 export function problemText(t: Texts, error: Error): string {
   if (!(error instanceof Problem)) return t.problems.unreachable;
+  if (error.code === 'coupon_unavailable')
+    return `${error.meta.coupon_code}: ${t.coupons.reasons[String(error.meta.reason)]}`;
   const own = (t.problems as Record<string, string>)[error.code];
   return own ?? (currentLanguage() === 'en' && error.detail ? error.detail : t.problems.internal);
 }

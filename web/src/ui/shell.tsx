@@ -52,6 +52,8 @@ function Navigation() {
   const unread = useUnread();
   const { pathname, search } = useLocation();
   const next = pathname.startsWith('/sign') ? '' : `?next=${encodeURIComponent(pathname + search)}`;
+  const inCart = cart?.lines.length ?? 0;
+  const cartItem = <Item to="/cart" icon="cart" name={t.nav.cart} count={inCart} countText={t.nav.inCart(inCart)} />;
   return (
     <nav className="main-nav" aria-label={t.nav.label}>
       <Item to="/sell" icon="sell" name={t.nav.sell} />
@@ -59,17 +61,14 @@ function Navigation() {
         <>
           <Item to="/messages" icon="messages" name={t.nav.messages} count={unread} countText={t.nav.unread(unread)} />
           <Item to="/orders" icon="orders" name={t.nav.orders} />
-          <Item
-            to="/cart"
-            icon="cart"
-            name={t.nav.cart}
-            count={cart?.lines.length ?? 0}
-            countText={t.nav.inCart(cart?.lines.length ?? 0)}
-          />
+          {cartItem}
           <Item to="/account" icon="account" name={t.nav.account} />
         </>
       ) : (
-        <Item to={`/sign-in${next}`} icon="account" name={t.nav.signIn} />
+        <>
+          {cart && cartItem}
+          <Item to={`/sign-in${next}`} icon="account" name={t.nav.signIn} />
+        </>
       )}
     </nav>
   );
