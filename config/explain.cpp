@@ -10,7 +10,8 @@ namespace {
 /// Returns true for an option whose value is not printed, because operators may paste the output
 /// into a ticket.
 bool is_secret(const any_option& one) {
-  return one.name().ends_with(".token") || one.name().ends_with(".password");
+  return one.name().ends_with(".token") || one.name().ends_with(".password") ||
+         one.name().ends_with("secret");
 }
 
 std::string redacted_text(const any_option& one) {
