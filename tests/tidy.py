@@ -96,6 +96,7 @@ def includes(tree):
 
 def a_folder_includes_only_folders_above_it(tree):
     rank = {folder: number for number, folder in enumerate(FOLDERS)}
+    rank["actors/money"] = rank["actors/trade"]  # their entities send each other commands
     for path, line, ours, name in includes(tree):
         here, there = rank.get(folder_of(path)), rank.get(folder_of(name))
         if ours and here is not None and there is not None and there > here:

@@ -17,6 +17,7 @@ HANDSHAKE = "/v1/ws"  # is tested in test_websocket_tickets.py
 UNKNOWN = "00000000000000000000000000000"
 PREFIX = {"listings": "lst", "carts": "crt", "checkouts": "chk", "orders": "ord", "rooms": "room",
           "webhook-endpoints": "whk",
+          "payments": "pay", "refunds": "rfd",
           "questions": "qst"}
 OPTIONS = {"questions.blocked_words": "spam"}
 
@@ -38,6 +39,7 @@ class Prober:
         path = operation.pattern
         kind = path.split("/")[2] if path.startswith("/v1/") else ""
         given = {"id": f"{PREFIX.get(kind, 'lst')}_{UNKNOWN}", "line_id": "1", "name": "n9",
+                 "provider": "nobody",
                  "number": "99", "code": "no_such_code"} | (path_variables or {})
         for place in operation.path_variables:
             path = path.replace(f"{{{place}}}", given[place])
@@ -126,7 +128,12 @@ def test_other_users_resources_are_not_found(prober, market):
     thing = owner.sell(quantity=3)
     bea = market.person("Bea")
     cart = bea.add_to_cart(bea.cart(), thing)
+    paid = bea.buy(owner.sell())
+    refund = owner.api.post_with_key("/v1/refunds", {"order_id": paid["order_ids"][0]}).expect(201)
     foreign = {
+        "payments": {"id": paid["payment_id"]},
+        "refunds": {"id": refund["id"]},
+        "hooks": {},
         "listings": {"id": owner.draft()["id"]},
         "webhook-endpoints": {"id": bea.api.post_with_key("/v1/webhook-endpoints", {
             "url": "http://localhost/", "types": ["*"]}).expect(201)["id"]},
@@ -263,7 +270,7 @@ def test_every_route_refuses_a_missing_required_body(prober):
 
 
 def test_every_route_without_a_body_refuses_one(prober):
-    for one in prober.operations(lambda one: one.body is None):
+    for one in prober.operations(lambda one: one.body is None and "/hooks/" not in one.pattern):
         prober.expect(one, prober.call(one, body=b"{}"), 400, "unexpected_body")
 
 

@@ -177,7 +177,7 @@ void shop::check_at_rest() {
       const auto o = world.state_of<order::state>(one.order_id);
       REQUIRE(o.phase == order::phase::paid);
       REQUIRE(o.checkout == id);
-      REQUIRE(o.details.charge == s.charge->id);
+      REQUIRE(o.details.payment == s.charge->id);
       total = *add(total, o.details.total);
     }
     REQUIRE(total == s.purchase.total);
