@@ -213,9 +213,12 @@ decision_result handle(const state& s, const update& c, const context& ctx) {
     found->method = choice.method;
   }
   if (after == s.purchase) return decision<event>{};
-  return decision<event>{.events = {updated{.address = after.address,
-                                            .shipments = after.shipments,
-                                            .total = price_of(after).totals.total}}};
+  saga d{s, ctx};
+  d.drop_payment();  // it was made for the old prices
+  d.add_event(updated{.address = after.address,
+                      .shipments = after.shipments,
+                      .total = price_of(after).totals.total});
+  return std::move(d).take_decision();
 }
 
 decision_result handle(const state& s, const extend& c, const context& ctx) {
@@ -408,7 +411,7 @@ void apply_event(state& s, const payment_started& e) {
   s.payment_method = e.payment_method;
   enter_awaiting_payment(s);
 }
-void apply_event(state& s, const charge_started& e) { s.charge = e.charge; }
+void apply_event(state& s, const charge_started& e) { s.charge = active_payment{.id = e.id}; }
 void apply_event(state& s, const payment_resumed&) {
   s.charge->is_resumed = true;
   if (s.phase == phase::reserved) enter_awaiting_payment(s);

@@ -154,10 +154,9 @@ std::map<std::uint32_t, coupon_limit> coupon_limits_of(const purchase& contents)
 /// The payment that may still be captured, or has been.
 struct active_payment {
   payment_id id;
-  std::vector<std::int64_t> order_totals;  ///< what the orders cost when the payment began
-  bool is_resumed = false;                 ///< the buyer has taken its second step
+  bool is_resumed = false;  ///< the buyer has taken its second step
 };
-RESALEHUB_DESCRIBE(active_payment, id, order_totals, is_resumed)
+RESALEHUB_DESCRIBE(active_payment, id, is_resumed)
 
 struct state {
   checkout_id id;
@@ -319,7 +318,7 @@ struct payment_started {
 /// This checkout alone may now pay for the cart, so the buyer is charged next.
 struct cart_claimed {};
 struct charge_started {
-  active_payment charge;
+  payment_id id;
 };
 struct payment_resumed {};
 struct payment_dropped {};  ///< The payment will never pay for this checkout.
@@ -381,7 +380,7 @@ RESALEHUB_DESCRIBE(take_over_finished, line)
 RESALEHUB_DESCRIBE(reserved)
 RESALEHUB_DESCRIBE(payment_started, waiting, payment_method)
 RESALEHUB_DESCRIBE(cart_claimed)
-RESALEHUB_DESCRIBE(charge_started, charge)
+RESALEHUB_DESCRIBE(charge_started, id)
 RESALEHUB_DESCRIBE(payment_resumed)
 RESALEHUB_DESCRIBE(payment_dropped)
 RESALEHUB_DESCRIBE(payment_refused)

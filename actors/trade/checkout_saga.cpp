@@ -111,19 +111,12 @@ std::vector<seller_order> plan_orders(const state& s) {
   return orders;
 }
 
-std::vector<std::int64_t> order_totals_of(const state& s) {
-  const auto prices = price_of(s.purchase);
-  std::vector<std::int64_t> totals;
-  for (const auto& one : plan_orders(s))
-    totals.push_back(prices.orders.at(one.seller).total.amount);
-  return totals;
-}
-
 payment::command make_charge_command(const state& s) {
   if (s.charge->is_resumed) return payment::capture{};
+  const auto prices = price_of(s.purchase);
   std::vector<payment::share> shares;
   for (const auto& one : plan_orders(s))
-    shares.push_back({.order = one.order_id, .amount = s.charge->order_totals.at(shares.size())});
+    shares.push_back({.order = one.order_id, .amount = prices.orders.at(one.seller).total.amount});
   return payment::start{{.buyer = s.purchase.buyer,
                          .amount = s.purchase.total,
                          .method = s.payment_method.value_or(""),
@@ -232,8 +225,7 @@ void saga::pay(const deferred_request& asked, const std::string& payment_method)
 void saga::charge_buyer() {
   if (current_.purchase.total.amount == 0) return on_payment_captured();
   if (!current_.charge)
-    add_event(charge_started{{.id = ctx_.make_id<payment_id>(current_.purchase.buyer.slot),
-                              .order_totals = order_totals_of(current_)}});
+    add_event(charge_started{ctx_.make_id<payment_id>(current_.purchase.buyer.slot)});
   send_pending_steps();
 }
 
@@ -385,16 +377,13 @@ void saga::handle(const report_payment& c) {
   }
 }
 
-/// Claims the cart again and has the payment captured, if the purchase still costs the same.
+/// Claims the cart again and has the payment captured.
 void saga::resume_payment() {
   if (current_.charge->is_resumed || current_.phase == phase::voiding) return;
-  if (current_.charge->order_totals != order_totals_of(current_)) return drop_payment();
   add_event(payment_resumed{});
   send_pending_steps();
 }
 
-/// Cancels a payment that was interrupted by its second step. The checkout need not wait for that,
-/// because it has not asked for the capture.
 void saga::drop_payment() {
   if (!current_.charge) return;
   add_effect(make_step_effect(current_, {.kind = step_kind::cancel_charge}));

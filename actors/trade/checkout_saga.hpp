@@ -86,6 +86,9 @@ class saga {
   void extend_reservation(instant expires_at);
   /// Starts the payment for the reserved stock.
   void pay(const deferred_request& asked, const std::string& payment_method);
+  /// Cancels a payment that was interrupted by its second step. The checkout need not wait for
+  /// that, because it has not asked for the capture.
+  void drop_payment();
   /// Cancels the payment and releases the stock. The reply follows when the checkout is cancelled.
   void cancel(const deferred_request& asked);
 
@@ -119,7 +122,6 @@ class saga {
   void finish_releasing();
   void charge_buyer();
   void resume_payment();
-  void drop_payment();
   void finish_voiding();
   void on_payment_captured();
   void refuse_payment(problem why);

@@ -63,7 +63,7 @@ inline const report_payment needs_action{payment_outcome::action_required};
 inline const report_payment was_authorized{payment_outcome::authorized};
 inline const report_payment was_captured{payment_outcome::captured};
 inline const report_payment has_failed{payment_outcome::failed, "generic_decline"};
-inline const charge_started charging{{.id = charge, .order_totals = {2000, 1000}}};
+inline const charge_started charging{charge};
 
 // -- checkouts ------------------------------------------------------------------------------------
 

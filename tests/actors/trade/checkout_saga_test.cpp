@@ -232,9 +232,10 @@ TEST_CASE("a payment is captured after its second step only if the checkout stil
   SECTION("the reservation has expired") {
     CHECK(sent_to_payments(g.when(self, expire_reservation{1})) == "cancel");
   }
-  SECTION("the orders cost something else by now") {
-    const auto changed = after_claimed(charge_started{{charge, {1000, 2000}}}, payment_refused{});
-    CHECK(sent_to_payments(changed.when(charge, was_authorized)) == "cancel");
+  SECTION("the buyer has changed the delivery") {
+    update moved{};
+    moved.body.address.emplace().country = "DE";
+    CHECK(sent_to_payments(g.when(bob, moved)) == "cancel");
   }
 }
 
