@@ -158,6 +158,7 @@ export function useLiveAccount() {
       'room.updated': 'rooms',
       'unread.updated': 'rooms',
       'order.updated': 'orders',
+      'dispute.updated': 'orders',
       'offer.updated': 'offers',
       'cart.updated': 'cart',
     }[message.type];

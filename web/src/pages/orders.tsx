@@ -4,6 +4,7 @@ import { Link, useSearchParams } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
 import type { Order, OrderPage } from '../api/types';
+import type { Texts } from '../texts/en';
 import { formatDate, formatMoney } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { LinePicture } from '../ui/line_picture';
@@ -51,6 +52,7 @@ function OrderRow({ order, role }: { order: Order; role: 'buyer' | 'seller' }) {
   const t = useTexts();
   const [first, ...others] = order.lines;
   const other = role === 'buyer' ? order.seller : order.buyer;
+  const task = order.allowed_actions.map((action) => tasks[action]).find(Boolean);
   return (
     <li>
       <Link className="row" to={`/orders/${order.id}`}>
@@ -62,6 +64,10 @@ function OrderRow({ order, role }: { order: Order; role: 'buyer' | 'seller' }) {
           </strong>
           <span className="quiet">
             {other.display_name} · {formatDate(order.placed_at, { day: 'numeric', month: 'short' })}
+          </span>
+          <span className="quiet">
+            {t.orders.statuses[order.status]}
+            {task && <b> · {t.orders.next(t.orders.steps[task].name)}</b>}
           </span>
         </span>
         <strong>{formatMoney(order.totals.total)}</strong>
