@@ -7,8 +7,11 @@ add_library(resalehub_entity STATIC
   entity/typed_entity.cpp
   ports/event_rows.cpp
   ports/psp.cpp
+  ports/messaging.cpp
+  ports/payment.cpp
   ports/payout.cpp
   ports/sandbox_payout.cpp
+  ports/sandbox_outbox.cpp
   ports/sandbox_payment.cpp
 )
 target_link_libraries(resalehub_entity PUBLIC resalehub_base)
@@ -27,6 +30,7 @@ add_library(resalehub_runtime STATIC
   runtime/outbox.cpp
   runtime/partition_feed.cpp
   runtime/request_table.cpp
+  runtime/sandbox_messaging_port.cpp
   runtime/sandbox_payment_port.cpp
   runtime/sandbox_payout_port.cpp
   runtime/scan_queue.cpp
@@ -57,6 +61,9 @@ add_library(resalehub_actors STATIC
   catalog/question.cpp
   catalog/question_check.cpp
   catalog/vacation.cpp
+  community/inbox.cpp
+  community/notification_preferences.cpp
+  community/notification_rules.cpp
   community/room.cpp
   community/room_list.cpp
   ${CMAKE_CURRENT_BINARY_DIR}/built_in_categories.cpp

@@ -6,8 +6,10 @@
 #include "actors/ports/payout.hpp"
 #include "actors/ports/psp.hpp"
 #include "actors/ports/webhook.hpp"
+#include "actors/runtime/sandbox_messaging_port.hpp"
 #include "actors/runtime/sandbox_payment_port.hpp"
 #include "actors/runtime/sandbox_payout_port.hpp"
+#include "gateway/providers/messaging_drivers.hpp"
 #include "gateway/providers/webhook_sender.hpp"
 
 namespace resalehub {
@@ -18,6 +20,9 @@ constexpr std::string_view external_port_names[] = {
     payout_port::name,
     psp::port,
     webhook::port,
+    name_of(messaging::channel::email),
+    name_of(messaging::channel::sms),
+    name_of(messaging::channel::push),
 };
 
 }  // namespace
@@ -29,6 +34,18 @@ result<done> external_services::start(entity_router& entities, const secret_key&
                                              .timeout = *options_.webhooks_timeout_ms,
                                              .first_retry = *options_.webhooks_first_retry_ms},
                                             add_client_for_customers(), clock_));
+  for (const auto channel : messaging::port_channels) {
+    if (uses_messaging_sandbox(options_, channel)) {
+      attach(name_of(channel), make_sandbox_messaging_port(entities));
+      continue;
+    }
+    auto& client = channel == messaging::channel::push ? add_client_for_customers() : add_client();
+    attach(name_of(channel), make_messaging_driver({.set = options_,
+                                                    .clock = clock_,
+                                                    .entropy = entropy_,
+                                                    .client = client,
+                                                    .keys = derive_secrets(cluster_secret)}));
+  }
   return done{};
 }
 

@@ -20,6 +20,7 @@
 #include "cluster/node/node_settings.hpp"
 #include "gateway/api/gateway.hpp"
 #include "gateway/api/node_monitor.hpp"
+#include "gateway/providers/messaging_drivers.hpp"
 #include "gateway/routing/gateway_settings.hpp"
 #include "gateway/server/http_server.hpp"
 #include "gateway/server/http_server_settings.hpp"
@@ -135,6 +136,7 @@ result<done> server::check_options() const {
   if (auto error = check_admin_options(options_)) return *std::move(error);
   if (auto error = check_origins(options_)) return *std::move(error);
   if (auto error = check_trusted_proxies(options_)) return *std::move(error);
+  if (auto valid = check_messaging_options(options_); !valid) return valid;
   if (auto valid = check_catalog_options(options_); !valid) return valid;
   return done{};
 }

@@ -27,6 +27,21 @@ target_link_libraries(resalehub_server PUBLIC resalehub_beast resalehub_config r
 
 include(${CMAKE_SOURCE_DIR}/cmake/web.cmake)
 
+# The program contains config/messages/, so that it works without other files.
+foreach(name en.json de.json layout.html)
+  set(path ${PROJECT_SOURCE_DIR}/config/messages/${name})
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${path})
+  file(READ ${path} ${name})
+endforeach()
+file(CONFIGURE OUTPUT built_in_messages.cpp @ONLY CONTENT [[
+#include <string_view>
+namespace resalehub {
+extern const std::string_view built_in_english = R"file(@en.json@)file";
+extern const std::string_view built_in_german = R"file(@de.json@)file";
+extern const std::string_view built_in_mail_layout = R"file(@layout.html@)file";
+}
+]])
+
 # Routes, authentication, JSON, live channels, and the shop.
 add_library(resalehub_gateway STATIC
   api/books.cpp
@@ -49,6 +64,7 @@ add_library(resalehub_gateway STATIC
   api/live_session.cpp
   api/monitoring.cpp
   api/node_monitor.cpp
+  api/notifications.cpp
   api/offers.cpp
   api/orders.cpp
   api/pages.cpp
@@ -58,6 +74,7 @@ add_library(resalehub_gateway STATIC
   api/questions.cpp
   api/rooms.cpp
   api/routes.cpp
+  api/sandbox_outbox.cpp
   api/sandbox_payments.cpp
   api/sessions.cpp
   api/users.cpp
@@ -74,6 +91,8 @@ add_library(resalehub_gateway STATIC
   auth/session_cache.cpp
   auth/session_cookies.cpp
   auth/ticket.cpp
+  auth/web_push_crypto.cpp
+  ${CMAKE_CURRENT_BINARY_DIR}/built_in_messages.cpp
   auth/webhook_secret.cpp
   routing/authentication.cpp
   routing/compression.cpp
@@ -87,6 +106,8 @@ add_library(resalehub_gateway STATIC
   routing/listing_quotes.cpp
   routing/live_channels.cpp
   routing/loop_state.cpp
+  routing/message_renderer.cpp
+  routing/message_texts.cpp
   routing/openapi.cpp
   routing/openapi_examples.cpp
   routing/parameters.cpp
@@ -111,6 +132,8 @@ target_link_libraries(resalehub_providers PUBLIC resalehub_base PRIVATE curl)
 
 # The drivers of external ports. Unlike the clients, they use the types and keys of the marketplace.
 add_library(resalehub_drivers STATIC
+  providers/mail_format.cpp
+  providers/messaging_drivers.cpp
   providers/webhook_sender.cpp
 )
 target_link_libraries(resalehub_drivers PUBLIC resalehub_providers resalehub_gateway PRIVATE curl)

@@ -5,6 +5,7 @@
 #include "actors/accounts/email_claim.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/ports/messaging.hpp"
 #include "base/json.hpp"
 
 namespace resalehub::user {
@@ -99,6 +100,14 @@ decision_result handle(const state& s, const sign_up& c, const context& ctx) {
                              email_claim::derive_id(email), email_claim::claim{email}, tag)}};
 }
 
+/// Returns the effect that gives the inbox the address and the language for notifications.
+send report_contact(const state& s, const std::optional<language_tag>& locale) {
+  return send_to<std::variant<messaging::update_contact>>(
+      messaging::inbox_of(s.id), messaging::update_contact{.email = s.profile.email.value,
+                                                           .locale = locale.value_or("").value,
+                                                           .user_version = s.version});
+}
+
 /// Handles the answer of the entity email_claim.
 decision_result handle(const state& s, const receive_answer& c, const context& ctx) {
   if (s.phase != phase::registering || c.tag != s.waiting.tag)  // a repeated or outdated answer
@@ -119,7 +128,8 @@ decision_result handle(const state& s, const receive_answer& c, const context& c
   decision<event> d{
       .events = {e, session_opened{.session = number, .at = ctx.now, .client = s.waiting.client}},
       .reply = empty_reply(),
-      .effects = {send_to<email_claim::command>(claim, email_claim::confirm{})}};
+      .effects = {send_to<email_claim::command>(claim, email_claim::confirm{}),
+                  report_contact(s, s.profile.locale)}};
   if (s.waiting.merge) start_merge(s, *s.waiting.merge, ctx, d);
   d.deferred_replies.push_back(
       {.request = s.waiting.request,
@@ -198,7 +208,9 @@ decision_result handle(const state& s, const edit& c, const context& ctx) {
   if (e.changes.display_name == s.profile.display_name) e.changes.display_name.reset();
   if (e.changes.locale == s.profile.locale) e.changes.locale.reset();
   if (!e.changes.display_name && !e.changes.locale) return decision<event>{};
-  return decision<event>{.events = {std::move(e)}};
+  decision<event> d{.events = {e}};
+  if (e.changes.locale) d.effects.push_back(report_contact(s, e.changes.locale));
+  return d;
 }
 
 decision_result handle(const state& s, const change_password& c, const context& ctx) {

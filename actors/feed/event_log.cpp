@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/community/notification_rules.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "base/bug.hpp"
@@ -51,6 +52,16 @@ void forward_events(const state& s, const std::vector<feed_event>& events, decis
   if (deliveries > 0 || !s.waiting.empty()) d.events.push_back(forwarded{deliveries});
 }
 
+/// The inbox needs each event once, but in no order, so the log does not wait for its answer.
+void forward_to_inbox(const user_id& account, const std::vector<feed_event>& events,
+                      decision<event>& d) {
+  receive_events wanted;
+  for (const auto& one : events)
+    if (find_notification_rule(one.type) != nullptr) wanted.events.push_back(one);
+  if (wanted.events.empty()) return;
+  d.effects.push_back(send_to<subscriber_command>(messaging::inbox_of(account), std::move(wanted)));
+}
+
 result<decision<event>> handle(const state& s, const append_events& c, const context& ctx) {
   if (!ctx.caller.is_none()) return entity_not_found();
   auto fresh = number_fresh_events(s, c);
@@ -67,6 +78,7 @@ result<decision<event>> handle(const state& s, const append_events& c, const con
                            .sequence = last_seq,
                            .type = "events.appended",
                            .body = "{}"});
+  forward_to_inbox(account_of(ctx), fresh, d);
   if (s.unanswered == 0) forward_events(s, fresh, d);
   else d.events.push_back(queued{std::move(fresh)});
   return d;

@@ -3,24 +3,10 @@
 #include <utility>
 
 #include "actors/ports/sandbox_payment.hpp"
+#include "actors/runtime/port_response_sink.hpp"
 
 namespace resalehub {
 namespace {
-
-/// Passes the response of the sandbox entity to the caller of the payment port.
-class charge_response_sink final : public response_sink {
- public:
-  explicit charge_response_sink(external_port::callback done) : done_(std::move(done)) {}
-  void deliver(std::vector<response_envelope> batch) override {
-    for (auto& [ticket, outcome] : batch) {
-      if (outcome) done_(std::move(outcome->bytes));
-      else done_(std::move(outcome).problem());
-    }
-  }
-
- private:
-  external_port::callback done_;
-};
 
 class sandbox_payment_port final : public external_port {
  public:
@@ -35,7 +21,7 @@ class sandbox_payment_port final : public external_port {
       charge.id = {};
     }
     charge.deadline = deadline;
-    charge.sink = std::make_shared<charge_response_sink>(std::move(done));
+    charge.sink = std::make_shared<port_response_sink>(std::move(done));
     entities_.send(std::move(charge));
   }
 

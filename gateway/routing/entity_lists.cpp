@@ -140,8 +140,7 @@ handler_result respond_with_entity_list(const request_context& context, list_que
   co_return list_response(context, items, more && last_key ? *last_key : std::string{});
 }
 
-handler_result respond_with_index_rows(const request_context& context, list_query list,
-                                       result<std::string> (*to_item)(listed_row& row)) {
+task<result<index_page>> read_index_page(const request_context& context, const list_query& list) {
   auto wanted = page_request_of(context);
   if (!wanted) co_return std::move(wanted).problem();
   index_row_reader reader{context, list, std::move(wanted->after)};
@@ -152,13 +151,21 @@ handler_result respond_with_index_rows(const request_context& context, list_quer
     rows->pop_back();
     last_key = rows->back().key;
   }
+  index_page page{.rows = *std::move(rows), .last_key = std::move(last_key)};
+  co_return page;
+}
+
+handler_result respond_with_index_rows(const request_context& context, list_query list,
+                                       result<std::string> (*to_item)(listed_row& row)) {
+  auto page = co_await read_index_page(context, list);
+  if (!page) co_return std::move(page).problem();
   std::vector<std::string> items;
-  for (auto& row : *rows) {
+  for (auto& row : page->rows) {
     auto item = to_item(row);
     if (!item) co_return std::move(item).problem();
     items.push_back(*std::move(item));
   }
-  co_return list_response(context, items, last_key);
+  co_return list_response(context, items, page->last_key);
 }
 
 }  // namespace resalehub

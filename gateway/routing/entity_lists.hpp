@@ -54,6 +54,13 @@ scan make_scan_after_key(const request_context& context, const list_query& list,
 /// Responds with one page of the list: the JSON of the entities whose ids are in the index rows.
 handler_result respond_with_entity_list(const request_context& context, list_query list);
 
+struct index_page {
+  std::vector<listed_row> rows;
+  std::string last_key;  ///< for list_response()
+};
+/// Reads the matching rows of the page that the request asks for.
+task<result<index_page>> read_index_page(const request_context& context, const list_query& list);
+
 /// Responds with one page of the index rows themselves, for lists whose items are not entities.
 /// `to_item` turns a row into JSON.
 handler_result respond_with_index_rows(const request_context& context, list_query list,

@@ -17,6 +17,7 @@
 namespace resalehub {
 
 class category_tree;
+struct message_renderer;
 
 struct gateway_options {
   access_token_rules tokens;
@@ -35,6 +36,7 @@ struct gateway_options {
   std::int64_t cursor_lifetime_ms = 24 * 3600 * 1000;
   /// Limit for the rows read to fill one page of a filtered list.
   std::size_t list_rows_max = 20'000;
+  std::shared_ptr<const message_renderer> messages;
   std::shared_ptr<const category_tree> categories;
   currency main_currency;  ///< currency for price filters of requests that name no currency
   std::int64_t payout_interval_ms;

@@ -8,6 +8,7 @@
 #include "base/check.hpp"
 #include "base/json.hpp"
 #include "gateway/auth/psp_signature.hpp"
+#include "gateway/routing/message_renderer.hpp"
 
 namespace resalehub {
 namespace {
@@ -86,6 +87,7 @@ gateway_options gateway_options_of(const options& set) {
                         .review_ms = *set.disputes_review_ms,
                         .appeal_ms = *set.disputes_appeal_ms,
                         .limit_ms = *set.disputes_limit_ms},
+      .messages = std::make_shared<const message_renderer>(*message_renderer::from_options(set)),
       .categories = std::make_shared<const category_tree>(*std::move(categories)),
       .main_currency = *main_currency,
       .payout_interval_ms = set.payouts_interval_ms->count(),

@@ -101,7 +101,7 @@ struct route {
   /// The route returns a fixed page without data. It needs no admin token, which a browser cannot
   /// send when it opens an address.
   bool is_static_page = false;
-  /// The handler reads the bytes of the body itself, because they are signed.
+  /// The handler reads the bytes of the body itself: they are signed, or are not JSON.
   bool takes_raw_body = false;
 
   rate_class effective_rate_class() const {

@@ -3,6 +3,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "actors/runtime/sandbox_messaging_port.hpp"
 #include "actors/runtime/sandbox_payment_port.hpp"
 #include "actors/runtime/sandbox_payout_port.hpp"
 #include "base/message_pack.hpp"
@@ -119,6 +120,8 @@ void process::open_stores(const process_environment& environment) {
 /// node.
 void process::open_payment(const process_environment& environment) {
   own_router_ = std::make_unique<own_node_router>(actors_);
+  messaging_ = make_sandbox_messaging_port(*own_router_);
+  for (const auto* name : {"email", "sms", "push"}) external_ports[name] = messaging_.get();
   payment_ = make_sandbox_payment_port(*own_router_);
   const auto provider_stream =
       "payment/" + std::to_string(machine_) + "/" + std::to_string(persisted_.incarnation);

@@ -120,6 +120,7 @@ class process {
   inline_applier* applier_ = nullptr;         ///< owned by the actors
   testing::manual_reader* reader_ = nullptr;  ///< owned by the actors
   std::unique_ptr<entity_router> own_router_;
+  std::unique_ptr<external_port> messaging_;
   std::unique_ptr<external_port> payment_;
   std::unique_ptr<external_port> payout_;
   std::unique_ptr<node_actors> actors_;

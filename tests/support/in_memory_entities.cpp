@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/entity_kinds.hpp"
+#include "actors/ports/sandbox_outbox.hpp"
 #include "actors/ports/sandbox_payment.hpp"
 #include "actors/ports/sandbox_payout.hpp"
 #include "actors/runtime/event_scan.hpp"
@@ -100,6 +101,10 @@ void in_memory_entities::carry_out(const entity_id& self, std::vector<effect>& e
     } else if (auto* pay = std::get_if<call_port>(&one); pay && pay->port == payout_port::name) {
       const auto bank = sandbox_bank::command_for_call(pay->key, pay->request);
       outbox_.push_back({self, {bank.to, bank.command, pay->tag}, request});
+    } else if (auto* mail = std::get_if<call_port>(&one);
+               mail && enum_from_name<messaging::channel>(mail->port)) {
+      outbox_.push_back(
+          {self, {sandbox_outbox::derive_id(mail->key), mail->request, mail->tag}, request});
     } else if (auto* call = std::get_if<call_port>(&one)) {
       outbox_.push_back(
           {self, {sandbox_charge::derive_id(call->key), call->request, call->tag}, request});

@@ -2,6 +2,7 @@
 
 #include "actors/ports/sandbox_payment.hpp"
 #include "actors/ports/webhook.hpp"
+#include "actors/runtime/sandbox_messaging_port.hpp"
 #include "actors/runtime/sandbox_payment_port.hpp"
 #include "actors/trade/order.hpp"
 
@@ -15,6 +16,8 @@ marketplace_fixture::marketplace_fixture(simulated_node_options options,
     return packed(webhook::outcome{.attempt = {.response_status = 500}, .first_retry_ms = 5000});
   };
   node.external_ports["webhook"] = &webhook_receiver_;
+  messaging_ = make_sandbox_messaging_port(node);
+  for (const auto* name : {"email", "sms", "push"}) node.external_ports[name] = messaging_.get();
   node.start();
 }
 

@@ -65,6 +65,7 @@ class marketplace_fixture {
   simulated_node node;
 
  private:
+  std::unique_ptr<external_port> messaging_;
   std::unique_ptr<external_port> payment_;
   scripted_port webhook_receiver_;
   int made_ = 0;

@@ -1,0 +1,343 @@
+#include "actors/community/inbox.hpp"
+
+#include <algorithm>
+
+#include "actors/entity/channels.hpp"
+#include "actors/entity/refusals.hpp"
+#include "actors/entity/row_key.hpp"
+#include "actors/entity/typed_entity.hpp"
+#include "base/json.hpp"
+
+namespace resalehub::inbox {
+
+std::string notifications_index(const user_id& user) { return "inbox/" + to_text(user); }
+
+// -- apply ----------------------------------------------------------------------------------------
+
+namespace {
+
+void apply_event(state& s, const notified&) { ++s.status.last_seq; }
+void apply_event(state& s, const marked_read& e) {
+  s.status.marks.push_back(e.mark);
+  if (s.status.marks.size() > read_marks_max) s.status.marks.erase(s.status.marks.begin());
+}
+void apply_event(state& s, const contact_updated& e) { s.contact = e.contact; }
+void apply_event(state& s, const preferences_set& e) { s.preferences = e.preferences; }
+void apply_event(state& s, const device_added& e) {
+  s.devices.push_back(e.device);
+  if (s.devices.size() > devices_max) s.devices.erase(s.devices.begin());
+}
+void apply_event(state& s, const device_removed& e) {
+  std::erase_if(s.devices, [&](const device& one) { return one.id == e.id; });
+}
+void apply_event(state& s, const notice_held& e) {
+  auto& batch = s.held[e.channel];
+  if (batch.notices.size() < digest_notices_max) batch.notices.push_back(e.notice);
+  else ++batch.unlisted;
+}
+void apply_event(state& s, const held_sent& e) { s.held.erase(e.channel); }
+void apply_event(state& s, const sms_counted& e) {
+  s.sms_on_day = s.sms_day == e.day ? s.sms_on_day + 1 : 1;
+  s.sms_day = e.day;
+}
+void apply_event(state& s, const retry_scheduled&) { ++s.retries; }
+void apply_event(state& s, const retry_started&) { --s.retries; }
+
+}  // namespace
+
+void apply(state& s, const event& e) {
+  std::visit([&](const auto& one) { apply_event(s, one); }, e);
+  ++s.version;
+}
+
+// -- decide: sending ------------------------------------------------------------------------------
+
+namespace {
+
+using messaging::notice;
+using messaging::outgoing_message;
+
+constexpr auto table = make_state_machine<phase>({
+    {phase::active, action<receive_events>, role::saga, phase::active},
+});
+
+/// Body of the live message "notification.new".
+struct new_notification {
+  notification_id id;
+  std::uint64_t seq;
+  std::string type;
+  raw_json data;
+  std::string link;
+  std::uint64_t unread;
+};
+RESALEHUB_DESCRIBE(new_notification, id, seq, type, data, link, unread)
+
+user_id owner_of(const context& ctx) { return {ctx.self.slot, ctx.self.unique}; }
+
+/// A decision in the making, with the state after its events so far. One command may cause many
+/// notifications, and each depends on the ones before it.
+struct draft {
+  state s;
+  const context& ctx;
+  decision<event> made = {.reply = empty_reply()};
+
+  void record(event e) {
+    inbox::apply(s, e);
+    made.events.push_back(std::move(e));
+  }
+  void add(effect e) { made.effects.push_back(std::move(e)); }
+};
+
+std::string_view topic_of(const notice& one) {
+  const auto* rule = find_notification_rule(one.name);
+  return rule != nullptr ? rule->topic : std::string_view{};
+}
+
+void remove_unwanted(const state& s, channel way, std::vector<notice>& notices) {
+  std::erase_if(notices,
+                [&](const notice& one) { return !wants(s.preferences, topic_of(one), way); });
+}
+
+const device* find_device(const state& s, const std::string& endpoint) {
+  for (const auto& one : s.devices)
+    if (one.subscription.endpoint.value == endpoint) return &one;
+  return nullptr;
+}
+
+std::vector<std::string> addresses_of(const state& s, channel way) {
+  std::vector<std::string> addresses;
+  if (way == channel::email && !s.contact.email.empty()) addresses.push_back(s.contact.email);
+  if (way == channel::sms && s.preferences.phone) addresses.push_back(s.preferences.phone->value);
+  if (way == channel::push)
+    for (const auto& one : s.devices) addresses.push_back(one.subscription.endpoint.value);
+  return addresses;
+}
+
+/// Returns false if the person has had all SMS of the day.
+bool try_count_sms(draft& d) {
+  const auto day = (d.ctx.now - instant{}) / std::chrono::days{1};
+  if (d.s.sms_day == day && d.s.sms_on_day >= sms_per_day_max) return false;
+  d.record(sms_counted{day});
+  return true;
+}
+
+call_port attempt(outgoing_message message) {
+  return messaging::send_message(std::move(message), "receipt");
+}
+
+void send_batch(draft& d, channel way, const notice_batch& batch) {
+  for (const auto& address : addresses_of(d.s, way)) {
+    if (way == channel::sms && !try_count_sms(d)) return;
+    outgoing_message message{
+        .id = d.ctx.make_id<messaging::outgoing_id>(d.ctx.self.slot, d.made.effects.size()),
+        .channel = way,
+        .to = address,
+        .locale = d.s.contact.locale,
+        .at = d.ctx.now,
+        .notices = batch.notices,
+        .unlisted = batch.unlisted};
+    if (way == channel::push) message.keys = find_device(d.s, address)->subscription.keys;
+    if (way == channel::email) {
+      const auto topic = batch.notices.size() == 1 ? topic_of(batch.notices.front()) : "";
+      message.mailing = {.user = owner_of(d.ctx), .topic = std::string{topic}};
+    }
+    d.add(attempt(std::move(message)));
+  }
+}
+
+/// Deliveries are not ordered, so an event may arrive before the first `update_contact`.
+bool awaits_contact(const state& s, channel way) {
+  return way == channel::email && s.contact.email.empty();
+}
+
+void schedule_held(draft& d, channel way) {
+  if (!d.s.held.contains(way) || awaits_contact(d.s, way)) return;
+  d.add(set_timer_at<command>(std::string{name_of(way)},
+                              next_sending_time(d.s.preferences, way, d.ctx.now), send_held{way}));
+}
+
+void send_or_hold(draft& d, channel way, const notice& news) {
+  if (!awaits_contact(d.s, way) && next_sending_time(d.s.preferences, way, d.ctx.now) == d.ctx.now)
+    return send_batch(d, way, {.notices = {news}});
+  const bool is_first = !d.s.held.contains(way);
+  d.record(notice_held{.channel = way, .notice = news});
+  if (is_first) schedule_held(d, way);
+}
+
+void notify(draft& d, const feed_event& cause, const notice& news) {
+  const auto topic = topic_of(news);
+  notification row{.id = {d.ctx.self.slot, event_id_of(cause).unique},
+                   .seq = d.s.status.last_seq + 1,
+                   .notice = news,
+                   .channels = {channel::inbox},
+                   .created_at = cause.at};
+  for (const auto way : messaging::port_channels) {
+    if (!wants(d.s.preferences, topic, way)) continue;
+    if (way != channel::email && addresses_of(d.s, way).empty()) continue;
+    row.channels.push_back(way);
+    send_or_hold(d, way, news);
+  }
+  if (!wants(d.s.preferences, topic, channel::inbox)) return;
+  d.record(notified{});
+  d.add(store_row{.index = notifications_index(owner_of(d.ctx)),
+                  .key = row_key::ascending(row.seq),
+                  .value = packed(row)});
+  d.add(push{.channel = user_channel(owner_of(d.ctx)),
+             .type = "notification.new",
+             .body = to_json(new_notification{.id = row.id,
+                                              .seq = row.seq,
+                                              .type = news.name,
+                                              .data = {news.values},
+                                              .link = news.link,
+                                              .unread = d.s.status.unread()})});
+}
+
+result<done> handle(draft& d, const receive_events& c) {
+  for (const auto& one : c.events)
+    if (const auto news = notice_of(one, owner_of(d.ctx))) notify(d, one, *news);
+  return done{};
+}
+
+result<done> handle(draft& d, const send_held& c) {
+  const auto found = d.s.held.find(c.channel);
+  if (found == d.s.held.end()) return done{};
+  auto batch = found->second;
+  d.record(held_sent{c.channel});
+  remove_unwanted(d.s, c.channel, batch.notices);
+  if (!batch.notices.empty()) send_batch(d, c.channel, batch);
+  return done{};
+}
+
+result<done> handle(draft& d, const receive_answer& c) {
+  messaging::receipt receipt{};
+  if (c.refused || !unpack(c.value, receipt) || !receipt.returned) return done{};
+  auto& message = *receipt.returned;
+  if (const auto* ended = find_device(d.s, message.to);
+      ended != nullptr && receipt.outcome == messaging::outcome::gone)
+    d.record(device_removed{ended->id});
+  if (receipt.outcome != messaging::outcome::failed) return done{};
+  const auto pause = std::chrono::seconds{2} * (1 << (2 * message.failed_attempts));
+  ++message.failed_attempts;
+  if (message.failed_attempts >= attempts_max || d.s.retries >= retries_max) return done{};
+  d.record(retry_scheduled{});
+  d.add(set_timer_at<command>(to_text(message.id),
+                              after_quiet_hours(d.s.preferences, d.ctx.now + pause),
+                              retry_message{message}));
+  return done{};
+}
+
+result<done> handle(draft& d, const retry_message& c) {
+  d.record(retry_started{});
+  auto message = c.message;
+  remove_unwanted(d.s, message.channel, message.notices);
+  const auto addresses = addresses_of(d.s, message.channel);
+  if (!message.notices.empty() && std::ranges::count(addresses, message.to) > 0)
+    d.add(attempt(std::move(message)));
+  return done{};
+}
+
+// -- decide: commands of the user -----------------------------------------------------------------
+
+result<done> handle(draft& d, const update_contact& c) {
+  if (c.user_version <= d.s.contact.user_version) return done{};
+  const bool was_awaited = awaits_contact(d.s, channel::email);
+  d.record(contact_updated{c});
+  if (was_awaited) schedule_held(d, channel::email);
+  return done{};
+}
+
+result<done> handle(draft& d, const mark_read& c) {
+  const auto up_to = std::min(c.up_to, d.s.status.last_seq);
+  const bool advances = up_to > d.s.status.read_seq();
+  if (advances) d.record(marked_read{{.up_to = up_to, .at = d.ctx.now}});
+  const auto json = to_json(unread_view{d.s.status.unread()});
+  if (advances)
+    d.add(
+        push{.channel = user_channel(owner_of(d.ctx)), .type = "notification.read", .body = json});
+  d.made.reply.content = reply_bytes{json};
+  return done{};
+}
+
+result<done> handle(draft& d, const set_preferences& c) {
+  if (auto refusal = check_preferences(c.preferences)) return *std::move(refusal);
+  d.made.reply.content = reply_bytes{to_json(with_all_topics(c.preferences))};
+  if (c.preferences == d.s.preferences) return done{};
+  d.record(preferences_set{c.preferences});
+  for (const auto way : messaging::port_channels) schedule_held(d, way);
+  return done{};
+}
+
+result<done> handle(draft& d, const stop_emails& c) {
+  auto chosen = with_all_topics(d.s.preferences);
+  for (auto& [topic, channels] : *chosen.channels)
+    if (c.topic.empty() || c.topic == topic) std::erase(channels, channel::email);
+  if (chosen != d.s.preferences) d.record(preferences_set{std::move(chosen)});
+  return done{};
+}
+
+device_view view_of(const device& one) {
+  return {.id = one.id, .endpoint = one.subscription.endpoint.value, .created_at = one.created_at};
+}
+
+result<done> handle(draft& d, const add_device& c) {
+  const auto& endpoint = c.subscription.endpoint.value;
+  if (!endpoint.starts_with("https://") && !endpoint.starts_with("http://"))
+    return invalid_field("/endpoint", code::validation_failed, "must be the URL of a push service");
+  const auto* known = find_device(d.s, endpoint);
+  if (known == nullptr || known->subscription != c.subscription) {
+    if (known != nullptr) d.record(device_removed{known->id});
+    d.record(device_added{{.id = d.ctx.make_id<device_id>(d.ctx.self.slot),
+                           .subscription = c.subscription,
+                           .created_at = d.ctx.now}});
+    d.made.reply.created = true;
+  }
+  d.made.reply.content = reply_bytes{to_json(view_of(*find_device(d.s, endpoint)))};
+  return done{};
+}
+
+result<done> handle(draft& d, const remove_device& c) {
+  if (std::ranges::count(d.s.devices, c.id, &device::id) == 0) return entity_not_found();
+  d.record(device_removed{c.id});
+  return done{};
+}
+
+entity_id expected_sender(const command& c, const context& ctx) {
+  if (std::holds_alternative<receive_events>(c)) return event_log_of(owner_of(ctx));
+  if (std::holds_alternative<send_held>(c) || std::holds_alternative<retry_message>(c) ||
+      std::holds_alternative<receive_answer>(c))
+    return ctx.self;
+  return owner_of(ctx);
+}
+
+}  // namespace
+
+result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+  if (ctx.caller != expected_sender(c, ctx)) return entity_not_found();
+  draft d{.s = s, .ctx = ctx};
+  auto handled = std::visit([&](const auto& one) { return handle(d, one); }, c);
+  if (!handled) return std::move(handled).problem();
+  return std::move(d.made);
+}
+
+// -- ask ------------------------------------------------------------------------------------------
+
+result<answer> ask(const state& s, const query&, const context& ctx) {
+  if (ctx.caller != owner_of(ctx)) return entity_not_found();
+  overview shown{.locale = s.contact.locale,
+                 .preferences = s.preferences,
+                 .devices = {},
+                 .status = s.status};
+  for (const auto& one : s.devices) shown.devices.push_back(view_of(one));
+  return answer{.bytes = packed(shown)};
+}
+
+const entity_kind& kind() {
+  static const entity_kind made{.prefix = messaging::inbox_id::kind,
+                                .name = "inbox",
+                                .make_entity = make_entity<state, command, event, query>,
+                                .transitions = table.describe(),
+                                .hidden = {"auth"}};
+  return made;
+}
+
+}  // namespace resalehub::inbox

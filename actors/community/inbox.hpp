@@ -1,0 +1,197 @@
+#pragma once
+/// The notifications of one person (docs/notifications.md). The person's event log sends each event
+/// here once. The decision on it stores the notification as a row, and either calls the messaging
+/// ports or holds it for the end of the quiet hours or for the digest. So there is one message for
+/// each event and channel.
+
+#include "actors/community/notification_preferences.hpp"
+#include "actors/ports/event_rows.hpp"
+
+namespace resalehub::inbox {
+
+using messaging::channel;
+using messaging::update_contact;
+using notification_id = id<kind_prefix{"ntf"}.packed>;
+using device_id = id<kind_prefix{"dev"}.packed>;
+
+inline constexpr std::size_t devices_max = 10;         ///< a further one replaces the oldest
+inline constexpr std::size_t digest_notices_max = 50;  ///< further ones are only counted
+inline constexpr std::size_t read_marks_max = 20;
+inline constexpr std::uint64_t sms_per_day_max = 10;
+/// Number of messages that may wait for another attempt. Further failed ones are dropped.
+inline constexpr std::uint64_t retries_max = 1'000;
+/// The pauses between the attempts are 2 s, 8 s, 32 s and so on: two days in total.
+inline constexpr std::uint32_t attempts_max = 10;
+
+/// Returns the index of a person's packed `notification`s, by `seq`.
+std::string notifications_index(const user_id& user);
+
+struct notification {
+  notification_id id;
+  std::uint64_t seq;
+  messaging::notice notice;
+  std::vector<channel> channels;
+  instant created_at;
+};
+RESALEHUB_DESCRIBE(notification, id, seq, notice, channels, created_at)
+
+/// A browser's PushSubscription.
+struct push_subscription {
+  text<12, 2000, text_form::printable_ascii> endpoint;
+  messaging::push_keys keys;
+};
+RESALEHUB_DESCRIBE(push_subscription, endpoint, keys)
+
+// -- state ----------------------------------------------------------------------------------------
+
+enum class phase { active };
+BOOST_DESCRIBE_ENUM(phase, active)
+
+struct device {
+  device_id id;
+  push_subscription subscription;
+  instant created_at;
+};
+struct read_mark {
+  std::uint64_t up_to;
+  instant at;
+};
+struct read_status {
+  std::uint64_t last_seq = 0;
+  std::vector<read_mark> marks;  ///< the latest ones, ascending
+
+  std::uint64_t read_seq() const { return marks.empty() ? 0 : marks.back().up_to; }
+  std::uint64_t unread() const { return last_seq - read_seq(); }
+};
+/// Notices that are sent as one message.
+struct notice_batch {
+  std::vector<messaging::notice> notices;
+  std::uint64_t unlisted = 0;
+};
+RESALEHUB_DESCRIBE(device, id, subscription, created_at)
+RESALEHUB_DESCRIBE(read_mark, up_to, at)
+RESALEHUB_DESCRIBE(read_status, last_seq, marks)
+RESALEHUB_DESCRIBE(notice_batch, notices, unlisted)
+
+struct state {
+  update_contact contact;
+  inbox::preferences preferences;
+  std::vector<device> devices;
+  read_status status;
+  std::map<channel, notice_batch> held;
+  std::uint64_t retries = 0;
+  std::int64_t sms_day = 0;  ///< day of the last SMS, since 1970
+  std::uint64_t sms_on_day = 0;
+  std::uint64_t version = 0;
+};
+RESALEHUB_DESCRIBE(state, contact, preferences, devices, status, held, retries, sms_day, sms_on_day,
+                   version)
+
+// -- commands -------------------------------------------------------------------------------------
+
+/// Sent by the user. The reply is the `unread_view` as JSON.
+struct mark_read {
+  std::uint64_t up_to;
+};
+/// Sent by the user. The reply is the `preferences` with all topics, as JSON.
+struct set_preferences {
+  inbox::preferences preferences;
+};
+/// Sent by the gateway for the user of an unsubscribe link. The reply is empty.
+struct stop_emails {
+  std::string topic;  ///< empty: all topics
+};
+/// Sent by the user. The reply is the `device_view` as JSON. An endpoint is stored only once.
+struct add_device {
+  push_subscription subscription;
+};
+struct remove_device {  ///< Sent by the user. The reply is empty.
+  device_id id;
+};
+struct send_held {  ///< Sent by a timer.
+  inbox::channel channel;
+};
+struct retry_message {  ///< Sent by a timer.
+  messaging::outgoing_message message;
+};
+using command =
+    std::variant<receive_events, update_contact, mark_read, set_preferences, stop_emails,
+                 add_device, remove_device, send_held, retry_message, receive_answer>;
+RESALEHUB_DESCRIBE(mark_read, up_to)
+RESALEHUB_DESCRIBE(set_preferences, preferences)
+RESALEHUB_DESCRIBE(stop_emails, topic)
+RESALEHUB_DESCRIBE(add_device, subscription)
+RESALEHUB_DESCRIBE(remove_device, id)
+RESALEHUB_DESCRIBE(send_held, channel)
+RESALEHUB_DESCRIBE(retry_message, message)
+
+// -- events ---------------------------------------------------------------------------------------
+
+struct notified {};
+struct marked_read {
+  read_mark mark;
+};
+struct contact_updated {
+  update_contact contact;
+};
+struct preferences_set {
+  inbox::preferences preferences;
+};
+struct device_added {
+  inbox::device device;
+};
+struct device_removed {
+  device_id id;
+};
+struct notice_held {
+  inbox::channel channel;
+  messaging::notice notice;
+};
+struct held_sent {
+  inbox::channel channel;
+};
+struct sms_counted {
+  std::int64_t day;
+};
+struct retry_scheduled {};
+struct retry_started {};
+using event = std::variant<notified, marked_read, contact_updated, preferences_set, device_added,
+                           device_removed, notice_held, held_sent, sms_counted, retry_scheduled,
+                           retry_started>;
+RESALEHUB_DESCRIBE(notified)
+RESALEHUB_DESCRIBE(marked_read, mark)
+RESALEHUB_DESCRIBE(contact_updated, contact)
+RESALEHUB_DESCRIBE(preferences_set, preferences)
+RESALEHUB_DESCRIBE(device_added, device)
+RESALEHUB_DESCRIBE(device_removed, id)
+RESALEHUB_DESCRIBE(notice_held, channel, notice)
+RESALEHUB_DESCRIBE(held_sent, channel)
+RESALEHUB_DESCRIBE(sms_counted, day)
+RESALEHUB_DESCRIBE(retry_scheduled)
+RESALEHUB_DESCRIBE(retry_started)
+
+// -- queries --------------------------------------------------------------------------------------
+
+struct read {};  ///< Sent by the user. The reply is an encoded `overview`.
+using query = std::variant<read>;
+
+struct device_view {
+  device_id id;
+  std::string endpoint;
+  instant created_at;
+};
+struct overview {
+  std::string locale;
+  inbox::preferences preferences;
+  std::vector<device_view> devices;
+  read_status status;
+};
+/// Also the body of the live message "notification.read".
+struct unread_view {
+  std::uint64_t unread;
+};
+RESALEHUB_DESCRIBE(device_view, id, endpoint, created_at)
+RESALEHUB_DESCRIBE(overview, locale, preferences, devices, status)
+RESALEHUB_DESCRIBE(unread_view, unread)
+
+}  // namespace resalehub::inbox

@@ -1,0 +1,137 @@
+#include "actors/community/notification_rules.hpp"
+
+#include <algorithm>
+
+#include "base/json.hpp"
+
+namespace resalehub {
+
+const channel_table& default_channels() {
+  using enum messaging::channel;
+  // clang-format off: a table
+  static const channel_table table{
+      {"orders", {inbox, email, push}},
+      {"payments", {inbox, email, push}},
+      {"disputes", {inbox, email, sms, push}},
+      {"offers", {inbox, email, push}},
+      {"payouts", {inbox, email, sms, push}},
+      {"questions", {inbox, email, push}},
+      {"chat", {inbox, email, push}},
+      {"account", {inbox, email, sms, push}},
+      {"updates", {inbox}},
+  };
+  // clang-format on
+  return table;
+}
+
+namespace {
+
+constexpr notification_rule rules[] = {
+    {"order_group.created", audience::buyer, "orders", "/checkouts/{id}"},
+    {"order.placed", audience::seller, "orders", "/orders/{id}"},
+    {"order.accepted", audience::buyer, "updates", "/orders/{id}"},
+    {"order.ship_reminded", audience::seller, "orders", "/orders/{id}"},
+    {"order.shipped", audience::buyer, "orders", "/orders/{id}"},
+    {"order.delivered", audience::buyer, "orders", "/orders/{id}"},
+    {"order.receipt_reminded", audience::buyer, "orders", "/orders/{id}"},
+    {"order.received", audience::counterparty, "orders", "/orders/{id}"},
+    {"order.completed", audience::seller, "updates", "/orders/{id}"},
+    {"order.cancelled", audience::counterparty, "orders", "/orders/{id}"},
+    {"order.refund_requested", audience::seller, "updates", "/orders/{id}"},
+    {"order.refunded", audience::seller, "payments", "/orders/{id}"},
+    {"order.return_requested", audience::seller, "orders", "/orders/{id}"},
+    {"order.return_rejected", audience::counterparty, "orders", "/orders/{id}"},
+    {"order.return_approved", audience::counterparty, "orders", "/orders/{id}"},
+    {"order.return_cancelled", audience::counterparty, "orders", "/orders/{id}"},
+    {"order.return_shipped", audience::seller, "orders", "/orders/{id}"},
+    {"order.returned", audience::counterparty, "orders", "/orders/{id}"},
+    {"payment.action_required", audience::buyer, "updates", "/checkouts/{checkout_id}"},
+    {"payment.failed", audience::buyer, "payments", "/checkouts/{checkout_id}"},
+    {"payment.chargeback_updated", audience::buyer, "updates", "/checkouts/{checkout_id}"},
+    {"payment.charged_back", audience::buyer, "payments", "/checkouts/{checkout_id}"},
+    {"refund.succeeded", audience::buyer, "payments", "/orders/{order_id}"},
+    {"refund.failed", audience::buyer, "payments", "/orders/{order_id}"},
+    {"dispute.opened", audience::counterparty, "disputes", "/disputes/{id}"},
+    {"dispute.responded", audience::counterparty, "disputes", "/disputes/{id}"},
+    {"dispute.proposed", audience::counterparty, "disputes", "/disputes/{id}"},
+    {"dispute.escalated", audience::counterparty, "disputes", "/disputes/{id}"},
+    {"dispute.resolved", audience::everybody, "disputes", "/disputes/{id}"},
+    {"dispute.appealed", audience::counterparty, "disputes", "/disputes/{id}"},
+    {"dispute.closed", audience::counterparty, "updates", "/disputes/{id}"},
+    {"dispute.withdrawn", audience::counterparty, "disputes", "/disputes/{id}"},
+    {"offer.made", audience::counterparty, "offers", "/offers"},
+    {"offer.countered", audience::counterparty, "offers", "/offers"},
+    {"offer.accepted", audience::counterparty, "offers", "/offers"},
+    {"offer.rejected", audience::counterparty, "offers", "/offers"},
+    {"offer.withdrawn", audience::counterparty, "updates", "/offers"},
+    {"offer.expired", audience::everybody, "updates", "/offers"},
+    {"offer.superseded", audience::buyer, "updates", "/offers"},
+    {"earning.available", audience::seller, "updates", "/sell/balance"},
+    {"payout.created", audience::seller, "updates", "/sell/balance"},
+    {"payout.paid", audience::seller, "payouts", "/sell/balance"},
+    {"payout.failed", audience::seller, "payouts", "/sell/balance"},
+    {"payout.cancelled", audience::seller, "payouts", "/sell/balance"},
+    {"payout.returned", audience::seller, "payouts", "/sell/balance"},
+    {"payout_account.updated", audience::seller, "payouts", "/sell/balance"},
+    {"question.approved", audience::seller, "questions", "/listings/{listing_id}"},
+    {"question.rejected", audience::buyer, "updates", "/listings/{listing_id}"},
+    {"question.answered", audience::buyer, "questions", "/listings/{listing_id}"},
+    {"room.unread", audience::everybody, "chat", "/messages/{id}"},
+    {"user.password_changed", audience::everybody, "account", "/account"},
+    {"webhook_endpoint.delivery_exhausted", audience::everybody, "account",
+     "/sell/integration/{id}"},
+    {"webhook_endpoint.disabled", audience::everybody, "account", "/sell/integration/{id}"},
+};
+
+/// The fields of an event's data that templates may use. A notice stores no others.
+constexpr std::string_view template_fields[] = {"title",   "amount",          "deadline_at",
+                                                "carrier", "tracking_number", "url"};
+
+using event_fields = std::map<std::string, raw_json>;
+
+/// Returns an empty text if the field is missing or null.
+std::string text_field(const event_fields& fields, const std::string& name) {
+  const auto found = fields.find(name);
+  if (found == fields.end()) return {};
+  auto text = from_own_json<std::string>(found->second.text);
+  return text ? *std::move(text) : std::string{};
+}
+
+bool is_in_audience(audience to, const event_fields& fields, const user_id& account) {
+  const bool is_seller = text_field(fields, "seller_id") == to_text(account);
+  if (to == audience::counterparty)
+    return text_field(fields, "by") != (is_seller ? "seller" : "buyer");
+  return to == audience::everybody || to == (is_seller ? audience::seller : audience::buyer);
+}
+
+std::string link_of(std::string_view pattern, const feed_event& event, const event_fields& fields) {
+  const auto open = pattern.find("/{");
+  std::string link{pattern.substr(0, open)};
+  if (open == std::string_view::npos) return link;
+  const std::string name{pattern.substr(open + 2, pattern.size() - open - 3)};
+  const auto id = name == "id" ? to_text(event.entity) : text_field(fields, name);
+  return id.empty() ? link : link + "/" + id;
+}
+
+}  // namespace
+
+std::span<const notification_rule> notification_rules() { return rules; }
+
+const notification_rule* find_notification_rule(std::string_view event_type) {
+  const auto* found = std::ranges::find(rules, event_type, &notification_rule::event_type);
+  return found != std::end(rules) ? found : nullptr;
+}
+
+std::optional<messaging::notice> notice_of(const feed_event& event, const user_id& account) {
+  const auto* rule = find_notification_rule(event.type);
+  auto fields = from_own_json<event_fields>(event.data);
+  if (rule == nullptr || !fields || !is_in_audience(rule->to, *fields, account))
+    return std::nullopt;
+  auto link = link_of(rule->link, event, *fields);
+  std::erase_if(*fields, [](const auto& field) {
+    return std::ranges::count(template_fields, field.first) == 0;
+  });
+  return messaging::notice{.name = event.type, .values = to_json(*fields), .link = std::move(link)};
+}
+
+}  // namespace resalehub

@@ -1,0 +1,96 @@
+#pragma once
+/// The ports "email", "sms" and "push", which send a message to a person. A message names templates
+/// and has the values for them; the driver renders it (gateway/routing/message_renderer.hpp), so
+/// the log contains no rendered text. The port makes one attempt, and its answer is a `receipt`.
+/// Values and pure functions, any thread.
+
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "actors/entity/entity.hpp"
+#include "actors/entity/ids.hpp"
+
+namespace resalehub::messaging {
+
+/// The ways to reach a person. Each but `inbox` is the name of a port.
+enum class channel { inbox, email, sms, push };
+BOOST_DESCRIBE_ENUM(channel, inbox, email, sms, push)
+inline constexpr channel port_channels[] = {channel::email, channel::sms, channel::push};
+
+/// One piece of news, in no particular language.
+struct notice {
+  std::string name;    ///< of its template in config/messages/
+  std::string values;  ///< a JSON object with the values of the template's placeholders
+  std::string link;    ///< path of a page of the shop; may be empty
+};
+RESALEHUB_DESCRIBE(notice, name, values, link)
+
+/// The keys with which a web push is encrypted for one browser (RFC 8291), as base64url.
+struct push_keys {
+  text<87, 87, text_form::printable_ascii> p256dh;
+  text<22, 22, text_form::printable_ascii> auth;
+};
+RESALEHUB_DESCRIBE(push_keys, p256dh, auth)
+
+/// The e-mails that an unsubscribe link turns off.
+struct mailing {
+  user_id user;
+  std::string topic;  ///< empty: all topics
+};
+RESALEHUB_DESCRIBE(mailing, user, topic)
+
+/// It has the slot of the sending entity, and is the same in all attempts.
+using outgoing_id = id<kind_prefix{"out"}.packed>;
+
+struct outgoing_message {
+  outgoing_id id;
+  messaging::channel channel;
+  std::string to;  ///< an e-mail address, a phone number (E.164), or the URL of a push subscription
+  std::string locale;
+  instant at;
+  std::vector<notice> notices;  ///< at least one; several are rendered as a digest
+  std::uint64_t unlisted = 0;   ///< number of further notices, which a digest only counts
+  std::optional<push_keys> keys = {};
+  /// Empty for a message from which nobody can unsubscribe, such as a one-time code.
+  std::optional<messaging::mailing> mailing = {};
+  std::uint32_t failed_attempts = 0;
+};
+RESALEHUB_DESCRIBE(outgoing_message, id, channel, to, locale, at, notices, unlisted, keys, mailing,
+                   failed_attempts)
+
+using request = std::variant<outgoing_message>;
+
+enum class outcome {
+  accepted,
+  failed,   ///< a later attempt may succeed; after a timeout, this one may have succeeded
+  refused,  ///< the provider will never accept this message
+  gone,     ///< the push subscription has ended
+};
+BOOST_DESCRIBE_ENUM(outcome, accepted, failed, refused, gone)
+
+struct receipt {
+  messaging::outcome outcome;
+  /// The message unless it was accepted, so that the sender need not store it.
+  std::optional<outgoing_message> returned = {};
+};
+RESALEHUB_DESCRIBE(receipt, outcome, returned)
+
+/// Returns the effect that sends a message.
+call_port send_message(outgoing_message message, std::string tag);
+
+// -- the inbox of a person (actors/community/inbox.hpp) -------------------------------------------
+
+using inbox_id = id<kind_prefix{"inb"}.packed>;
+inline inbox_id inbox_of(const user_id& user) { return {user.slot, user.unique}; }
+
+/// A user entity sends this command to its inbox, because the event feed has no personal data.
+struct update_contact {
+  std::string email;
+  std::string locale;
+  std::uint64_t user_version = 0;  ///< an older update than the last one changes nothing
+};
+RESALEHUB_DESCRIBE(update_contact, email, locale, user_version)
+
+}  // namespace resalehub::messaging

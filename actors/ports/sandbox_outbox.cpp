@@ -1,0 +1,62 @@
+#include "actors/ports/sandbox_outbox.hpp"
+
+#include <algorithm>
+
+#include "actors/entity/refusals.hpp"
+#include "actors/entity/row_key.hpp"
+#include "actors/entity/typed_entity.hpp"
+
+namespace resalehub::sandbox_outbox {
+namespace {
+
+constexpr auto table = make_state_machine<phase>({
+    {phase::active, action<stored>, role::system, phase::active},
+});
+
+constexpr std::uint32_t slots_per_outbox = slots_max / 64;
+
+}  // namespace
+
+entity_id derive_id(std::string_view key) {
+  const auto slot = entity_id_from_text(key).value_or(entity_id{}).slot;
+  return sandbox_outbox_id{static_cast<slot_number>(slot - slot % slots_per_outbox), ulid{1}};
+}
+
+std::string messages_index(messaging::channel channel) {
+  return "sandbox/" + std::string{name_of(channel)};
+}
+
+result<decision<event>> decide(const state& s, const command& c, const context&) {
+  const auto& message = std::get<messaging::outgoing_message>(c);
+  const messaging::receipt accepted{.outcome = messaging::outcome::accepted};
+  decision<event> d{.reply = {.content = reply_bytes{packed(accepted)}}};
+  if (std::ranges::find(s.messages, message.id, &stored::id) != s.messages.end()) return d;
+  d.events = {stored{.id = message.id, .channel = message.channel, .at = message.at}};
+  d.effects.push_back(store_row{.index = messages_index(message.channel),
+                                .key = row_key::newest_first(message.at, message.id),
+                                .value = packed(message)});
+  if (s.messages.size() == messages_max) {
+    const auto& oldest = s.messages.front();
+    d.effects.push_back(erase_row{.index = messages_index(oldest.channel),
+                                  .key = row_key::newest_first(oldest.at, oldest.id)});
+  }
+  return d;
+}
+
+void apply(state& s, const event& e) {
+  if (s.messages.size() == messages_max) s.messages.erase(s.messages.begin());
+  s.messages.push_back(std::get<stored>(e));
+  ++s.version;
+}
+
+result<answer> ask(const state&, const query&, const context&) { return entity_not_found(); }
+
+const entity_kind& kind() {
+  static const entity_kind made{.prefix = sandbox_outbox_id::kind,
+                                .name = "sandbox_outbox",
+                                .make_entity = make_entity<state, command, event, query>,
+                                .transitions = table.describe()};
+  return made;
+}
+
+}  // namespace resalehub::sandbox_outbox

@@ -1,0 +1,22 @@
+#pragma once
+/// Passes the response of a sandbox entity to the caller of a port. Any thread.
+
+#include "actors/runtime/request.hpp"
+
+namespace resalehub {
+
+class port_response_sink final : public response_sink {
+ public:
+  explicit port_response_sink(external_port::callback done) : done_(std::move(done)) {}
+  void deliver(std::vector<response_envelope> batch) override {
+    for (auto& [ticket, outcome] : batch) {
+      if (outcome) done_(std::move(outcome->bytes));
+      else done_(std::move(outcome).problem());
+    }
+  }
+
+ private:
+  external_port::callback done_;
+};
+
+}  // namespace resalehub
