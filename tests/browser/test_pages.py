@@ -32,6 +32,8 @@ PAGES = {
     "bought": ("mara", "/checkouts/{bought}"),
     "orders": ("mara", "/orders"),
     "order": ("mara", "/orders/{order}"),
+    "notifications": ("mara", "/notifications"),
+    "notification_settings": ("mara", "/notifications/settings"),
     "messages": ("mara", "/messages"),
     "conversation": ("mara", "/messages/{room}"),
     "sell": ("aino", "/sell"),

@@ -49,6 +49,8 @@ const router = createBrowserRouter([
               { path: '/sell/:id', ...page(() => import('./pages/sell_listing')) },
               { path: '/sell/integration', ...page(() => import('./pages/integration')) },
               { path: '/sell/integration/:id', ...page(() => import('./pages/webhook_endpoint')) },
+              { path: '/notifications', ...page(() => import('./pages/notifications')) },
+              { path: '/notifications/settings', ...page(() => import('./pages/notification_settings')) },
               { path: '/messages', ...page(() => import('./pages/messages')) },
               { path: '/messages/:id', ...page(() => import('./pages/conversation')) },
             ],

@@ -100,10 +100,10 @@ export function orderQuery(id: string) {
 }
 
 /** After these live messages, changes may have been missed. */
-const interruptions = ['subscribed', 'gap'];
+export const interruptions = ['subscribed', 'gap'];
 
 /** Loads queries again. Invalidation alone would keep a running first request, which may predate the change. */
-async function reload(...queryKey: string[]) {
+export async function reload(...queryKey: string[]) {
   await queryClient.cancelQueries({ queryKey });
   await queryClient.invalidateQueries({ queryKey });
 }

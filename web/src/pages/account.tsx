@@ -6,6 +6,7 @@ import { useState } from 'react';
 import { Link } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
+import { disablePush } from '../api/push';
 import { useMe } from '../api/queries';
 import { endSession } from '../api/session';
 import { formatDate } from '../texts/format';
@@ -33,7 +34,7 @@ export default function Account() {
         <SignOut />
       </header>
       <p>
-        <Link to={`/people/${me.id}`}>{t.account.profile}</Link>
+        <Link to={`/people/${me.id}`}>{t.account.profile}</Link> · <Link to="/notifications/settings">{t.notifications.settings}</Link>
       </p>
       <p>
         <Link to="/account/events">{t.events.title}</Link>
@@ -49,6 +50,7 @@ export default function Account() {
 function SignOut() {
   const t = useTexts();
   const signOut = useAction(async () => {
+    await disablePush().catch(() => undefined);
     await bodyOf(api.POST('/v1/auth/logout', { body: {} }));
     endSession();
     location.assign('/'); // a new page, which knows nothing of this person

@@ -23,6 +23,7 @@ import { ProblemNote, problemText } from '../ui/problem';
 import { SecondStep } from './checkout_second_step';
 import { Totals } from '../ui/totals';
 import { Shipping, shippingMutation } from './checkout_shipping';
+import { PushSwitch } from '../ui/push';
 
 const methods = [
   'pm_card_visa',
@@ -262,6 +263,7 @@ function Bought({ checkout }: { checkout: Checkout }) {
           {t.actions.browse}
         </Link>
       </Message>
+<PushSwitch offer={t.notifications.push.afterPurchase} />
     </div>
   );
 }

@@ -3,7 +3,7 @@ import { Link, useNavigate } from 'react-router-dom';
 import { api, bodyOf, keyed, Problem } from '../api/client';
 import { queryClient } from '../api/queries';
 import { guestToken, startSession } from '../api/session';
-import { useTexts } from '../texts/language';
+import { currentLanguage, useTexts } from '../texts/language';
 import { Field, Form } from '../ui/form';
 import { Page } from '../ui/page';
 import { Welcome } from '../ui/welcome';
@@ -18,7 +18,7 @@ export default function SignUp() {
       <Form
         submit={t.signUp.submit}
         onSubmit={async ({ email = '', password = '', display_name = '' }) => {
-          const body = { email: email.trim(), password, display_name, cookie: true, guest_token: guestToken() };
+          const body = { email: email.trim(), password, display_name, locale: currentLanguage(), cookie: true, guest_token: guestToken() };
           const call = api.POST('/v1/auth/signup', { params: { header: keyed }, body });
           const { user, expires_in } = await bodyOf(call).catch((error: Problem) => {
             throw error.code === 'already_exists' ? new Problem(409, 'email_taken') : error;

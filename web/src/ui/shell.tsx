@@ -3,9 +3,11 @@ import { useIsFetching } from '@tanstack/react-query';
 import { useEffect, useSyncExternalStore } from 'react';
 import { Link, type Location, NavLink, Outlet, ScrollRestoration, useLocation, useNavigation } from 'react-router-dom';
 
+import { api } from '../api/client';
 import { useCart, useLiveAccount, useMe, useUnread } from '../api/queries';
 import { sendWaitingMessages } from '../api/outbox';
 import { chooseLanguage, currentLanguage, languages, useTexts } from '../texts/language';
+import { Bell } from './bell';
 import { Button } from './button';
 import { Icon, type IconName } from './icons';
 import { Notices } from './notices';
@@ -32,6 +34,7 @@ export function Shell() {
         </Link>
         {me !== undefined && <Navigation />}
         <div className="switches">
+          {me && <Bell />}
           <LanguageSwitch />
           <SchemeSwitch />
         </div>
@@ -105,8 +108,14 @@ function Item({
 
 function LanguageSwitch() {
   const other = currentLanguage() === 'en' ? 'de' : 'en';
+  const me = useMe();
+  function choose() {
+    void chooseLanguage(other);
+    // E-mails are written in the language of the account.
+    if (me) void api.PATCH('/v1/me', { body: { locale: other } }).catch(() => undefined);
+  }
   return (
-    <Button kind="round" onPress={() => void chooseLanguage(other)}>
+    <Button kind="round" onPress={choose}>
       <span lang={other}>
         {other.toUpperCase()} <span className="hidden">{languages[other]}</span>
       </span>
