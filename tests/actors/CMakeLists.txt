@@ -4,6 +4,7 @@ resalehub_test(actors
   catalog/category_tree_test.cpp
   catalog/listing_test.cpp
   catalog/question_test.cpp
+  community/inbox_test.cpp
   community/room_list_test.cpp
   community/room_test.cpp
   entity/entity_test.cpp
@@ -13,6 +14,7 @@ resalehub_test(actors
   feed/webhook_endpoint_test.cpp
   money/payment_test.cpp
   money/provider_event_test.cpp
+  ports/sandbox_outbox_test.cpp
   ports/sandbox_payment_test.cpp
   trade/cart_test.cpp
   trade/checkout_saga_test.cpp

@@ -21,7 +21,9 @@ resalehub_test(gateway
   api/sessions_test.cpp
   auth/access_token_test.cpp
   auth/rate_limiter_test.cpp
+  auth/web_push_crypto_test.cpp
   routing/cors_test.cpp
+  routing/message_texts_test.cpp
   routing/request_fields_test.cpp
   routing/route_table_test.cpp
   ../support/gateway_fixture.cpp

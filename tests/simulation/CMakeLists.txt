@@ -60,6 +60,7 @@ add_library(resalehub_simulated_cluster STATIC
   list_workload.cpp
   log_checker.cpp
   money_workload.cpp
+  notification_workload.cpp
   outbox_workload.cpp
   process.cpp
   purchase_workload.cpp

@@ -34,7 +34,8 @@ export default function Account() {
         <SignOut />
       </header>
       <p>
-        <Link to={`/people/${me.id}`}>{t.account.profile}</Link> · <Link to="/notifications/settings">{t.notifications.settings}</Link>
+        <Link to={`/people/${me.id}`}>{t.account.profile}</Link> ·{' '}
+        <Link to="/notifications/settings">{t.notifications.settings}</Link>
       </p>
       <p>
         <Link to="/account/events">{t.events.title}</Link>

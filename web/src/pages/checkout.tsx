@@ -263,7 +263,7 @@ function Bought({ checkout }: { checkout: Checkout }) {
           {t.actions.browse}
         </Link>
       </Message>
-<PushSwitch offer={t.notifications.push.afterPurchase} />
+      <PushSwitch offer={t.notifications.push.afterPurchase} />
     </div>
   );
 }

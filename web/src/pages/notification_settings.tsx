@@ -49,7 +49,11 @@ function Preferences({ saved }: { saved: NotificationPreferences }) {
         <thead>
           <tr>
             <th scope="col">{t.topic}</th>
-            {channels.map((channel) => (<th key={channel} scope="col">{t.channels[channel]}</th>))}
+            {channels.map((channel) => (
+              <th key={channel} scope="col">
+                {t.channels[channel]}
+              </th>
+            ))}
           </tr>
         </thead>
         <tbody>
@@ -58,18 +62,41 @@ function Preferences({ saved }: { saved: NotificationPreferences }) {
               <th scope="row">{name}</th>
               {channels.map((channel) => (
                 <td key={channel}>
-                  <input type="checkbox" name={`${topic}.${channel}`} aria-label={`${name}: ${t.channels[channel]}`}
-                    defaultChecked={saved.channels?.[topic]?.includes(channel)} />
+                  <input
+                    type="checkbox"
+                    name={`${topic}.${channel}`}
+                    aria-label={`${name}: ${t.channels[channel]}`}
+                    defaultChecked={saved.channels?.[topic]?.includes(channel)}
+                  />
                 </td>
               ))}
             </tr>
           ))}
         </tbody>
       </table>
-      <Field name="phone" type="tel" autoComplete="tel" label={t.phone} hint={t.phoneHint} defaultValue={saved.phone ?? ''} />
+      <Field
+        name="phone"
+        type="tel"
+        autoComplete="tel"
+        label={t.phone}
+        hint={t.phoneHint}
+        defaultValue={saved.phone ?? ''}
+      />
       <Optional label={t.quiet} hint={t.quietHint} startsOn={!!saved.quiet_hours}>
-        <Field name="quiet_from" type="time" label={t.from} defaultValue={saved.quiet_hours?.from ?? '22:00'} isRequired />
-        <Field name="quiet_hours" type="time" label={t.until} defaultValue={saved.quiet_hours?.until ?? '07:00'} isRequired />
+        <Field
+          name="quiet_from"
+          type="time"
+          label={t.from}
+          defaultValue={saved.quiet_hours?.from ?? '22:00'}
+          isRequired
+        />
+        <Field
+          name="quiet_hours"
+          type="time"
+          label={t.until}
+          defaultValue={saved.quiet_hours?.until ?? '07:00'}
+          isRequired
+        />
       </Optional>
       <Optional label={t.digest} hint={t.digestHint} startsOn={!!saved.digest_at}>
         <Field name="digest_at" type="time" label={t.at} defaultValue={saved.digest_at ?? '08:00'} isRequired />

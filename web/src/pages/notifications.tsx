@@ -53,7 +53,9 @@ export default function Notifications() {
                       <span className="quiet">{one.text}</span>
                     </span>
                     <span className="inbox-time">
-                      <time className="quiet" dateTime={one.created_at}>{formatRecent(one.created_at)}</time>
+                      <time className="quiet" dateTime={one.created_at}>
+                        {formatRecent(one.created_at)}
+                      </time>
                       {one.seq > readBefore && <span className="count">{t.isNew}</span>}
                     </span>
                   </Link>

@@ -18,7 +18,14 @@ export default function SignUp() {
       <Form
         submit={t.signUp.submit}
         onSubmit={async ({ email = '', password = '', display_name = '' }) => {
-          const body = { email: email.trim(), password, display_name, locale: currentLanguage(), cookie: true, guest_token: guestToken() };
+          const body = {
+            email: email.trim(),
+            password,
+            display_name,
+            locale: currentLanguage(),
+            cookie: true,
+            guest_token: guestToken(),
+          };
           const call = api.POST('/v1/auth/signup', { params: { header: keyed }, body });
           const { user, expires_in } = await bodyOf(call).catch((error: Problem) => {
             throw error.code === 'already_exists' ? new Problem(409, 'email_taken') : error;

@@ -37,7 +37,11 @@ export function PushSwitch({ offer }: { offer?: string }) {
           {status === 'on' ? t.turnOff : t.turnOn}
         </Button>
       )}
-      {offer && <Button kind="plain" onPress={decline}>{t.decline}</Button>}
+      {offer && (
+        <Button kind="plain" onPress={decline}>
+          {t.decline}
+        </Button>
+      )}
     </div>
   );
 }

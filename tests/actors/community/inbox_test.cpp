@@ -1,0 +1,185 @@
+#include "actors/community/inbox.hpp"
+
+#include "tests/support/every_entity.hpp"
+
+namespace resalehub::inbox {
+
+DECLARE_RULES()
+using namespace given_words;
+using namespace std::chrono_literals;
+
+namespace {
+
+using given_inbox = given<state, command, event, query>;
+using messaging::outgoing_message;
+
+const auto ann = nth<user_id>(1);
+const auto bob = nth<user_id>(2);
+const auto self = messaging::inbox_of(ann);
+const auto log = event_log_of(ann);
+const update_contact contact{.email = "ann@example.org", .locale = "de", .user_version = 2};
+const push_subscription browser{.endpoint = "https://push.example/1", .keys = {"key", "secret"}};
+
+given_inbox with(const preferences& chosen = {}) {
+  return given_inbox{self}.after(ann, contact).after(ann, set_preferences{chosen});
+}
+
+/// Returns events about a sale of Ann that Bob has caused.
+receive_events news(const std::string& type, std::size_t count = 1) {
+  const feed_event one{
+      .type = type,
+      .entity = nth<order_id>(3),
+      .at = noon,
+      .data = R"({"title":"Tent","by":"buyer","seller_id":")" + to_text(ann) + "\"}"};
+  return {std::vector(count, one)};
+}
+
+std::vector<outgoing_message> sent(const command_outcome<state, event>& outcome) {
+  std::vector<outgoing_message> messages;
+  for (const auto& call : outcome.effects<call_port>()) {
+    messaging::request request;
+    REQUIRE(unpack(call.request, request));
+    messages.push_back(std::get<outgoing_message>(request));
+  }
+  return messages;
+}
+
+receive_answer receipt_for(const outgoing_message& message, messaging::outcome outcome) {
+  return {.value = packed(messaging::receipt{.outcome = outcome, .returned = message})};
+}
+
+}  // namespace
+
+TEST_CASE("an event is one message on each wanted channel with an address", "[notifications]") {
+  CHECK(sent(with().when(log, news("dispute.opened"))).size() == 1);
+  const auto outcome = with({.phone = "+4915112345678"})
+                           .after(ann, add_device{browser})
+                           .when(log, news("dispute.opened"));
+  const auto messages = sent(outcome);
+  REQUIRE(messages.size() == 3);
+  CHECK(messages[0].to == "ann@example.org");
+  CHECK(messages[1].to == "+4915112345678");
+  CHECK(messages[2].keys == browser.keys);
+  CHECK(std::set{messages[0].id, messages[1].id, messages[2].id}.size() == 3);
+  CHECK(messages[0].notices.at(0).values == R"({"title":"Tent"})");
+  CHECK(outcome.effects<store_row>().size() == 1);
+  CHECK(with({.channels = channel_table{{"disputes", {}}}})
+            .when(log, news("dispute.opened"))
+            .then()
+            .made()
+            .effects.empty());
+}
+
+TEST_CASE("an event notifies only the side that it concerns", "[notifications]") {
+  for (const auto* type : {"order.placed", "order.cancelled"}) {
+    CHECK(notice_of(news(type).events[0], ann).value().link ==
+          "/orders/" + to_text(nth<order_id>(3)));
+    CHECK_FALSE(notice_of(news(type).events[0], bob));
+  }
+  CHECK_FALSE(notice_of(news("order.shipped").events[0], ann));
+  CHECK(notice_of(news("order.shipped").events[0], bob));
+}
+
+TEST_CASE("an inbox refuses strangers and invalid preferences", "[notifications]") {
+  with().when(ann, news("order.placed")).refused(code::not_found);
+  with().when(ann, retry_message{}).refused(code::not_found);
+  with().when(bob, stop_emails{}).refused(code::not_found);
+  CHECK_FALSE(with().ask(bob, read{}).ok());
+  for (const auto& wrong :
+       std::vector<preferences>{{.channels = channel_table{{"weather", {}}}},
+                                {.channels = channel_table{{"chat", {channel::sms, channel::sms}}}},
+                                {.phone = "015112345678"},
+                                {.quiet_hours = quiet_hours{"22:00", "22:00"}},
+                                {.quiet_hours = quiet_hours{"22:00", "7 a.m"}},
+                                {.digest_at = "24:00"}})
+    with().when(ann, set_preferences{wrong}).refused(code::validation_failed);
+}
+
+TEST_CASE("quiet hours are local time and may span midnight", "[notifications]") {
+  const preferences night{.quiet_hours = quiet_hours{"22:00", "07:00"}, .utc_offset_minutes = 60};
+  CHECK(after_quiet_hours(night, noon + 9h - 1ms) == noon + 9h - 1ms);
+  for (const auto at : {noon + 9h, noon + 13h, noon + 18h - 1ms, noon + 18h})
+    CHECK(after_quiet_hours(night, at) == noon + 18h);
+  const auto outcome = with(night).at(noon + 10h).when(log, news("order.placed"));
+  CHECK(sent(outcome.then_a<notice_held, notified>()).empty());
+  CHECK(outcome.effects<set_timer>().at(0).at == noon + 18h);
+}
+
+TEST_CASE("a digest is one e-mail with a bounded list, and does not delay push",
+          "[notifications]") {
+  auto box = with({.digest_at = "08:00"}).after(ann, add_device{browser});
+  const auto first = box.when(log, news("order.placed"));
+  CHECK(sent(first).at(0).channel == channel::push);
+  CHECK(first.effects<set_timer>().at(0).at == noon + 20h);
+  box.after(log, news("order.placed", digest_notices_max + 3));
+  CHECK(box.when(ann, set_preferences{}).effects<set_timer>().at(0).at == noon);
+  const send_held timer{channel::email};
+  const auto digest = sent(box.when(self, timer));
+  REQUIRE(digest.size() == 1);
+  CHECK(digest[0].notices.size() == digest_notices_max);
+  CHECK(digest[0].unlisted == 3);
+  CHECK(sent(given_inbox{box}.after(ann, stop_emails{"orders"}).when(self, timer)).empty());
+  CHECK(sent(box.after(self, timer).when(self, timer)).empty());
+}
+
+TEST_CASE("an e-mail waits for the address, and an older address is ignored", "[notifications]") {
+  auto box = given_inbox{self}.after(log, news("order.placed"));
+  CHECK(box.when(ann, contact).effects<set_timer>().at(0).at == noon);
+  box.after(ann, contact).after(ann, update_contact{"old@example.org", "en", 1});
+  CHECK(sent(box.when(self, send_held{channel::email})).at(0).to == contact.email);
+}
+
+TEST_CASE("a failed message is repeated with its id for two days", "[notifications]") {
+  auto box = with();
+  auto message = sent(box.when(log, news("order.placed"))).at(0);
+  const auto id = message.id;
+  box.when(self, receipt_for(message, messaging::outcome::refused)).then();
+  milliseconds waited{};
+  for (std::uint32_t attempt = 1; attempt < attempts_max; ++attempt) {
+    const auto failure = receipt_for(message, messaging::outcome::failed);
+    const auto timer = box.when(self, failure).effects<set_timer>().at(0);
+    waited += timer.at - noon;
+    command retry;
+    REQUIRE(unpack(timer.command, retry));
+    message = sent(box.after(self, failure).when(self, retry)).at(0);
+    CHECK(message.id == id);
+    CHECK(sent(given_inbox{box}.after(ann, stop_emails{}).when(self, retry)).empty());
+    box.after(self, retry);
+  }
+  CHECK(waited / 1h == 48);
+  CHECK(box.when(self, receipt_for(message, messaging::outcome::failed)).then().state().retries ==
+        0);
+}
+
+TEST_CASE("the SMS of a day and the devices of a person are limited", "[notifications]") {
+  auto box =
+      with({.channels = channel_table{{"orders", {channel::sms}}}, .phone = "+4915112345678"});
+  const auto many = news("order.placed", sms_per_day_max + 1);
+  CHECK(sent(box.when(log, many)).size() == sms_per_day_max);
+  CHECK(sent(box.after(log, many).when(log, many)).empty());
+  CHECK(sent(box.at(noon + 12h).when(log, many)).size() == sms_per_day_max);
+  box.after(ann, add_device{browser}).when(ann, add_device{browser}).then();
+  for (std::size_t n = 0; n < devices_max; ++n)
+    box.after(ann, add_device{{.endpoint = "https://other.example/" + std::to_string(n)}});
+  CHECK(box.state().devices.size() == devices_max);
+}
+
+TEST_CASE("the read position never moves back or beyond the last notification", "[notifications]") {
+  auto box = with().after(log, news("order.placed", 3)).after(ann, mark_read{2});
+  box.when(ann, mark_read{1}).then();
+  CHECK(box.after(ann, mark_read{99}).after(log, news("order.placed")).state().status.unread() ==
+        1);
+}
+
+TEST_CASE("golden bytes of inbox events decode", "[notifications]") {
+  const preferences all{channel_table{{"chat", {channel::push}}}, "+4915112345678",
+                        quiet_hours{"22:00", "07:00"}, "08:00", -300};
+  check_golden<event>(
+      "inbox",
+      {notified{}, marked_read{{2, noon}}, contact_updated{contact}, preferences_set{all},
+       device_added{{nth<device_id>(1), browser, noon}}, device_removed{nth<device_id>(1)},
+       notice_held{channel::email, {"order.placed", "{}", "/orders"}}, held_sent{channel::email},
+       sms_counted{20'454}, retry_scheduled{}, retry_started{}});
+}
+
+}  // namespace resalehub::inbox

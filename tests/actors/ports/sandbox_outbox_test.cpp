@@ -1,0 +1,31 @@
+#include "actors/ports/sandbox_outbox.hpp"
+
+#include "tests/support/every_entity.hpp"
+
+namespace resalehub::sandbox_outbox {
+
+DECLARE_RULES()
+using namespace given_words;
+
+TEST_CASE("the sandbox outbox stores a message once and keeps only the latest", "[notifications]") {
+  const auto numbered = [](std::size_t n) {
+    return messaging::outgoing_message{.id = {7, derive_ulid(std::to_string(n))},
+                                       .channel = messaging::channel::sms,
+                                       .at = noon};
+  };
+  given<state, command, event, query> box{derive_id(to_text(numbered(0).id))};
+  const auto first = box.when({}, numbered(0)).effects<store_row>().at(0);
+  for (std::size_t n = 0; n < messages_max; ++n) box.after({}, numbered(n));
+  CHECK(box.when({}, numbered(0)).then().made().effects.empty());
+  const auto overflow = box.when({}, numbered(messages_max));
+  CHECK(overflow.state().messages.size() == messages_max);
+  CHECK(overflow.effects<erase_row>().at(0).index == first.index);
+  CHECK(overflow.effects<erase_row>().at(0).key == first.key);
+}
+
+TEST_CASE("golden bytes of sandbox outbox events decode", "[notifications]") {
+  check_golden<event>("sandbox_outbox",
+                      {stored{nth<messaging::outgoing_id>(1), messaging::channel::email, noon}});
+}
+
+}  // namespace resalehub::sandbox_outbox

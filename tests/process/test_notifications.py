@@ -1,0 +1,107 @@
+"""Notifications of a real node, in the inbox and in the sandbox's outbox."""
+
+import json
+from urllib.parse import urlsplit
+
+from harness.node import run_program
+from harness.shims import ShiftedClock
+from harness.story import Market
+from harness.waiting import wait_until
+
+PREFERENCES = "/v1/me/notification-preferences"
+
+
+def wait_for_items(client, path, count):
+    """Returns a list as soon as it has `count` items, and fails if it has more."""
+    wait_until(lambda: len(client.get_all(path)) >= count, f"{path} has {count} items")
+    items = client.get_all(path, limit=2)
+    assert len(items) == count, items
+    return items
+
+
+def inbox(person, count):
+    return wait_for_items(person.api, "/v1/notifications", count)
+
+
+def mails(person, count):
+    path = f"/sandbox/outbox/mail?to={person.email}"
+    return wait_for_items(person.market.operator(), path, count)
+
+
+def test_a_purchase_from_four_sellers_is_one_message_each_through_a_kill(start_node):
+    node = start_node()
+    market = Market(node.http, node.admin)
+    buyer, sellers = market.person(), [market.seller() for _ in range(4)]
+    buyer.api.patch("/v1/me", {"locale": "de-DE"}).expect(200)
+    cart = buyer.cart()
+    for seller in sellers:
+        buyer.add_to_cart(cart, seller.sell())
+    buyer.pay(buyer.check_out_cart(cart))
+    node.kill()
+    node.restart()
+    for seller in sellers:
+        assert mails(seller, 1)[0]["subject"] == "Sold: Blue bicycle"
+        assert inbox(seller, 1)[0]["channels"] == ["inbox", "email"]
+    assert inbox(buyer, 1)[0]["subject"] == "Danke für deinen Einkauf"
+    assert "180,00 EUR" in mails(buyer, 1)[0]["text"]
+
+
+def test_the_inbox_is_read_up_to_a_position(seller, buyer):
+    listing = seller.sell(quantity=3)
+    for _ in range(3):
+        buyer.buy(listing)
+    assert [one["seq"] for one in inbox(seller, 3)] == [3, 2, 1]
+    assert seller.api.put("/v1/notifications/read", {"up_to": 2}).expect(200) == {"unread": 1}
+    assert [one["seen_at"] is None for one in inbox(seller, 3)] == [True, False, False]
+
+
+def test_one_click_unsubscribes_from_one_topic(market, seller, buyer):
+    listing = seller.sell(quantity=2)
+    buyer.buy(listing)
+    headers = mails(seller, 1)[0]["headers"]
+    path, visitor = urlsplit(headers["List-Unsubscribe"].strip("<>")).path, market.visitor()
+    defaults = seller.api.get(PREFERENCES).expect(200)["channels"]
+    assert visitor.get(path).status == 200
+    visitor.post(path[:-9] + "AAAAAAAA" + path[-1]).expect_problem(404, "not_found")
+    assert seller.api.get(PREFERENCES).json["channels"] == defaults
+
+    form = {"Content-Type": "application/x-www-form-urlencoded"}
+    assert visitor.post(path, headers["List-Unsubscribe-Post"].encode(), headers=form).status == 200
+    assert seller.api.get(PREFERENCES).json["channels"] == defaults | {"orders": ["inbox", "push"]}
+    buyer.buy(listing)
+    assert inbox(seller, 2)[0]["channels"] == ["inbox"]
+
+
+def test_a_digest_that_was_due_during_downtime_is_sent(start_node):
+    with ShiftedClock() as clock:
+        node = start_node(environment=clock.environment)
+        market = Market(node.http, node.admin)
+        seller, buyer = market.seller(), market.person()
+        seller.api.put(PREFERENCES, {
+            "digest_at": seller.me()["created_at"][11:16], "phone": "+4915112345678",
+            "channels": {"orders": ["email", "sms"]}}).expect(200)
+        for title in "Tent", "Lamp":
+            buyer.buy(seller.sell(title=title))
+        wait_for_items(market.operator(), "/sandbox/outbox/sms", 2)
+        mails(seller, 0)
+        node.kill()
+        clock.advance(24 * 3600)
+        node.restart()
+        text = mails(seller, 1)[0]["text"]
+        assert "Sold: Tent" in text and "Sold: Lamp" in text
+
+
+def test_an_operator_adds_a_language_with_a_file(start_node, tmp_path):
+    file = tmp_path / "fi.json"
+    file.write_text(json.dumps({"templates": {"order.placed": ["Myyty: {titel}"]}}))
+    status, _, error = run_program("serve", "--data-dir", tmp_path / "data",
+                                   f"--messaging.texts={tmp_path}")
+    assert status != 0 and "fi.json: order.placed has no value for {titel}" in error
+
+    file.write_text(file.read_text().replace("titel", "title"))
+    node = start_node({"messaging.texts": tmp_path})
+    market = Market(node.http, node.admin)
+    seller = market.seller()
+    seller.api.patch("/v1/me", {"locale": "fi"}).expect(200)
+    market.person().buy(seller.sell())
+    assert mails(seller, 1)[0]["subject"] == "Myyty: Blue bicycle"
