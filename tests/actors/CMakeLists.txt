@@ -5,6 +5,7 @@ resalehub_test(actors
   catalog/listing_test.cpp
   catalog/question_test.cpp
   community/inbox_test.cpp
+  community/notified_transitions_test.cpp
   community/room_list_test.cpp
   community/room_test.cpp
   entity/entity_test.cpp

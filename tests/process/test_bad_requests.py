@@ -40,6 +40,7 @@ class Prober:
         kind = path.split("/")[2] if path.startswith("/v1/") else ""
         given = {"id": f"{PREFIX.get(kind, 'lst')}_{UNKNOWN}", "line_id": "1", "name": "n9",
                  "provider": "nobody",
+                 "token": "forged",
                  "number": "99", "code": "no_such_code"} | (path_variables or {})
         for place in operation.path_variables:
             path = path.replace(f"{{{place}}}", given[place])
@@ -134,6 +135,9 @@ def test_other_users_resources_are_not_found(prober, market):
         "payments": {"id": paid["payment_id"]},
         "refunds": {"id": refund["id"]},
         "hooks": {},
+        "unsubscribe": {},
+        "devices": bea.api.post("/v1/devices", {
+            "endpoint": "https://127.0.0.1/", "keys": {"p256dh": "B" * 87, "auth": "A" * 22}}).json,
         "listings": {"id": owner.draft()["id"]},
         "webhook-endpoints": {"id": bea.api.post_with_key("/v1/webhook-endpoints", {
             "url": "http://localhost/", "types": ["*"]}).expect(201)["id"]},
@@ -270,7 +274,8 @@ def test_every_route_refuses_a_missing_required_body(prober):
 
 
 def test_every_route_without_a_body_refuses_one(prober):
-    for one in prober.operations(lambda one: one.body is None and "/hooks/" not in one.pattern):
+    raw = ("POST /v1/hooks/", "POST /v1/unsubscribe/")
+    for one in prober.operations(lambda one: one.body is None and not str(one).startswith(raw)):
         prober.expect(one, prober.call(one, body=b"{}"), 400, "unexpected_body")
 
 
