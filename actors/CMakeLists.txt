@@ -8,7 +8,6 @@ add_library(resalehub_entity STATIC
   ports/event_rows.cpp
   ports/psp.cpp
   ports/messaging.cpp
-  ports/payment.cpp
   ports/payout.cpp
   ports/sandbox_payout.cpp
   ports/sandbox_outbox.cpp
