@@ -14,6 +14,7 @@ import demo
 import pytest
 from conftest import ROOT, open_context
 from harness.client import Client
+from harness.story import CARD, bicycle, euros
 from playwright.sync_api import expect
 
 # The pages by the names of their pictures: who looks at them, and their address. The words in
@@ -34,6 +35,8 @@ PAGES = {
     "order": ("mara", "/orders/{order}"),
     "notifications": ("mara", "/notifications"),
     "notification_settings": ("mara", "/notifications/settings"),
+    "receipt": ("mara", "/orders/{order}/receipt"),
+    "dispute": ("mara", "/disputes/{dispute}"),
     "messages": ("mara", "/messages"),
     "conversation": ("mara", "/messages/{room}"),
     "sell": ("aino", "/sell"),
@@ -59,6 +62,23 @@ def sign_in(node, name):
     return Client(node.http, session["access_token"]), session["user"]["id"]
 
 
+def open_dispute(buyer, seller):
+    """Returns the id of a new dispute in which the seller has made a proposal."""
+    listing = seller.post_with_key("/v1/listings", bicycle()).expect(201)["id"]
+    seller.post(f"/v1/listings/{listing}/publish").expect(200)
+    body = {"listing_id": listing, "quantity": 1}
+    checkout = buyer.post_with_key("/v1/checkouts", body).expect(201)["id"]
+    paid = buyer.post_with_key(f"/v1/checkouts/{checkout}/complete", {"payment_method": CARD})
+    order = f"/v1/orders/{paid.expect(200)['order_ids'][0]}"
+    seller.post(f"{order}/ship", {"carrier": "DHL"}).expect(200)
+    claim = {"reason": "damaged", "description": "The front wheel is bent."}
+    dispute = buyer.post_with_key(f"{order}/disputes", claim).expect(201)["id"]
+    seller.post(f"/v1/disputes/{dispute}/messages", {"text": "I am sorry about that."}).expect(200)
+    seller.post(f"/v1/disputes/{dispute}/propose",
+                {"outcome": "refund_partial", "amount": euros(1500)}).expect(200)
+    return dispute
+
+
 @pytest.fixture(scope="module")
 def ids(node):
     """Fills the shop and returns the ids in the addresses of PAGES."""
@@ -78,6 +98,7 @@ def ids(node):
         "listing": listings["Blue city bike, 7 gears"],
         "checkout": mara.post_with_key("/v1/checkouts", body).expect(201)["id"],
         "bought": orders[0]["checkout_id"],
+        "dispute": open_dispute(mara, aino),
         "order": orders[0]["id"],
         "room": max(rooms, key=lambda room: room["last_seq"])["id"],
     }

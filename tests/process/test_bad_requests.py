@@ -17,6 +17,7 @@ HANDSHAKE = "/v1/ws"  # is tested in test_websocket_tickets.py
 UNKNOWN = "00000000000000000000000000000"
 PREFIX = {"listings": "lst", "carts": "crt", "checkouts": "chk", "orders": "ord", "rooms": "room",
           "webhook-endpoints": "whk",
+          "disputes": "dsp", "order-groups": "grp",
           "payments": "pay", "refunds": "rfd",
           "questions": "qst"}
 OPTIONS = {"questions.blocked_words": "spam"}
@@ -144,6 +145,8 @@ def test_other_users_resources_are_not_found(prober, market):
         "carts": {"id": cart["id"], "line_id": cart["lines"][0]["id"]},
         "checkouts": {"id": bea.reserve(bea.check_out(thing))["id"]},
         "orders": {"id": bea.buy(thing)["order_ids"][0]},
+        "order-groups": {"id": bea.buy(owner.sell())["order_group_id"]},
+        "disputes": {"id": bea.open_dispute(owner.ship(bea.buy(owner.sell())))["id"]},
         "rooms": {"id": bea.open_room(thing)["id"]},
         # Only its author can see a question with a blocked word.
         "questions": {"id": bea.api.post_with_key(f"/v1/listings/{thing['id']}/questions",

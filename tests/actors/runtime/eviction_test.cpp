@@ -3,9 +3,11 @@
 #include <utility>
 
 #include "actors/catalog/question.hpp"
+#include "actors/entity/row_key.hpp"
 #include "actors/entity_kinds.hpp"
 #include "actors/feed/consumer.hpp"
 #include "actors/feed/webhook_endpoint.hpp"
+#include "actors/trade/order.hpp"
 #include "tests/support/marketplace_fixture.hpp"
 
 using namespace resalehub;
@@ -163,6 +165,16 @@ class random_marketplace {
     if (draw(3) == 0) send<checkout::command>(id, who, checkout::reserve{hold_for});
     send<checkout::command>(id, who, checkout::complete{any(methods), hold_for});
     if (draw(3) == 0) send<checkout::command>(id, who, checkout::cancel{});
+    dispute_latest_order(who, facts->seller_id);
+  }
+  void dispute_latest_order(const user_id& buyer, const user_id& seller) {
+    const auto orders = market_.node.rows_of(order::buyer_orders_index(buyer), buyer.slot);
+    if (orders.empty()) return;
+    const auto id = *row_key::id_at_end<order_id>(orders.front().key);
+    send<order::command>(id, seller, order::ship{{"DHL"}});
+    send<order::command>(
+        id, buyer,
+        order::open_dispute{{dispute::reason::damaged}, {hold_for, hold_for, hold_for, hold_for}});
   }
   void run_consumer(const std::string& name) {
     const auto id = consumer::derive_id(name);

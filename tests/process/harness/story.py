@@ -158,6 +158,15 @@ class Person:
     def orders(self, role="buyer"):
         return self.api.get_all(f"/v1/orders?role={role}")
 
+    def ship(self, checkout):
+        """Ships the first order of a completed checkout."""
+        return self.api.post(f"/v1/orders/{checkout['order_ids'][0]}/ship",
+                             {"carrier": "DHL"}).expect(200)
+
+    def open_dispute(self, order):
+        return self.api.post_with_key(f"/v1/orders/{order['id']}/disputes",
+                                      {"reason": "damaged"}).expect(201)
+
     # -- chat --------------------------------------------------------------------------------------
 
     def open_room(self, listing):

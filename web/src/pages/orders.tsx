@@ -13,7 +13,14 @@ import { Load, Message, Page } from '../ui/page';
 import { TradeTabs } from '../ui/trade_tabs';
 
 /** The actions for which an order waits. */
-const tasks: Record<string, keyof Texts['orders']['steps']> = { ship: 'ship', hand_over: 'handOver', confirm_receipt: 'confirmReceipt', approve_return: 'approveReturn', ship_return: 'shipReturn', receive_return: 'receiveReturn' };
+const tasks: Record<string, keyof Texts['orders']['steps']> = {
+  ship: 'ship',
+  hand_over: 'handOver',
+  confirm_receipt: 'confirmReceipt',
+  approve_return: 'approveReturn',
+  ship_return: 'shipReturn',
+  receive_return: 'receiveReturn',
+};
 
 export default function Orders() {
   const t = useTexts();
