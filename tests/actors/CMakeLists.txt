@@ -16,7 +16,14 @@ resalehub_test(actors
   money/payment_test.cpp
   money/provider_event_test.cpp
   ports/sandbox_outbox_test.cpp
+  money/balance_test.cpp
+  money/earning_test.cpp
+  money/ledger_test.cpp
+  money/payout_account_test.cpp
+  money/payout_simulation_test.cpp
+  money/payout_test.cpp
   ports/sandbox_payment_test.cpp
+  ports/sandbox_payout_test.cpp
   trade/cart_test.cpp
   trade/checkout_saga_test.cpp
   trade/checkout_simulation_test.cpp
@@ -39,6 +46,7 @@ resalehub_test(runtime
   runtime/purchase_test.cpp
   runtime/slow_reads_test.cpp
   runtime/stored_rows_test.cpp
+  runtime/verify_test.cpp
   ../support/marketplace_fixture.cpp
   ../support/simulated_node.cpp
   ../support/tally.cpp

@@ -8,6 +8,7 @@ import pytest
 from harness.client import Client, fresh_key
 from harness.document import PROBLEM, document_of
 from harness.node import Node
+from harness.payouts import earn, onboard, pay_out
 from harness.samples import of_wrong_type, out_of_bounds, sample, sample_object, with_field
 from harness.shims import ShiftedClock
 from harness.story import Market
@@ -16,6 +17,7 @@ HANDSHAKE = "/v1/ws"  # is tested in test_websocket_tickets.py
 
 UNKNOWN = "00000000000000000000000000000"
 PREFIX = {"listings": "lst", "carts": "crt", "checkouts": "chk", "orders": "ord", "rooms": "room",
+          "payouts": "pout",
           "webhook-endpoints": "whk",
           "disputes": "dsp", "order-groups": "grp",
           "payments": "pay", "refunds": "rfd",
@@ -132,7 +134,10 @@ def test_other_users_resources_are_not_found(prober, market):
     cart = bea.add_to_cart(bea.cart(), thing)
     paid = bea.buy(owner.sell())
     refund = owner.api.post_with_key("/v1/refunds", {"order_id": paid["order_ids"][0]}).expect(201)
+    onboard(owner)
+    earn(owner, bea)
     foreign = {
+        "payouts": {"id": pay_out(owner)["id"]},
         "payments": {"id": paid["payment_id"]},
         "refunds": {"id": refund["id"]},
         "hooks": {},

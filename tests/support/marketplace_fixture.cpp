@@ -1,9 +1,12 @@
 #include "tests/support/marketplace_fixture.hpp"
 
+#include "actors/money/payout_account.hpp"
 #include "actors/ports/sandbox_payment.hpp"
+#include "actors/ports/sandbox_payout.hpp"
 #include "actors/ports/webhook.hpp"
 #include "actors/runtime/sandbox_messaging_port.hpp"
 #include "actors/runtime/sandbox_payment_port.hpp"
+#include "actors/runtime/sandbox_payout_port.hpp"
 #include "actors/trade/order.hpp"
 
 namespace resalehub::testing {
@@ -18,6 +21,8 @@ marketplace_fixture::marketplace_fixture(simulated_node_options options,
   node.external_ports["webhook"] = &webhook_receiver_;
   messaging_ = make_sandbox_messaging_port(node);
   for (const auto* name : {"email", "sms", "push"}) node.external_ports[name] = messaging_.get();
+  payout_ = make_sandbox_payout_port(node);
+  node.external_ports["payout"] = payout_.get();
   node.start();
 }
 
@@ -77,6 +82,29 @@ checkout_id marketplace_fixture::start(const user_id& buyer, const std::vector<l
   for (const auto& listing : wanted) what.lines.push_back({*quote(listing), 1});
   check(send<checkout::command>(id, buyer, what, "start")->ok(), "a checkout starts");
   return id;
+}
+
+order_id marketplace_fixture::buy(const user_id& buyer, const listing_id& listing) {
+  const auto paid = send<checkout::command>(start(buyer, {listing}), buyer,
+                                            checkout::complete{"pm_card_visa", hold_for}, "pay");
+  check(paid && paid->ok(), "a checkout is paid");
+  const auto& json = (*paid)->bytes;
+  const auto at = json.find("ord_");
+  return id_from_text<order_id>(json.substr(at, json.find('"', at) - at)).value();
+}
+
+void marketplace_fixture::receive(const user_id& buyer, const user_id& seller,
+                                  const order_id& order) {
+  check(send<order::command>(order, seller, order::ship{{"DHL"}})->ok(), "an order is shipped");
+  check(send<order::command>(order, buyer, order::confirm_receipt{})->ok(), "and received");
+}
+
+void marketplace_fixture::onboard(const user_id& seller) {
+  send<payout_account::command>(payout_account::derive_id(seller), seller,
+                                payout_account::onboard{"", {milliseconds{1000}, 1}});
+  const sandbox_bank::choose bank{sandbox_bank::behaviour::pays};
+  check(send<sandbox_bank::command>(sandbox_bank::derive_id(seller), seller, bank)->ok(),
+        "a seller chooses a bank");
 }
 
 std::size_t marketplace_fixture::captures() {

@@ -58,6 +58,9 @@ class marketplace_fixture {
   cart_id open_cart(const user_id& buyer);
   checkout_id start(const user_id& buyer, const std::vector<listing_id>& wanted,
                     std::optional<cart_id> cart = {});
+  order_id buy(const user_id& buyer, const listing_id& listing);
+  void receive(const user_id& buyer, const user_id& seller, const order_id& order);
+  void onboard(const user_id& seller);  ///< the seller is then paid out every second
 
   std::size_t captures();  ///< number of charges that the payment sandbox captured
   std::size_t orders(const user_id& buyer);  ///< number of the buyer's orders
@@ -67,6 +70,7 @@ class marketplace_fixture {
  private:
   std::unique_ptr<external_port> messaging_;
   std::unique_ptr<external_port> payment_;
+  std::unique_ptr<external_port> payout_;
   scripted_port webhook_receiver_;
   int made_ = 0;
 };

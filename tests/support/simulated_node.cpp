@@ -243,12 +243,14 @@ std::size_t simulated_node::rows_stored(family column_family) const {
   return rows;
 }
 
-std::vector<listed_row> simulated_node::rows_of(const std::string& index, slot_number slot) {
+std::vector<listed_row> simulated_node::rows_of(const std::string& index, slot_number slot,
+                                                const std::string& from, std::uint32_t limit) {
   auto sink = std::make_shared<collecting_sink>();
   scan request;
   request.index = index;
   request.slot = slot;
-  request.limit = 10000;
+  request.from = from;
+  request.limit = limit;
   request.deadline = clock.steady_now() + milliseconds{10000};
   request.sink = sink;
   list(std::move(request));

@@ -63,7 +63,8 @@ class simulated_node : public entity_router {
   /// nothing left to do before that.
   std::optional<result<answer>> response_to(request_envelope request);
   /// Returns the rows of an index in the partition of this slot.
-  std::vector<listed_row> rows_of(const std::string& index, slot_number slot);
+  std::vector<listed_row> rows_of(const std::string& index, slot_number slot,
+                                  const std::string& from = {}, std::uint32_t limit = 10000);
   /// Returns the number of rows in a column family.
   std::size_t rows_stored(family column_family) const;
 

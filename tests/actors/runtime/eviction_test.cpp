@@ -72,7 +72,7 @@ class reload_checking_entity final : public loaded_entity {
   std::vector<std::string> events_;
 };
 
-constexpr std::size_t kinds_max = 16;
+constexpr std::size_t kinds_max = 48;
 
 template <std::size_t... Numbers>
 const entity_kind* checked_kind(kind_prefix prefix, std::index_sequence<Numbers...>) {
@@ -103,6 +103,9 @@ class random_marketplace {
     const webhook_endpoint::endpoint_id endpoint{users_[0].slot, derive_ulid("endpoint")};
     send<webhook_endpoint::command>(endpoint, users_[0],
                                     webhook_endpoint::create{{"https://a.example", {"*"}}});
+    market_.onboard(users_[1]);
+    market_.receive(users_[2], users_[1],
+                    market_.buy(users_[2], market_.publish(users_[1], "thing", 1)));
     for (const auto& who : users_) {
       listings_.push_back(market_.publish(who, "thing", 1 + draw(3)));
       carts_.push_back(market_.open_cart(who));

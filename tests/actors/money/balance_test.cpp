@@ -1,0 +1,85 @@
+#include "actors/money/balance.hpp"
+
+#include "tests/support/every_entity.hpp"
+#include "tests/support/transitions.hpp"
+
+namespace resalehub::balance {
+
+using namespace given_words;
+
+DECLARE_RULES()
+
+namespace {
+
+using entity = given<state, command, event, query>;
+const auto ann = nth<user_id>(1);
+const auto self = derive_id(ann);
+const auto earned = nth<earning_id>(1);
+const auto account = nth<payout_account_id>(1);
+const auto eur = *currency::from_text("EUR");
+const payout_schedule daily{.interval_ms = std::chrono::days{1}, .amount_min = 100};
+
+book available(std::int64_t amount, currency unit = eur) {
+  return {.order = nth<order_id>(1), .currency = unit, .change = {.available = amount}};
+}
+entity onboarded() { return entity{self}.after(account, set_destination{{2, "acct", daily}}); }
+
+}  // namespace
+
+TEST_CASE("one decision claims all available earnings, once", "[ledger]") {
+  auto full = onboarded().after(earned, available(500));
+  const auto payout = full.when(earned, available(400)).reply_as<payout_id>();
+  full.after(earned, available(400));
+  full.when(ann, pay_out{}).refused(code::not_found);
+  full.when(self, pay_out{}).then(claimed{payout, {900, eur}}, unscheduled{});
+  full.after(self, pay_out{}).when({}, pay_out{}).then();
+  CHECK(full.when(earned, available(1)).reply_as<payout_id>() != payout);
+}
+
+TEST_CASE("negative and small balances are carried and netted", "[ledger]") {
+  auto owing = onboarded().after(earned, available(-500));
+  owing.when({}, pay_out{}).then();
+  owing.after(earned, available(599)).when({}, pay_out{}).then();
+  const auto enough = owing.when(earned, available(1)).then_a<booked, scheduled>();
+  const auto wait = enough.effects<set_timer>().at(0).at - noon;
+  CHECK((wait.count() > 0 && wait <= daily.interval_ms));
+  owing.after(earned, available(1))
+      .when(self, pay_out{})
+      .then(claimed{enough.reply_as<payout_id>(), {100, eur}}, unscheduled{});
+}
+
+TEST_CASE("each currency has its own payout and transaction", "[ledger]") {
+  const auto paid = onboarded()
+                        .after(earned, available(100))
+                        .after(earned, available(200, *currency::from_text("JPY")))
+                        .when(self, pay_out{});
+  CHECK(paid.effects<send>().at(0).to != paid.effects<send>().at(1).to);
+  CHECK(paid.effects<store_row>().at(0).key != paid.effects<store_row>().at(1).key);
+}
+
+TEST_CASE("nothing is paid out without an active payout account", "[ledger]") {
+  entity{self}.after(earned, available(900)).when({}, pay_out{}).then();
+  onboarded()
+      .after(earned, available(900))
+      .after(account, set_destination{{4, "", daily}})
+      .after(account, set_destination{{3, "acct", daily}})  // overtaken
+      .when({}, pay_out{})
+      .then();
+}
+
+TEST_CASE("a balance takes every transition of its table", "[ledger]") {
+  check_transitions<entity>({onboarded()}, [](const state&) {
+    return std::vector<tried_command<command>>{{role::saga, earned, available(100)},
+                                               {role::system, self, pay_out{}}};
+  });
+}
+
+TEST_CASE("golden bytes of balance events and payout items decode", "[ledger]") {
+  check_golden<event>("balance",
+                      {booked{eur, {1, 2, -3}}, claimed{nth<payout_id>(1), {900, eur}},
+                       destination_set{self, {2, "acct", daily}}, scheduled{noon}, unscheduled{}});
+  check_golden<std::variant<payout_item>>(
+      "payout_item", {payout_item{nth<payout_id>(1), nth<order_id>(1), {900, eur}, noon}});
+}
+
+}  // namespace resalehub::balance

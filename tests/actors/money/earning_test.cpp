@@ -1,0 +1,85 @@
+#include "actors/money/earning.hpp"
+
+#include "tests/support/every_entity.hpp"
+#include "tests/support/transitions.hpp"
+
+namespace resalehub::earning {
+
+using namespace given_words;
+
+DECLARE_RULES()
+
+namespace {
+
+using entity = given<state, command, event, query>;
+const auto ann = nth<user_id>(1);
+const auto sale = nth<order_id>(2);
+const auto self = derive_id(ann, sale);
+using enum order_stage;
+
+report report_of(std::uint64_t version, order_stage stage, std::int64_t amount = 900) {
+  return {.order_version = version,
+          .seller = ann,
+          .amount = {amount, *currency::from_text("EUR")},
+          .stage = stage,
+          .placed_at = noon};
+}
+receive_answer confirmation(const state& s, std::uint8_t payout = 1) {
+  return {.tag = std::to_string(s.booking.value_or(0)), .value = packed(nth<payout_id>(payout))};
+}
+balance::amounts change_of(const command_outcome<state, event>& outcome) {
+  balance::command sent;
+  REQUIRE(unpack(outcome.effects<send>().at(0).command, sent));
+  return std::get<balance::book>(sent).change;
+}
+
+}  // namespace
+
+TEST_CASE("an earning ignores a report that was overtaken, and strangers", "[ledger]") {
+  const auto earned = entity{self}.after(sale, report_of(5, contested));
+  earned.when(sale, report_of(4, received)).then();
+  earned.when(ann, report_of(6, received)).refused(code::not_found);
+  CHECK(earned.ask(ann, read{}).ok());
+  CHECK_FALSE(earned.ask(nth<user_id>(2), read{}).ok());
+}
+
+TEST_CASE("an earning becomes available when its hold ends, unless it is contested", "[ledger]") {
+  auto receipt = report_of(1, received);
+  receipt.hold_ms = milliseconds{500};
+  const auto first = entity{self}.when(sale, receipt).then_a<reported, held>();
+  CHECK(first.effects<set_timer>().at(0).at == noon + receipt.hold_ms);
+  auto waiting = entity{self}.after(sale, receipt).at(noon + receipt.hold_ms);
+  CHECK(change_of(waiting.when(self, end_hold{})) == balance::amounts{-900, 0, 900});
+  waiting.after(sale, report_of(2, contested)).when(self, end_hold{}).then();
+}
+
+TEST_CASE("an earning changes the available amount only one step at a time", "[ledger]") {
+  auto earned = entity{self}.after(sale, report_of(1, received));
+  CHECK(earned.when(sale, report_of(2, contested, 600)).effects<send>().empty());
+  earned.after(sale, report_of(2, contested, 600));
+  const auto first = confirmation(earned.state());
+  CHECK(change_of(earned.when(self, first)) == balance::amounts{0, 600, -900});
+  earned.after(self, first).when(self, first).then();
+
+  // It was frozen before its payout was made, or afterwards.
+  CHECK_FALSE(earned.when(self, confirmation(earned.state(), 1)).state().payout);
+  CHECK(earned.when(self, confirmation(earned.state(), 2)).state().payout == nth<payout_id>(1));
+}
+
+TEST_CASE("an earning takes every transition of its table", "[ledger]") {
+  check_transitions<entity>({entity{self}}, [](const state& s) {
+    const auto next = s.latest.order_version + 1;
+    return std::vector<tried_command<command>>{{role::saga, sale, report_of(next, open)},
+                                               {role::saga, sale, report_of(next, contested)},
+                                               {role::saga, sale, report_of(next, received)},
+                                               {role::saga, sale, report_of(next, open, 0)},
+                                               {role::system, self, confirmation(s)}};
+  });
+}
+
+TEST_CASE("golden bytes of earning events decode", "[ledger]") {
+  check_golden<event>("earning", {reported{sale, report_of(1, received), noon}, held{}, frozen{},
+                                  released{}, reversed{}, booking_confirmed{nth<payout_id>(1)}});
+}
+
+}  // namespace resalehub::earning

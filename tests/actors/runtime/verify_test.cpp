@@ -1,0 +1,227 @@
+#include <catch2/catch.hpp>
+
+#include "actors/feed/event_log.hpp"
+#include "actors/money/earning.hpp"
+#include "actors/money/payment.hpp"
+#include "actors/money/payout.hpp"
+#include "actors/runtime/entity_audit.hpp"
+#include "actors/trade/order.hpp"
+#include "actors/verify/verifier.hpp"
+#include "tests/storage/store_samples.hpp"
+#include "tests/support/marketplace_fixture.hpp"
+#include "tests/support/tally.hpp"
+
+namespace resalehub::verify {
+
+using namespace testing;
+using enum invariant;
+
+namespace {
+
+/// Bob has talked to Ann and bought her bike, and she is paid out.
+struct traded_market {
+  explicit traded_market(simulated_node_options options = {}) : market(options) {
+    market.onboard(ann);
+    market.receive(bob, ann, market.buy(bob, bike));
+    const auto chat = room::derive_id(bob, bike);
+    market.send<room::command>(chat, bob,
+                               room::open{{.listing = bike, .buyer = bob, .seller = ann}});
+    market.send<room::command>(chat, bob, room::post{"1", "Thanks"});
+    market.node.advance(milliseconds{2000});
+  }
+
+  market_facts collect(const std::function<void()>& before_scan = [] {}) {
+    std::vector<slot_number> slots;
+    for (std::uint32_t slot = 0; slot < slots_max; slot += slots_max / market.node.partitions())
+      slots.push_back(static_cast<slot_number>(slot));
+    verifier reader{slots, market.node.clock.now()};
+    while (const auto* range = reader.next_scan()) {
+      before_scan();
+      reader.add_page(market.node.rows_of(range->index, range->slot, range->from, range->limit));
+    }
+    return reader.facts();
+  }
+
+  marketplace_fixture market;
+  user_id ann = market.sign_up_seller("ann");
+  user_id bob = market.sign_up("bob");
+  listing_id bike = market.publish(ann, "bike", 100);
+};
+
+entity_facts& first_of(market_facts& facts, kind_prefix kind) {
+  auto& found = facts.entities.lower_bound({.kind = kind})->second;
+  REQUIRE(found.audit.id.kind == kind);
+  return found;
+}
+
+using damage = std::function<void(market_facts&)>;
+
+template <class State>
+damage change(kind_prefix kind, void (*edit)(State&)) {
+  return [=](market_facts& facts) {
+    State s{};
+    REQUIRE(unpack(first_of(facts, kind).audit.state, s));
+    edit(s);
+    first_of(facts, kind).audit.state = packed(s);
+  };
+}
+damage lose(kind_prefix kind) {
+  return [=](market_facts& facts) {
+    std::erase_if(facts.entities, [&](const auto& one) { return one.first.kind == kind; });
+  };
+}
+damage lose(ledger::reason why) {
+  return [=](market_facts& facts) {
+    std::erase_if(facts.transactions, [&](const auto& one) { return one.reason == why; });
+  };
+}
+
+}  // namespace
+
+TEST_CASE("every check of verify can fail, and names an entity", "[verify]") {
+  traded_market traded;
+  traded.market.node.clock.at = traded.market.node.clock.at + 2 * fan_out_delay_max;
+  traded.market.node.advance(milliseconds{2000});
+  const auto sound = traded.collect();
+  const auto clean = check_invariants(sound);
+  REQUIRE(to_json(clean.violations) + to_json(clean.in_flight) == "[][]");
+  REQUIRE(clean.transactions_checked == 4);
+
+  const damage claim_twice = [](auto& f) { f.payout_items.push_back(f.payout_items.at(0)); };
+  const auto grow_balance = change<balance::state>("bal", [](auto& s) {
+    s.currencies.at(0).sums = {1, 1, 1};
+  });
+  const auto keep_reservation = change<listing::state>("lst", [](auto& s) {
+    s.holds[checkout_id{1, {}}].quantity = 1;
+  });
+  const auto fail_payment =
+      change<payment::state>("pay", [](auto& s) { s.phase = payment::phase::auto_refund; });
+  struct damage_case {
+    invariant broken;
+    kind_prefix named;
+    std::string detail;
+    damage done;
+  };
+  const std::vector<damage_case> cases{
+      {ledger_balanced, "pay", "sum of a transaction",
+       [](auto& f) {
+         for (auto& one : f.transactions) one.entries.pop_back();
+       }},
+      {money_accounted, "ord", "source of a transaction", lose("ord")},
+      {money_accounted, "ord", "posted earning", lose(ledger::reason::sale)},
+      {money_accounted, "ord", "posted commission",
+       [](auto& f) {
+         for (auto& one : f.transactions)
+           one.entries.back().account = ledger::account_kind::commission;
+       }},
+      {money_accounted, "ern", "booked earning", lose("ern")},
+      {money_accounted, "pay", "at the provider", lose(ledger::reason::capture)},
+      {money_accounted, "pay", "belongs to no order", lose(ledger::reason::sale)},
+      {money_accounted, "pout", "on its way", lose(ledger::reason::payout)},
+      {money_accounted, "pout", "has no payout", lose("pout")},
+      {money_accounted, "bal", "balance in EUR", lose(ledger::reason::claim)},
+      {money_accounted, "bal", "pending amount", grow_balance},
+      {money_accounted, "bal", "frozen amount", grow_balance},
+      {stock_accounted, "lst", "than exists",
+       change<listing::state>("lst", [](auto& s) { s.quantity = 0; })},
+      {stock_accounted, "lst", "sold quantity",
+       change<listing::state>("lst", [](auto& s) { --s.sold; })},
+      {stock_accounted, "lst", "sold quantity", lose("ord")},
+      {stock_accounted, "lst", "reserved quantity", keep_reservation},
+      {stock_accounted, "chk", "no running checkout", keep_reservation},
+      {orders_paid, "ord", "captured share is 0", fail_payment},
+      {orders_paid, "pay", "has no refund", fail_payment},
+      {orders_paid, "pay", "has no order", lose("ord")},
+      {earnings_claimed_once, "ern", "in all payouts", claim_twice},
+      {earnings_claimed_once, "pout", "sum of the items", claim_twice},
+      {earnings_claimed_once, "bal", "unclaimed items", grow_balance},
+      {earnings_claimed_once, "pout", "later payouts",
+       change<payout::state>("pout", [](auto& s) { s.carried_to = s.details.id; })},
+      {messages_dense, "room", "number of messages", [](auto& f) { f.messages.clear(); }},
+      {messages_dense, "room", "highest seq",
+       [](auto& f) { ++f.messages.begin()->second.last_seq; }},
+      {projections_current, "usr", "snapshot",
+       [](auto& f) { first_of(f, "usr").audit.stale_projections = {"snapshot"}; }},
+      {events_delivered, "usr", "not arrived", lose(event_log_id::kind)},
+      {timers_punctual, "ord", "overdue",
+       [](auto& f) { first_of(f, "ord").audit.overdue_timers = {"deadline"}; }},
+  };
+  for (const auto& one : cases) {
+    auto facts = sound;
+    one.done(facts);
+    const auto found = check_invariants(facts).violations;
+    CAPTURE(one.detail, to_json(found));
+    CHECK(std::any_of(found.begin(), found.end(), [&](const mismatch& m) {
+      return m.invariant == one.broken && m.detail.find(one.detail) != std::string::npos &&
+             to_json(m.entities).find(one.named.text() + '_') != std::string::npos;
+    }));
+  }
+}
+
+TEST_CASE("verify raises no alarm while people buy, cancel and are paid out", "[verify]") {
+  std::size_t in_flight = 0;
+  const std::uint64_t seeds = std::getenv("RESALEHUB_FULL_SIZE") != nullptr ? 500 : 6;
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    simulated_node_options options{.seed = seed};
+    if (seed % 2 == 0) options.limits.chain_steps_max = 0;
+    traded_market t{options};
+    auto& market = t.market;
+    const auto trade = [&] {
+      const auto choice = market.node.entropy.next() % 24;
+      if (choice == 0)
+        market.send<balance::command>(balance::derive_id(t.ann), {}, balance::pay_out{});
+      if (choice == 1) market.receive(t.bob, t.ann, market.buy(t.bob, t.bike));
+      if (choice == 2)
+        market.send<order::command>(market.buy(t.bob, t.bike), t.bob, order::cancel{});
+    };
+    for (int round = 0; round < 2; ++round) {
+      const auto found = check_invariants(t.collect(trade));
+      CAPTURE(seed);
+      REQUIRE(to_json(found.violations) == "[]");
+      for (const auto& one : found.in_flight) in_flight += one.invariant == money_accounted;
+    }
+  }
+  CHECK(in_flight > 0);
+}
+
+TEST_CASE("a delivery that waits in the outbox is in flight; a lost one is a violation",
+          "[verify]") {
+  auto facts = traded_market{}.collect();
+  change<earning::state>("ern", [](auto& s) { s.booked.pending = 1; })(facts);
+  CHECK_FALSE(check_invariants(facts).violations.empty());
+  first_of(facts, "ern").audit.is_busy = true;
+  CHECK(check_invariants(facts).violations.empty());
+}
+
+TEST_CASE("an audit finds wrong snapshots, missing rows, deliveries and late timers", "[verify]") {
+  const auto disk = crash_test_env::make();
+  const auto store = *state_store::open(samples::on(*disk, "/state"));
+  const tally::tally_id id{1, {}};
+  const instant now{1'000'000};
+  std::uint64_t index = 0;
+  const auto audit_after = [&](family column, const std::string& key, const std::string& value) {
+    store->apply(std::vector{samples::committed(0, ++index, samples::put(column, key, value))});
+    const auto rows = read_audit_rows(
+        *store, 0, {}, [](kind_prefix) { return &tally::kind(); }, now);
+    audited_entity found;
+    REQUIRE((rows.size() == 1 && unpack(rows[0].value, found)));
+    return found;
+  };
+  using names = std::vector<std::string>;
+  stored_commit commit;
+  commit.events = {packed(tally::event{tally::increased{5}})};
+  CHECK(audit_after(family::events, keys::event_key(0, id, 1), encoded(commit)).stale_projections ==
+        names{"totals"});
+  CHECK(audit_after(family::rows, keys::index_row_key(0, "totals", "5"), "")
+            .stale_projections.empty());
+  const auto restored = audit_after(family::records, keys::entity_record_key(0, id),
+                                    encoded(stored_entity_record{1, packed(tally::state{}), {}}));
+  CHECK(restored.stale_projections == names{"snapshot"});
+  CHECK_FALSE(restored.is_busy);
+  CHECK(audit_after(family::queue, keys::outbox_key(0, id, 7), "").is_busy);
+  audit_after(family::queue, keys::timer_key(0, now - milliseconds{1000}, id, "due"), "");
+  CHECK(audit_after(family::queue, keys::timer_key(0, now - milliseconds{1001}, id, "late"), "")
+            .overdue_timers == names{"late"});
+}
+
+}  // namespace resalehub::verify
