@@ -18,8 +18,6 @@ constexpr auto table = make_state_machine<phase>({
 
 constexpr const char* end_timer = "end";
 
-phase phase_of(const state& s) { return s.notice.is_away ? phase::away : phase::selling; }
-
 bool is_seller(const context& ctx) { return ctx.caller == user_id{ctx.self.slot, ctx.self.unique}; }
 
 send update_batch(const context& ctx, std::uint64_t number, const listing_batch::update& update) {
@@ -31,7 +29,7 @@ send update_batch(const context& ctx, std::uint64_t number, const listing_batch:
 result<decision<event>> switch_to(const state& s, const result<phase>& to,
                                   std::optional<instant> until, const context& ctx) {
   if (!to) return to.problem();
-  const notice next{.number = s.notice.number + 1, .is_away = *to == phase::away};
+  const notice next{.number = s.notices + 1, .is_away = *to == phase::away};
   decision<event> d{.events = {switched{.notice = next, .until = until}}};
   if (until) d.effects.push_back(set_timer_at<command>(end_timer, *until, expire{next.number}));
   else d.effects.push_back(cancel_timer{end_timer});
@@ -44,29 +42,30 @@ result<decision<event>> handle(const state& s, const start& c, const context& ct
   if (!is_seller(ctx)) return entity_not_found();
   if (c.body.until && *c.body.until <= ctx.now)
     return invalid_field("/until", code::out_of_range, "must be in the future");
-  if (s.notice.is_away && s.until == c.body.until) return decision<event>{};
-  return switch_to(s, table.next(phase_of(s), c, role::seller), c.body.until, ctx);
+  if (s.phase == phase::away && s.until == c.body.until) return decision<event>{};
+  return switch_to(s, table.next(s.phase, c, role::seller), c.body.until, ctx);
 }
 
 result<decision<event>> handle(const state& s, const end& c, const context& ctx) {
   if (!is_seller(ctx)) return entity_not_found();
-  if (!s.notice.is_away) return decision<event>{};
-  return switch_to(s, table.next(phase_of(s), c, role::seller), {}, ctx);
+  if (s.phase == phase::selling) return decision<event>{};
+  return switch_to(s, table.next(s.phase, c, role::seller), {}, ctx);
 }
 
 result<decision<event>> handle(const state& s, const expire& c, const context& ctx) {
   if (ctx.caller != ctx.self) return entity_not_found();
-  if (c.notice != s.notice.number) return decision<event>{};
-  return switch_to(s, table.next(phase_of(s), c, role::system), {}, ctx);
+  if (c.notice != s.notices) return decision<event>{};
+  return switch_to(s, table.next(s.phase, c, role::system), {}, ctx);
 }
 
 result<decision<event>> handle(const state& s, const add_listing&, const context& ctx) {
   if (!listing_id::has_same_kind(ctx.caller)) return entity_not_found();
+  const notice latest{.number = s.notices, .is_away = s.phase == phase::away};
   return decision<event>{
       .events = {listing_counted{}},
       .reply = empty_reply(),
       .effects = {update_batch(ctx, s.listings / listings_per_batch,
-                               {.notice = s.notice, .new_listing = listing_id{ctx.caller}})}};
+                               {.notice = latest, .new_listing = listing_id{ctx.caller}})}};
 }
 
 }  // namespace
@@ -77,7 +76,8 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
 
 void apply(state& s, const event& e) {
   if (const auto* change = std::get_if<switched>(&e)) {
-    s.notice = change->notice;
+    s.phase = change->notice.is_away ? phase::away : phase::selling;
+    s.notices = change->notice.number;
     s.until = change->until;
   } else {
     ++s.listings;
@@ -86,10 +86,10 @@ void apply(state& s, const event& e) {
 }
 
 std::string view_json(const state& s, const entity_id&) {
-  return to_json(view{.status = phase_of(s),
+  return to_json(view{.status = s.phase,
                       .vacation_until = s.until,
                       .version = s.version,
-                      .allowed_actions = table.allowed_actions(phase_of(s), role::seller)});
+                      .allowed_actions = table.allowed_actions(s.phase, role::seller)});
 }
 
 result<answer> ask(const state& s, const query&, const context& ctx) {

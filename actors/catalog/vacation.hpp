@@ -35,12 +35,13 @@ enum class phase { selling, away };
 BOOST_DESCRIBE_ENUM(phase, selling, away)
 
 struct state {
-  vacation::notice notice;
+  vacation::phase phase = phase::selling;
+  std::uint64_t notices = 0;
   std::optional<instant> until;
   std::uint64_t listings = 0;  ///< how many listings the seller has ever published
   std::uint64_t version = 0;
 };
-RESALEHUB_DESCRIBE(state, notice, until, listings, version)
+RESALEHUB_DESCRIBE(state, phase, notices, until, listings, version)
 
 // -- commands -------------------------------------------------------------------------------------
 

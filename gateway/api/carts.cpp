@@ -137,8 +137,7 @@ handler_result merge_cart(request_context& context) {
   const auto& shared = context.services();
   const auto& token = context.body<cart::merge_body>().guest_token.value;
   const auto guest = read_guest_token(shared.keys.guest, token, shared.now());
-  if (!guest)
-    co_return invalid_field("/guest_token", code::validation_failed, "is invalid or has expired");
+  if (!guest) co_return problem{code::not_found, "The guest token is invalid or has expired."};
   auto command = packed(cart::command{cart::merge{cart::guest_cart_of(guest->user)}});
   co_return co_await send_to_entity(context, cart_id::kind, request_mode::command,
                                     std::move(command));

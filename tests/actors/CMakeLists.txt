@@ -4,6 +4,7 @@ resalehub_test(actors
   catalog/category_tree_test.cpp
   catalog/listing_test.cpp
   catalog/question_test.cpp
+  catalog/vacation_test.cpp
   community/inbox_test.cpp
   community/notified_transitions_test.cpp
   community/room_list_test.cpp
@@ -28,8 +29,11 @@ resalehub_test(actors
   trade/checkout_saga_test.cpp
   trade/checkout_simulation_test.cpp
   trade/checkout_test.cpp
+  trade/coupon_test.cpp
   trade/dispute_test.cpp
+  trade/offer_test.cpp
   trade/order_test.cpp
+  trade/pricing_test.cpp
   ../support/entity_simulator.cpp
 )
 target_compile_definitions(actors_test PRIVATE

@@ -11,6 +11,7 @@ resalehub_test(server
 )
 
 resalehub_test(gateway
+  api/buying_test.cpp
   api/live_connection_test.cpp
   api/live_messages_test.cpp
   api/market_test.cpp

@@ -148,6 +148,8 @@ def test_other_users_resources_are_not_found(prober, market):
         "webhook-endpoints": {"id": bea.api.post_with_key("/v1/webhook-endpoints", {
             "url": "http://localhost/", "types": ["*"]}).expect(201)["id"]},
         "carts": {"id": cart["id"], "line_id": cart["lines"][0]["id"]},
+        "offers": {"id": bea.api.post_with_key(f"/v1/listings/{thing['id']}/offers",
+                                               {"amount": thing["price"]}).expect(201)["id"]},
         "checkouts": {"id": bea.reserve(bea.check_out(thing))["id"]},
         "orders": {"id": bea.buy(thing)["order_ids"][0]},
         "order-groups": {"id": bea.buy(owner.sell())["order_group_id"]},

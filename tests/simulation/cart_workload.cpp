@@ -17,12 +17,15 @@ struct shown_cart {
   cart_id id;
   cart::phase status = cart::phase::open;
   std::vector<line_view> lines;
+  std::vector<line_view> saved_for_later;
+  std::vector<pricing::discount_view> coupons;
   std::vector<std::string> problems;
   cart::totals_view totals;
   std::uint64_t version = 0;
   std::vector<std::string> allowed_actions;
 };
-RESALEHUB_DESCRIBE(shown_cart, id, status, lines, problems, totals, version, allowed_actions)
+RESALEHUB_DESCRIBE(shown_cart, id, status, lines, saved_for_later, coupons, problems, totals,
+                   version, allowed_actions)
 
 namespace {
 
@@ -44,7 +47,7 @@ class cart_workload final : public client_workload {
 
   void start() override {
     for (auto& one : carts_)
-      send(command_of<cart::command>(one.id, one.owner, cart::open{}, "open"),
+      send(command_of<cart::command>(one.id, one.owner, cart::open{euro}, "open"),
            [this, &one](const client_response& response) {
              if (response && *response) ++opened_, one.versions.insert((*response)->version);
              if (opened_ == carts_max) client_workload::start();

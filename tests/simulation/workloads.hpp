@@ -18,6 +18,7 @@ std::unique_ptr<workload> make_cart_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_room_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_list_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_bicycle_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_bargain_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_purchase_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_money_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_feed_workload(simulated_cluster& cluster);
@@ -40,6 +41,7 @@ inline constexpr std::array workload_rows{
     workload_row{"rooms", make_room_workload},
     workload_row{"lists", make_list_workload},
     workload_row{"bicycle", make_bicycle_workload},
+    workload_row{"bargains", make_bargain_workload},
     workload_row{"purchases", make_purchase_workload},
     workload_row{"money", make_money_workload},
     workload_row{"feed", make_feed_workload},

@@ -228,7 +228,8 @@ TEST_CASE("the view of a listing contains the actions allowed to its viewer") {
       R"({"id":")" + to_text(bike) + R"(","seller_id":")" + to_text(ann) + R"(","seller":{"id":")" +
           to_text(ann) +
           R"(","display_name":""},"title":"A bicycle","description":"Red","category":"bikes","condition":"good",)"
-          R"("price":{"amount":1000,"currency":"EUR"},"quantity":2,"available":2,)"
+          R"("price":{"amount":1000,"currency":"EUR"},"shipping_options":null,)"
+          R"("allow_offers":null,"quantity":2,"available":2,)"
           R"("status":"draft","version":1,"created_at":"2026-01-01T12:00:00.000Z",)"
           R"("updated_at":"2026-01-01T12:00:00.000Z","published_at":null,)"
           R"("allowed_actions":["edit","publish","adjust_stock","remove"]})");
@@ -396,6 +397,31 @@ TEST_CASE("any accepted sequence keeps a listing's stock consistent") {
   CHECK(accepted > 5000);
 }
 
+TEST_CASE("a listing refuses shipping options that a checkout could not combine") {
+  using enum shipping_method;
+  const money dollar{100, *currency::from_text("USD")};
+  for (const auto& options : {shipping_options{{express, ten}}, shipping_options{{pickup, dollar}},
+                              shipping_options{{standard, ten}, {standard, nine}}}) {
+    edit change;
+    change.body.set(&details::shipping_options, options);
+    on_sale().when(ann, change).refused(code::validation_failed);
+  }
+}
+
+TEST_CASE("a listing supersedes the offers that it does not keep") {
+  auto wanted = on_sale();
+  for (std::uint8_t n = 1; n <= offers_max; ++n)
+    wanted.after(nth<offer_id>(n), add_offer{nth<user_id>(n), noon});
+  const auto next = nth<offer_id>(200);
+  const auto superseded = [&](const given_listing& by, const add_offer& c) {
+    return by.when(next, c).effects<send>().at(0).to;
+  };
+  CHECK(superseded(wanted, {nth<user_id>(200), noon}) == nth<offer_id>(1));
+  CHECK(superseded(wanted, {bob, noon - milliseconds{1}}) == next);
+  CHECK(superseded(sold_out(), {bob, noon}) == next);
+  CHECK(wanted.when(ann, close{}).effects<send>().size() == offers_max);
+}
+
 TEST_CASE("golden bytes of listing events decode") {
   edited e{.changes = {}, .at = noon};
   e.changes.set(&details::title, "Another");
@@ -405,7 +431,8 @@ TEST_CASE("golden bytes of listing events decode") {
       "listing",
       {made(2), e, published{noon}, paused{noon}, resumed{noon}, closed{noon}, removed{noon},
        adjusted(-1, "broken"), stock_ran_out{}, restocked{}, sale_undone{nth<order_id>(1), 1},
-       reserved(3, 2), reservation_released{purchase}, reservation_converted{purchase}});
+       reserved(3, 2), reservation_released{purchase}, reservation_converted{purchase},
+       offer_added{{nth<offer_id>(2), bob, noon}, nth<offer_id>(1)}, vacation_noted{1}});
 }
 
 }  // namespace resalehub::listing

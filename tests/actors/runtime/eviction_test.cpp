@@ -7,6 +7,7 @@
 #include "actors/entity_kinds.hpp"
 #include "actors/feed/consumer.hpp"
 #include "actors/feed/webhook_endpoint.hpp"
+#include "actors/trade/offer.hpp"
 #include "actors/trade/order.hpp"
 #include "tests/support/marketplace_fixture.hpp"
 
@@ -109,6 +110,7 @@ class random_marketplace {
     for (const auto& who : users_) {
       listings_.push_back(market_.publish(who, "thing", 1 + draw(3)));
       carts_.push_back(market_.open_cart(who));
+      bargain(who);
       run_consumer(to_text(who));
     }
   }
@@ -189,6 +191,21 @@ class random_marketplace {
   void fill_cart(const user_id& who) {
     if (const auto facts = market_.quote(any(listings_)))
       send<cart::command>(any(carts_), who, cart::add_item{*facts, 1 + draw(2)});
+  }
+  void bargain(const user_id& seller) {
+    const auto buyer = users_[seller == users_[0] ? 1 : 0];
+    const auto facts = *market_.quote(market_.publish(seller, "bargain", 1));
+    const auto name = "CODE" + std::to_string(++keys_);
+    const coupon::terms terms{{.code = name, .percent_off = 5, .uses_per_person_max = 1}, seller};
+    const offer_id agreed{seller.slot, derive_ulid(name)};
+    const checkout_id id{buyer.slot, derive_ulid(name)};
+    send<coupon::command>(coupon::derive_id(name), seller, coupon::create{terms.rules});
+    send<offer::command>(agreed, buyer,
+                         offer::make{{facts.unit_price}, facts, {hold_for, hold_for}});
+    send<offer::command>(agreed, seller, offer::accept{});
+    send<checkout::command>(
+        id, buyer, checkout::start{.lines = {{facts, 1}}, .offer = agreed, .coupons = {terms}});
+    send<checkout::command>(id, buyer, checkout::complete{"pm_card_visa", hold_for});
   }
   void open_room(const user_id& who) {
     const auto about = any(listings_);

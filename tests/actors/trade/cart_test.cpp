@@ -2,6 +2,7 @@
 
 #include "actors/entity/channels.hpp"
 #include "tests/support/every_entity.hpp"
+#include "tests/support/transitions.hpp"
 
 namespace resalehub::cart {
 
@@ -21,6 +22,8 @@ const auto purchase = nth<checkout_id>(1);
 const money ten{1000, *currency::from_text("EUR")};
 const money nine{900, *currency::from_text("EUR")};
 const money dollars{1000, *currency::from_text("USD")};
+const coupon::terms sale{{.code = "SALE", .percent_off = 10}};
+const user::merge_guest_cart sign_in{nth<cart_id>(2), ten.currency};
 
 listing::quote of(const listing_id& id, money price = ten, std::int64_t available = 5) {
   return {.listing_id = id,
@@ -130,8 +133,7 @@ TEST_CASE("the reply to an added item shows the prices and problems of all lines
   const auto& json = std::get<reply_bytes>(d.made().reply.content).bytes;
   CHECK(json.find(R"("code":"price_changed")") != std::string::npos);
   CHECK(json.find(R"("code":"insufficient_stock")") != std::string::npos);
-  CHECK(json.find(R"("totals":{"items":{"amount":2000,"currency":"EUR"}},"version":4)") !=
-        std::string::npos);
+  CHECK(json.find(R"("total":{"amount":2000,"currency":"EUR"}},"version":4)") != std::string::npos);
   lamps.others = {{bike, std::nullopt}};
   const auto gone = of_two().when(bob, lamps);
   CHECK(std::get<reply_bytes>(gone.made().reply.content).bytes.find(R"("code":"gone")") !=
@@ -213,11 +215,14 @@ TEST_CASE("a line added after the checkout started stays in the cart") {
 }
 
 TEST_CASE("the view of a cart contains its total") {
-  CHECK(empty().view_for(bob) ==
+  CHECK(absent().after(bob, open{dollars.currency}).view_for(bob) ==
         R"({"id":")" + to_text(self) +
-            R"(","status":"open","lines":[],"problems":[],)"
-            R"("totals":{"items":{"amount":0,"currency":"EUR"}},"version":1,)"
-            R"("allowed_actions":["add_item","set_quantity","accept_price","remove_item"]})");
+            R"(","status":"open","lines":[],"saved_for_later":[],"coupons":[],"problems":[],)"
+            R"("totals":{"items":{"amount":0,"currency":"USD"},)"
+            R"("discount":{"amount":0,"currency":"USD"},"total":{"amount":0,"currency":"USD"}},)"
+            R"("version":1,)"
+            R"("allowed_actions":["add_item","set_quantity","accept_price","remove_item",)"
+            R"("save_for_later","move_to_cart","add_coupon","remove_coupon","merge"]})");
   const auto json = of_two().view_for(bob);
   CHECK(json.find(R"("lines":[{"id":"1","listing_id":")" + to_text(bike)) != std::string::npos);
   CHECK(json.find(R"("quantity":2,"unit_price":{"amount":1000,"currency":"EUR"},)"
@@ -225,7 +230,7 @@ TEST_CASE("the view of a cart contains its total") {
                   to_text(ann) +
                   R"(","display_name":""},"line_total":{"amount":2000,"currency":"EUR"}})") !=
         std::string::npos);
-  CHECK(json.find(R"("totals":{"items":{"amount":3000,"currency":"EUR"}})") != std::string::npos);
+  CHECK(json.find(R"("totals":{"items":{"amount":3000,"currency":"EUR"},)") != std::string::npos);
 }
 
 TEST_CASE("a cart is read with current prices and its problems") {
@@ -300,11 +305,51 @@ TEST_CASE("any accepted sequence keeps a cart's lines in order, one a listing, i
   CHECK(accepted > 2000);
 }
 
+TEST_CASE("a purchase during a merge loses no item of the guest's cart") {
+  const receive_answer arrived{packed(std::uint64_t{3}), packed(items{{line(7, lamp, 4)}})};
+  auto merging = of_two().after(bob, sign_in).after(purchase, complete{{{bike, 2}, {lamp, 1}}});
+  merging.after(self, arrived).when(self, arrived).then();
+  CHECK(merging.state().phase == phase::open);
+  CHECK((merging.state().lines == std::vector{line(3, lamp, 4)}));
+  CHECK(completed_one().when(bob, sign_in).effects<send>().at(0).to == bob);
+}
+
+TEST_CASE("a guest's item that does not fit into the cart is saved for later") {
+  auto own = line(2, nth<listing_id>(4), 1);
+  own.item.seller_id = bob;
+  const items foreign{{line(1, nth<listing_id>(3), 1, dollars), own}};
+  const auto merged = of_two()
+                          .after(bob, sign_in)
+                          .after(self, receive_answer{packed(std::uint64_t{3}), packed(foreign)});
+  CHECK(merged.state().lines.size() == 2);
+  CHECK(merged.state().saved.size() == 1);
+  merged.when(bob, move_to_cart{3}).refused(code::currency_mismatch);
+  merged.when(nth<cart_id>(2), hand_over{}).refused(code::not_found);
+}
+
+TEST_CASE("a cart takes every transition and no other") {
+  check_transitions<given_cart>({absent()}, [](const state&) {
+    std::vector<tried_command<command>> all{{role::saga, bob, sign_in},
+                                            {role::saga, sign_in.guest_cart, hand_over{}},
+                                            {role::saga, purchase, claim{1, {}}},
+                                            {role::saga, purchase, complete{{{bike, 1}}}},
+                                            {role::system, self, abandon{}}};
+    for (const auto& c : std::vector<command>{
+             open{ten.currency, true}, add_item{of(bike), 1}, set_quantity{1, 2},
+             accept_price{1, ten, of(bike)}, remove_item{1}, save_for_later{1}, move_to_cart{1},
+             add_coupon{sale}, remove_coupon{"SALE"}, merge{sign_in.guest_cart}})
+      all.push_back({role::owner, bob, c});
+    return all;
+  });
+}
+
 TEST_CASE("golden bytes of cart events decode") {
   check_golden<event>("cart",
                       {opened{self, bob}, item_added{line(1, bike, 2)}, quantity_set{1, 3},
                        item_repriced{line(1, bike, 5, nine)}, item_removed{1}, completed{purchase},
-                       lines_bought{purchase, {{bike, 2}}}, claimed{{purchase, 1}}, unclaimed{}});
+                       lines_bought{purchase, {{bike, 2}}}, claimed{{purchase, 1}}, unclaimed{},
+                       item_moved{1}, coupons_changed{{sale}}, merge_started{3, nth_request(1)},
+                       merge_finished{3, {{line(1, bike, 2)}}, 1}, handed_over{self}, abandoned{}});
 }
 
 }  // namespace resalehub::cart

@@ -152,11 +152,13 @@ TEST_CASE("only the buyer can see a checkout") {
   CHECK(
       json.starts_with(R"({"id":")" + to_text(self) + R"(","status":"open","lines":[{"id":"1",)"));
   CHECK(json.ends_with(R"("totals":{"items":{"amount":3000,"currency":"EUR"},)"
+                       R"("discount":{"amount":0,"currency":"EUR"},)"
+                       R"("shipping":{"amount":0,"currency":"EUR"},)"
                        R"("total":{"amount":3000,"currency":"EUR"}},"reservation_expires_at":null,)"
                        R"("order_group_id":null,"order_ids":[],"payment_id":null,)"
                        R"("created_at":"2026-01-01T12:00:00.000Z",)"
                        R"("version":1,)"
-                       R"("allowed_actions":["reserve","complete","cancel"]})"));
+                       R"("allowed_actions":["reserve","complete","cancel","update"]})"));
   CHECK(reserved_one().view_for(bob).find(
             R"("reservation_expires_at":"2026-01-01T12:15:00.000Z")") != std::string::npos);
   CHECK(completed_one().view_for(bob).find(R"("order_ids":[")" + to_text(nth<order_id>(1))) !=
@@ -253,6 +255,8 @@ TEST_CASE("golden bytes of checkout events decode") {
   check_golden<event>(
       "checkout",
       {begun(),
+       updated{{}, {{ann, {{shipping_method::pickup, ten}}, shipping_method::pickup}}, thirty},
+       extended{noon},
        reserving_for("pm_card_visa"),
        line_held{1},
        line_refused{2, problem{code::insufficient_stock, "no"}.with("available", std::int64_t{1})},
