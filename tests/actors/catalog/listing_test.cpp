@@ -1,9 +1,11 @@
 #include "actors/catalog/listing.hpp"
 
+#include "actors/catalog/listing_batch.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity_kinds.hpp"
 #include "tests/support/every_entity.hpp"
+#include "tests/support/transitions.hpp"
 
 namespace resalehub::listing {
 
@@ -420,6 +422,24 @@ TEST_CASE("a listing supersedes the offers that it does not keep") {
   CHECK(superseded(wanted, {bob, noon - milliseconds{1}}) == next);
   CHECK(superseded(sold_out(), {bob, noon}) == next);
   CHECK(wanted.when(ann, close{}).effects<send>().size() == offers_max);
+}
+
+TEST_CASE("a listing takes every transition and no other") {
+  const auto commands = [](const state& s) {
+    const auto batch = nth<listing_batch::listing_batch_id>(1);
+    std::vector<tried_command<command>> all{
+        {role::saga, purchase, one_of_it()},
+        {role::saga, purchase, release{1}},
+        {role::saga, purchase, convert{1}},
+        {role::saga, batch, vacation::notice{s.vacation_notice + 1, !s.is_paused_for_vacation}}};
+    for (const auto& c : std::vector<command>{create_by(ann, 1), edit{}, publish{}, pause{},
+                                              resume{}, close{}, remove{}, adjust_by(1)})
+      all.push_back({role::seller, ann, c});
+    return all;
+  };
+  check_transitions<given_listing>(
+      {nothing()}, commands,
+      {"sold_out publish", "sold_out resume", "paused pause"});  // repetitions
 }
 
 TEST_CASE("golden bytes of listing events decode") {

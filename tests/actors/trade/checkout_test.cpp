@@ -1,5 +1,6 @@
 #include "actors/entity/row_key.hpp"
 #include "tests/actors/trade/checkout_given.hpp"
+#include "tests/support/transitions.hpp"
 
 namespace resalehub::checkout {
 
@@ -249,6 +250,31 @@ TEST_CASE("any accepted sequence keeps a checkout's amounts consistent") {
   CHECK(ends[phase::completed] > 20);
   CHECK(ends[phase::expired] > 20);
   CHECK(ends[phase::cancelled] > 20);
+}
+
+TEST_CASE("a checkout takes every transition and no other") {
+  // The API documents reservation_expired and checkout_completed for these.
+  std::set<std::string> exceptions{"reserved reserve", "completing cancel"};
+  for (const std::string from : {"voiding", "releasing", "expired", "completed"})
+    for (const auto* name : {"reserve", "complete", "cancel", "update", "extend"})
+      exceptions.insert(from + ' ' + name);
+  const auto commands = [](const state& s) {
+    std::vector<tried_command<command>> all;
+    for (const auto& c : std::vector<command>{
+             start{{}, {{of(bike, ann), 1}}}, reserve{reservation_ms},
+             complete{"pm_card_visa", reservation_ms}, cancel{}, update{}, extend{reservation_ms}})
+      all.push_back({role::buyer, bob, c});
+    all.push_back({role::system, self, expire_reservation{s.round}});
+    for (const auto& report : {needs_action, was_authorized, was_captured, has_failed})
+      if (s.charge && s.phase != phase::completed)
+        all.push_back({role::saga, s.charge->id, report});
+    for (const auto& one : s.pending_steps) {
+      all.push_back({role::system, self, accepted(one)});
+      all.push_back({role::system, self, refused(one, code::insufficient_stock)});
+    }
+    return all;
+  };
+  check_transitions<given_checkout>({absent(), releasing_one()}, commands, exceptions);
 }
 
 TEST_CASE("golden bytes of checkout events decode") {
