@@ -7,10 +7,17 @@
 #   ./bench.sh --list     list the benchmarks
 #   ./bench.sh NAME... --against PATH
 #                         compare with another resalehub program, such as an earlier build
+#   ./bench.sh --plot     draw the results in bench/results/ as SVG files in docs/images/
 #   ./bench.sh --help     further options
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")"
 source deploy/setup.sh
+
+if [ "${1:-}" = --plot ]; then
+  mkdir -p build
+  install_missing python3-matplotlib
+  exec /usr/bin/python3 bench/plot.py "${@:2}"
+fi
 
 set_up build benchmarks
 ulimit -n "$(ulimit -Hn)"  # a benchmark opens thousands of connections

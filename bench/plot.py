@@ -1,0 +1,71 @@
+"""Draws one SVG for each result file of the benchmarks. `./bench.sh --plot` runs it."""
+
+import argparse
+import json
+import pathlib
+
+import matplotlib
+from matplotlib.figure import Figure
+
+MEASURED_COLOUR, REFERENCE_COLOUR = "#1f6f5c", "#aab2b8"
+# The ceiling of each benchmark that measures another program.
+CEILINGS = {"cluster.commands": "etcd", "cluster.purchases": "PostgreSQL"}
+
+
+def format_number(value):
+    return f"{value:,.0f}" if abs(value) >= 100 else f"{value:.3g}"
+
+
+def describe(benchmark, figure):
+    """Returns the title of a figure and its bars by label, the measured one first."""
+    name, value, details = figure["name"], figure["value"], figure["details"]
+    if figure["unit"] == "new/old":
+        spread = f"{details['lowest']:.2f} to {details['highest']:.2f}"
+        title = f"{name}: median ratio {value:.2f} ({spread})"
+        return title, {"new": details["new"], "old": details["old"]}
+    bars = {"measured": value}
+    if "ceiling" in figure:
+        bars[CEILINGS.get(benchmark, "ceiling")] = figure["ceiling"]
+    if "most" in figure:
+        bars["limit"] = figure["most"]
+    return f"{name} ({figure['unit']})", bars
+
+
+def draw(result):
+    """Each figure gets its own scale, which starts at zero, because the units differ."""
+    figures = result["figures"]
+    image = Figure(figsize=(7, 0.3 + 0.85 * len(figures)), layout="constrained")
+    for axes, figure in zip(image.subplots(len(figures), squeeze=False).flat, figures):
+        title, bars = describe(result["name"], figure)
+        colours = [MEASURED_COLOUR, REFERENCE_COLOUR, REFERENCE_COLOUR]
+        drawn = axes.barh(list(bars), list(bars.values()), color=colours)
+        axes.bar_label(drawn, [format_number(value) for value in bars.values()], padding=4)
+        axes.set_title(title, loc="left", fontsize=10, fontweight="bold")
+        axes.set(xticks=[], ylim=(max(len(bars), 2) - 0.5, -0.5), frame_on=False, xmargin=0.12)
+        axes.tick_params(length=0)
+    caveat = "" if result["counts"] else "; not valid: other processes used the processor"
+    image.supxlabel(f"{result['at'][:10]}, {result['cores']} cores{caveat}", fontsize=8)
+    return image
+
+
+def main():
+    parser = argparse.ArgumentParser(prog="./bench.sh --plot", description=__doc__)
+    parser.add_argument("--results", type=pathlib.Path, default="bench/results")
+    parser.add_argument("--images", type=pathlib.Path, default="docs/images")
+    options = parser.parse_args()
+    files = sorted(options.results.glob("*.json"))
+    if not files:
+        parser.error(f"{options.results} has no results: run ./bench.sh first")
+    options.images.mkdir(parents=True, exist_ok=True)
+    # With a fixed salt and no date, equal results give equal files.
+    matplotlib.rcParams.update({"svg.hashsalt": "bench", "svg.fonttype": "none"})
+    for file in files:
+        result = json.loads(file.read_text())
+        if result["figures"]:
+            path = options.images / f"bench-{result['name']}.svg"
+            draw(result).savefig(path, metadata={"Date": None})
+            print(path)
+
+
+if __name__ == "__main__":
+    main()
