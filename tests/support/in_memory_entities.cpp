@@ -41,7 +41,10 @@ void in_memory_entities::send(resalehub::request_envelope request) {
 
 result<answer> in_memory_entities::outcome_of(const resalehub::request_envelope& request,
                                               bool& deferred) {
-  if (unavailable.contains(request.to.kind)) return problem{code::shard_unavailable, "not now"};
+  if (unavailable.contains(request.to.kind)) {
+    unavailable_deadline = request.deadline;
+    return problem{code::shard_unavailable, "not now"};
+  }
   auto* there = find(request.to);
   if (there == nullptr) return problem{code::not_found, "no such kind"};
   context ctx{.self = request.to,

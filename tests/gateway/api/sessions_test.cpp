@@ -125,8 +125,11 @@ TEST_CASE("when users are unavailable, only recently checked sessions continue")
   api.market.unavailable.insert(kind_prefix{"usr"});
   api.clock.at = api.clock.at + milliseconds{31'000};
   CHECK(api.call("GET", "/v1/listings", {.token = anna.token}).status == 200);
+  // A check that may fail must not use up the request's time.
+  CHECK(api.market.unavailable_deadline - api.clock.steady_now() < milliseconds{500});
   api.clock.at = api.clock.at + milliseconds{31'000};
   const auto refused = api.call("GET", "/v1/listings", {.token = anna.token});
+  CHECK(api.market.unavailable_deadline - api.clock.steady_now() > milliseconds{1500});
   CHECK(refused.status == 503);
   CHECK(refused.body["effect"] == "none");
 }
