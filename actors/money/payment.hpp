@@ -61,7 +61,7 @@ struct details {
 RESALEHUB_DESCRIBE_GROUP(details, buyer, amount, method, shares)
 
 enum class refund_phase {
-  requested,  ///< waits for the end of a chargeback
+  requested,  ///< waits for the outcome of a chargeback or another refund
   submitted,
   succeeded,
   failed,      ///< the money is still owed; an operator can retry

@@ -268,13 +268,16 @@ void flow::lower_refund(std::uint32_t number, std::int64_t amount_max) {
 void flow::submit_refunds() {
   std::vector<std::int64_t> left;
   for (const auto& one : positions_of(current_)) left.push_back(one.kept() - one.submitted);
+  // If a refund under way exceeds its share by now, its outcome decides what the others have left.
+  const bool must_wait =
+      has_open_chargeback(current_) || *std::min_element(left.begin(), left.end()) < 0;
   for (std::uint32_t n = 0; n < current_.refunds.size(); ++n) {
     const auto& one = current_.refunds[n];
     if (!is_waiting(one)) continue;
     auto& left_of_share = left[share_number(current_, one.order)];
     lower_refund(n, left_of_share);
     left_of_share -= one.amount;
-    if (one.phase != refund_phase::requested || has_open_chargeback(current_)) continue;
+    if (one.phase != refund_phase::requested || must_wait) continue;
     move_refund(n, refund_phase::submitted);
     send_step({.kind = step_kind::refund, .number = n});
   }
