@@ -89,7 +89,8 @@ def test_a_stream_starts_with_the_next_event_and_ends_with_the_session(seller):
         listing = seller.sell()
         event = next_event(stream)
         assert (event["seq"], event["entity"]["id"]) == (6, listing["id"])
-        seller.api.post("/v1/auth/logout", {}).expect(200, 204)
+        body = {"refresh_token": seller.session["refresh_token"]}
+        seller.api.post("/v1/auth/logout", body).expect(200, 204)
         assert next_event(stream) is None
 
 
