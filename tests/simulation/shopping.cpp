@@ -255,7 +255,15 @@ void shopping::reserve(const shopper& who) {
 void shopping::pay(const shopper& who) {
   const auto dice = random_.below(100);
   auto limit = plan_.declined_percent;
-  const char* method = "pm_card_visa";
+  static constexpr std::array unusual{"pm_sandbox_delayed",
+                                      "pm_sandbox_lost_webhook",
+                                      "pm_sandbox_answers_twice",
+                                      "pm_sandbox_webhook_first",
+                                      "pm_sandbox_webhooks_reversed",
+                                      "pm_sandbox_webhooks_thrice",
+                                      "pm_sandbox_failure_after_success"};
+  const char* method =
+      random_.chance(250'000) ? unusual[random_.below(unusual.size())] : "pm_card_visa";
   if (dice < limit)
     method =
         random_.chance(500'000) ? "pm_card_visa_chargeDeclined" : "pm_card_authenticationRequired";

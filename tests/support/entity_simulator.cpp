@@ -132,6 +132,7 @@ void entity_simulator::carry_out(const entity_id& self, effect& e) {
         {sandbox_charge::derive_id(c->key), {}, c->request, random_request_id(), self, c->tag});
   } else if (auto* a = std::get_if<set_timer>(&e)) {
     timers_[{self, a->timer}] = {a->at, a->command};
+    if (a->at.unix_ms - now_.unix_ms > timer_horizon.count()) timers_.erase({self, a->timer});
   } else if (auto* d = std::get_if<cancel_timer>(&e)) {
     timers_.erase({self, d->timer});
   }

@@ -51,6 +51,8 @@ class entity_simulator {
   std::vector<entity_id> all_of(kind_prefix kind) const;
   std::uint64_t draw(std::uint64_t below) { return random_() % below; }
 
+  /// Timers that are set further ahead never fire.
+  milliseconds timer_horizon = milliseconds::max();
   /// Called after each commit.
   void (*watch)(entity_simulator&, const entity_id&) = nullptr;
 

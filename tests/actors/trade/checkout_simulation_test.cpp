@@ -44,6 +44,7 @@ listing::quote quote_of(entity_simulator& world, const listing_id& id) {
 class shop {
  public:
   shop(std::uint64_t seed, simulator_options habits, std::int64_t stock) : world(seed, habits) {
+    world.timer_horizon = std::chrono::hours{2};  // the deadlines of orders do not pass
     world.watch = check_stock;
     for (std::uint8_t n = 1; n <= 3; ++n) {
       const auto seller = nth<user_id>(n > 1 ? 200 : 201);
