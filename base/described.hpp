@@ -3,6 +3,7 @@
 /// The JSON and MessagePack encoders and the API schema are generated from it. A struct becomes
 /// encodable by one line after its definition, `RESALEHUB_DESCRIBE(type, member, ...)`.
 
+#include <array>
 #include <boost/describe.hpp>
 #include <boost/mp11.hpp>
 #include <optional>
@@ -47,6 +48,11 @@ struct described_member {
   template <class T>
   static constexpr auto& of(T& object) {
     return (object.*....*Path::pointer);
+  }
+  /// Like `of`, for tables of members whose readers do not know the types.
+  template <class T>
+  static void* address(const void* object) {
+    return &((*static_cast<T*>(const_cast<void*>(object))).*....*Path::pointer);
   }
   template <class T>
   using type = std::remove_cvref_t<decltype(of(std::declval<T&>()))>;
@@ -102,7 +108,7 @@ constexpr void for_each_member(F&& f) {
 }
 
 template <described_struct T>
-constexpr bool equal_members(const T& a, const T& b) {
+bool equal_members(const T& a, const T& b) {
   return [&]<class... Member>(boost::mp11::mp_list<Member...>) {
     return ((Member::of(a) == Member::of(b)) && ...);
   }(members_of<T>{});
@@ -128,23 +134,29 @@ constexpr std::string_view type_name() {
 template <class T>
 concept described_enum = std::is_enum_v<T> && boost::describe::has_describe_enumerators<T>::value;
 
+template <class E>
+inline constexpr auto enum_names = []<class... D>(boost::mp11::mp_list<D...>) {
+  return std::array<std::string_view, sizeof...(D)>{external_name(D::name)...};
+}(boost::mp11::mp_rename<boost::describe::describe_enumerators<E>, boost::mp11::mp_list>{});
+
+template <class E>
+inline constexpr auto enum_values = []<class... D>(boost::mp11::mp_list<D...>) {
+  return std::array<E, sizeof...(D)>{D::value...};
+}(boost::mp11::mp_rename<boost::describe::describe_enumerators<E>, boost::mp11::mp_list>{});
+
 template <described_enum E>
 constexpr std::string_view name_of(E value) {
-  std::string_view found;
-  boost::mp11::mp_for_each<boost::describe::describe_enumerators<E>>([&](auto d) {
-    if (d.value == value) found = external_name(d.name);
-  });
-  return found;
+  for (std::size_t i = 0; i < enum_values<E>.size(); ++i)
+    if (enum_values<E>[i] == value) return enum_names<E>[i];
+  return {};
 }
 
 /// Returns nothing when E has no enumerator of this name.
 template <described_enum E>
 constexpr std::optional<E> enum_from_name(std::string_view name) {
-  std::optional<E> found;
-  boost::mp11::mp_for_each<boost::describe::describe_enumerators<E>>([&](auto d) {
-    if (name == external_name(d.name)) found = d.value;
-  });
-  return found;
+  for (std::size_t i = 0; i < enum_names<E>.size(); ++i)
+    if (enum_names<E>[i] == name) return enum_values<E>[i];
+  return std::nullopt;
 }
 
 template <class T>
@@ -154,11 +166,13 @@ struct is_variant<std::variant<Ts...>> : std::true_type {};
 
 }  // namespace resalehub
 
-/// Makes a struct encodable and comparable. Write it after the struct, in the same namespace.
-#define RESALEHUB_DESCRIBE(type, ...)                                     \
-  BOOST_DESCRIBE_STRUCT(type, (), (__VA_ARGS__))                          \
-  [[maybe_unused]] inline bool operator==(const type& a, const type& b) { \
-    return ::resalehub::equal_members(a, b);                              \
+/// Makes a struct encodable and comparable. Write it after the struct, in the same namespace. The
+/// comparison is a template, so that it is compiled only where it is used.
+#define RESALEHUB_DESCRIBE(type, ...) \
+  BOOST_DESCRIBE_STRUCT(type, (), (__VA_ARGS__)) \
+  template <class T = type> \
+  bool operator==(const type& a, const type& b) { \
+    return ::resalehub::equal_members<T>(a, b); \
   }
 
 /// Like RESALEHUB_DESCRIBE, for a group of fields that several structs share. If a described struct

@@ -7,6 +7,7 @@
 #include <chrono>
 #include <cstdint>
 #include <limits>
+#include <span>
 #include <string>
 #include <string_view>
 #include <type_traits>
@@ -20,43 +21,32 @@ namespace resalehub::json_text {
 
 // -- writing --------------------------------------------------------------------------------------
 
-/// The text `,"name":` of a member, built at compile time. The first member of an object is written
-/// without the comma.
-template <class Member>
-inline constexpr auto member_key = [] {
-  std::array<char, Member::name.size() + 4> key{',', '"'};
-  for (std::size_t i = 0; i < Member::name.size(); ++i) key[2 + i] = Member::name[i];
-  key[Member::name.size() + 2] = '"';
-  key[Member::name.size() + 3] = ':';
-  return key;
-}();
-
 template <class T>
 void write(std::string& out, const T& value);
 
 template <class T>
-void write_structure(std::string& out, const T& value) {
-  bool first = true;
-  out += '{';
-  for_each_member<T>([&]<class Member>(Member) {
-    out.append(member_key<Member>.data() + first, member_key<Member>.size() - first);
-    first = false;
-    write(out, Member::of(value));
-  });
-  out += '}';
+void write_at(std::string& out, const void* value) {
+  write(out, *static_cast<const T*>(value));
 }
 
+struct member_writer {
+  std::string_view name;
+  void* (*address)(const void* object);
+  void (*write)(std::string& out, const void* member);
+};
+
 template <class T>
-void write_partial(std::string& out, const partial<T>& value) {
-  bool first = true;
-  out += '{';
-  value.for_each_present([&]<class Member>(Member, std::uint64_t) {
-    out.append(member_key<Member>.data() + first, member_key<Member>.size() - first);
-    first = false;
-    write(out, Member::of(value.values));
-  });
-  out += '}';
-}
+inline constexpr auto member_writers = []<class... Member>(boost::mp11::mp_list<Member...>) {
+  static_assert(sizeof...(Member) <= 64, "write_members has one bit for each member");
+  return std::array<member_writer, sizeof...(Member)>{
+      member_writer{.name = Member::name,
+                    .address = Member::template address<T>,
+                    .write = write_at<typename Member::template type<T>>}...};
+}(members_of<T>{});
+
+/// Writes an object with the members whose bit is set in `present`: bit n stands for `members[n]`.
+void write_members(std::string& out, const void* object, std::span<const member_writer> members,
+                   std::uint64_t present = ~std::uint64_t{0});
 
 template <class T>
 void write_map(std::string& out, const T& value) {
@@ -110,9 +100,9 @@ void write(std::string& out, const T& value) {
   } else if constexpr (is_map<T>) {
     write_map(out, value);
   } else if constexpr (is_partial<T>) {
-    write_partial(out, value);
+    write_members(out, &value.values, member_writers<typename T::full_struct>, value.present);
   } else if constexpr (encodable_struct<T>) {
-    write_structure(out, value);
+    write_members(out, &value, member_writers<T>);
   } else {
     static_assert(always_false<T>, "this type has no JSON form: describe it with Boost.Describe");
   }
@@ -133,16 +123,6 @@ inline constexpr auto member_readers = []<class... Member>(boost::mp11::mp_list<
         read(from, at, where, Member::of(*static_cast<T*>(object)));
       }}...};
 }(members_of<T>{});
-
-template <class E>
-inline constexpr auto enum_names = []<class... D>(boost::mp11::mp_list<D...>) {
-  return std::array<std::string_view, sizeof...(D)>{external_name(D::name)...};
-}(boost::mp11::mp_rename<boost::describe::describe_enumerators<E>, boost::mp11::mp_list>{});
-
-template <class E>
-inline constexpr auto enum_values = []<class... D>(boost::mp11::mp_list<D...>) {
-  return std::array<E, sizeof...(D)>{D::value...};
-}(boost::mp11::mp_rename<boost::describe::describe_enumerators<E>, boost::mp11::mp_list>{});
 
 template <class T>
 void read_integer(json_reader& from, std::uint32_t at, const path& where, T& value) {

@@ -1,7 +1,7 @@
 #include <charconv>
 #include <cstring>
 
-#include "base/json_write.hpp"
+#include "base/json.hpp"
 
 namespace resalehub::json_text {
 namespace {
@@ -105,6 +105,22 @@ void write(std::string& out, const meta_value& value) {
     write_text(out, one);
   }
   out += ']';
+}
+
+void write_members(std::string& out, const void* object, std::span<const member_writer> members,
+                   std::uint64_t present) {
+  char before = '{';
+  for (std::size_t n = 0; n < members.size(); ++n) {
+    if ((present >> n & 1) == 0) continue;
+    out += std::exchange(before, ',');
+    out += '"';
+    out += members[n].name;
+    out += '"';
+    out += ':';
+    members[n].write(out, members[n].address(object));
+  }
+  if (before == '{') out += '{';
+  out += '}';
 }
 
 }  // namespace resalehub::json_text

@@ -244,15 +244,20 @@ std::optional<std::size_t> take_member_by_name(message_pack_reader& in, void* ob
   if (!in.read_text(name)) return std::nullopt;
   std::size_t n = 0;
   while (n < members.size() && members[n].name != name) ++n;
-  const bool taken = n < members.size() ? members[n].take_value(in, object) : in.skip_value();
+  const bool taken = n < members.size() ? members[n].take_value(in, members[n].address(object)) : in.skip_value();
   return taken ? std::optional{n} : std::nullopt;
 }
 
 }  // namespace
 
+static void put_member(std::string& out, const void* object, const member_codec& member) {
+  out.append(member.packed_name);
+  member.put_value(out, member.address(object));
+}
+
 void put_members(std::string& out, const void* object, std::span<const member_codec> members) {
   put_map_size(out, members.size());
-  for (const auto& one : members) one.put_value(out, object);
+  for (const auto& one : members) put_member(out, object, one);
 }
 
 bool take_members(message_pack_reader& in, void* object, std::span<const member_codec> members) {
@@ -263,7 +268,7 @@ bool take_members(message_pack_reader& in, void* object, std::span<const member_
     if (count == 0) return true;
     if (!in.take_if_equal(one.packed_name)) continue;
     --count;
-    if (!one.take_value(in, object)) return false;
+    if (!one.take_value(in, one.address(object))) return false;
   }
   for (; count > 0; --count)
     if (!take_member_by_name(in, object, members)) return false;
@@ -274,7 +279,7 @@ void put_partial(std::string& out, const void* object, std::uint64_t present,
                  std::span<const member_codec> members) {
   put_map_size(out, static_cast<std::size_t>(std::popcount(present)));
   for (std::size_t n = 0; n < members.size(); ++n)
-    if ((present >> n & 1) != 0) members[n].put_value(out, object);
+    if ((present >> n & 1) != 0) put_member(out, object, members[n]);
 }
 
 bool take_partial(message_pack_reader& in, void* object, std::uint64_t& present,
@@ -294,6 +299,16 @@ void put_alternative(std::string& out, const void* variant, const alternative_co
   put_map_size(out, 1);
   out.append(held.packed_name);
   put_members(out, held.get(variant), held.members);
+}
+
+std::string packed_alternative(std::string_view packed_name, const void* object,
+                               std::span<const member_codec> members) {
+  std::string out;
+  out.reserve(256);
+  put_map_size(out, 1);
+  out.append(packed_name);
+  put_members(out, object, members);
+  return out;
 }
 
 bool take_alternative(message_pack_reader& in, void* variant,

@@ -24,6 +24,11 @@ std::string packed(const T& value) {
   return out;
 }
 
+/// Returns the encoding of a `Variant` that holds `value`. Unlike `packed(Variant{value})`, it does
+/// not copy the value, and does not compile the encoders of the other alternatives.
+template <class Variant, class Alternative>
+std::string packed_as(const Alternative& value);
+
 /// Decodes `bytes` into `value`. Returns false when the bytes are damaged or encode another type;
 /// `value` is then unspecified. Lengths in the input are checked against its size, so that damaged
 /// bytes cannot cause a huge allocation.

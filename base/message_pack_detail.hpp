@@ -52,24 +52,28 @@ inline constexpr auto packed_type_name = packed_name<type_name<T>().size()>(type
 struct member_codec {
   std::string_view name;
   std::string_view packed_name;
-  void (*put_value)(std::string& out, const void* object);  ///< appends the member's name and value
-  bool (*take_value)(message_pack_reader& in, void* object);  ///< reads the member's value
+  void* (*address)(const void* object);
+  void (*put_value)(std::string& out, const void* member);
+  bool (*take_value)(message_pack_reader& in, void* member);
 };
+
+template <class T>
+void put_value_at(std::string& out, const void* value) {
+  put_value(out, *static_cast<const T*>(value));
+}
+template <class T>
+bool take_value_at(message_pack_reader& in, void* value) {
+  return take_value(in, *static_cast<T*>(value));
+}
 
 template <class T>
 inline constexpr auto member_codecs = []<class... Member>(boost::mp11::mp_list<Member...>) {
   return std::array<member_codec, sizeof...(Member)>{
       member_codec{.name = Member::name,
                    .packed_name = packed_member_name<Member>.view(),
-                   .put_value =
-                       [](std::string& out, const void* object) {
-                         out.append(packed_member_name<Member>.view());
-                         put_value(out, Member::of(*static_cast<const T*>(object)));
-                       },
-                   .take_value =
-                       [](message_pack_reader& in, void* object) {
-                         return take_value(in, Member::of(*static_cast<T*>(object)));
-                       }}...};
+                   .address = Member::template address<T>,
+                   .put_value = put_value_at<typename Member::template type<T>>,
+                   .take_value = take_value_at<typename Member::template type<T>>}...};
 }(members_of<T>{});
 
 void put_members(std::string& out, const void* object, std::span<const member_codec> members);
@@ -121,6 +125,8 @@ inline constexpr auto alternative_codecs<std::variant<Ts...>> = [] {
 }();
 
 void put_alternative(std::string& out, const void* variant, const alternative_codec& held);
+std::string packed_alternative(std::string_view packed_name, const void* object,
+                               std::span<const member_codec> members);
 bool take_alternative(message_pack_reader& in, void* variant,
                       std::span<const alternative_codec> alternatives);
 
@@ -274,6 +280,14 @@ namespace resalehub {
 template <class T>
 void pack(std::string& out, const T& value) {
   packing::put_value(out, value);
+}
+
+template <class Variant, class Alternative>
+std::string packed_as(const Alternative& value) {
+  if constexpr (boost::mp11::mp_contains<Variant, Alternative>::value)
+    return packing::packed_alternative(packing::packed_type_name<Alternative>.view(), &value,
+                                       packing::member_codecs<Alternative>);
+  else return packed<Variant>(value);
 }
 
 template <class T>

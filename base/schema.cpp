@@ -81,6 +81,25 @@ std::string object_builder::text(schema_use use) const {
 
 }  // namespace schema_text
 
+std::string schema_registry::add_component(std::string_view qualified_name, std::span<const member> members,
+                            bool is_partial, schema_use use) {
+  auto name = schema_text::component_name(qualified_name);
+  if (use == schema_use::request) name += "_request";
+  // The empty schema ends the recursion of a struct that contains itself.
+  if (components_.emplace(name, "{}").second) {
+    using presence = schema_text::object_builder::presence;
+    schema_text::object_builder object;
+    for (const auto& one : members) {
+      const auto schema = (this->*one.schema)(use);
+      const bool may_miss = is_partial || (use == schema_use::request && one.is_optional);
+      object.add(one.name, is_partial ? schema_text::optional_schema(schema) : schema,
+                 may_miss ? presence::optional : presence::required);
+    }
+    components_[name] = object.text(use);
+  }
+  return schema_text::component_reference(name);
+}
+
 std::string schema_registry::money_schema() {
   schema_text::object_builder schema;
   using presence = schema_text::object_builder::presence;

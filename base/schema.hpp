@@ -70,10 +70,16 @@ class schema_registry {
   std::string components_json() const;
 
  private:
+  struct member {
+    std::string_view name;
+    std::string (schema_registry::*schema)(schema_use);
+    bool is_optional;
+  };
   template <class T>
-  std::string struct_schema(schema_use use);
-  template <class T>
-  schema_text::object_builder object_schema(schema_use use);
+  std::string struct_schema(std::string_view qualified_name, bool is_partial, schema_use use);
+  /// Adds the component of a struct if it is missing, and returns a reference to it.
+  std::string add_component(std::string_view qualified_name, std::span<const member> members,
+                            bool is_partial, schema_use use);
   template <class T>
   std::string map_schema(schema_use use);
   std::string money_schema();
@@ -83,31 +89,14 @@ class schema_registry {
 };
 
 template <class T>
-std::string schema_registry::struct_schema(schema_use use) {
-  auto name = schema_text::component_name(schema_text::qualified_name<T>());
-  if (use == schema_use::request) name += "_request";
-  // The empty schema ends the recursion of a struct that contains itself.
-  if (components_.emplace(name, "{}").second) components_[name] = object_schema<T>(use).text(use);
-  return schema_text::component_reference(name);
-}
-
-template <class T>
-schema_text::object_builder schema_registry::object_schema(schema_use use) {
-  schema_text::object_builder schema;
-  using presence = schema_text::object_builder::presence;
-  if constexpr (is_partial<T>) {
-    for_each_member<typename T::full_struct>([&]<class Member>(Member) {
-      using type = typename Member::template type<typename T::full_struct>;
-      schema.add(Member::name, schema_text::optional_schema(of<type>(use)), presence::optional);
-    });
-  } else {
-    for_each_member<T>([&]<class Member>(Member) {
-      using type = typename Member::template type<T>;
-      const bool may_miss = use == schema_use::request && is_optional<type>;
-      schema.add(Member::name, of<type>(use), may_miss ? presence::optional : presence::required);
-    });
-  }
-  return schema;
+std::string schema_registry::struct_schema(std::string_view qualified_name, bool is_partial, schema_use use) {
+  static constexpr auto members = []<class... Member>(boost::mp11::mp_list<Member...>) {
+    return std::array<member, sizeof...(Member)>{
+        member{.name = Member::name,
+               .schema = &schema_registry::of<typename Member::template type<T>>,
+               .is_optional = is_optional<typename Member::template type<T>>}...};
+  }(members_of<T>{});
+  return add_component(qualified_name, members, is_partial, use);
 }
 
 template <class T>
@@ -120,8 +109,8 @@ std::string schema_registry::of(schema_use use) {
   if constexpr (std::is_same_v<T, bool>) {
     return R"({"type":"boolean"})";
   } else if constexpr (described_enum<T>) {
-    return schema_text::enum_schema(json_text::enum_names<T>.data(),
-                                    json_text::enum_names<T>.size());
+    return schema_text::enum_schema(enum_names<T>.data(),
+                                    enum_names<T>.size());
   } else if constexpr (std::is_integral_v<T>) {
     using limits = std::numeric_limits<T>;
     constexpr bool wide = sizeof(T) > 4;
@@ -160,8 +149,10 @@ std::string schema_registry::of(schema_use use) {
     return R"({"type":"array","items":)" + of<typename T::value_type>(use) + "}";
   } else if constexpr (is_map<T>) {
     return map_schema<T>(use);
-  } else if constexpr (is_partial<T> || encodable_struct<T>) {
-    return struct_schema<T>(use);
+  } else if constexpr (is_partial<T>) {
+    return struct_schema<typename T::full_struct>(schema_text::qualified_name<T>(), true, use);
+  } else if constexpr (encodable_struct<T>) {
+    return struct_schema<T>(schema_text::qualified_name<T>(), false, use);
   } else {
     static_assert(always_false<T>, "this type has no schema: describe it with Boost.Describe");
   }

@@ -100,7 +100,7 @@ void controller_actor::tick() {
   if (!node_.registered.load(std::memory_order_relaxed)) announce_this_node();
   if (is_active_controller())  // the controller's response starts a round of placement
     send_to_controller_entity(reading_record, request_mode::query,
-                              packed(controller::query{controller::read{}}));
+                              packed_as<controller::query>(controller::read{}));
 }
 
 /// Sends the collected partition reports to the leader of partition 0 and requests new ones.
@@ -138,7 +138,7 @@ void controller_actor::announce_this_node() {
   const auto& join = node_.options.join_request;
   if (node_.options.founder)
     return send_to_controller_entity(registering, request_mode::command,
-                                     packed(controller::command{join}));
+                                     packed_as<controller::command>(join));
   const controller::announce announce{.number = node_.options.self,
                                       .key = join.key,
                                       .region = join.region,
@@ -146,7 +146,7 @@ void controller_actor::announce_this_node() {
                                       .http = join.http,
                                       .admin = join.admin};
   send_to_controller_entity(registering, request_mode::command,
-                            packed(controller::command{announce}));
+                            packed_as<controller::command>(announce));
 }
 
 void controller_actor::send_to_controller_entity(std::uint64_t ticket, request_mode mode,
@@ -232,7 +232,7 @@ void controller_actor::record_members(const controller::view& record) {
           {.partition = partition, .members = group->members, .index = group->index});
   if (!command.changed.empty())
     send_to_controller_entity(recording_members, request_mode::command,
-                              packed(controller::command{std::move(command)}));
+                              packed_as<controller::command>(command));
 }
 
 /// Returns the state of the cluster for placement::next_actions. A node that has not reported yet

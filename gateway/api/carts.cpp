@@ -118,19 +118,19 @@ handler_result change_cart(request_context& context, std::string command) {
 template <class Command>
 handler_result change_cart_line(request_context& context) {
   const auto line = cart::parse_line_number(context.path_parameters[1]);
-  return change_cart(context, packed(cart::command{Command{line.value_or(0)}}));  // no line is 0
+  return change_cart(context, packed_as<cart::command>(Command{line.value_or(0)}));  // no line is 0
 }
 
 handler_result add_cart_coupon(request_context& context) {
   const auto terms = co_await fetch_coupon(context, context.path_parameters[1]);
   if (!terms) co_return terms.problem();
-  auto command = packed(cart::command{cart::add_coupon{*terms}});
+  auto command = packed_as<cart::command>(cart::add_coupon{*terms});
   co_return co_await change_cart(context, std::move(command));
 }
 
 handler_result remove_cart_coupon(request_context& context) {
   const cart::remove_coupon command{coupon::normalize_code(context.path_parameters[1])};
-  return change_cart(context, packed(cart::command{command}));
+  return change_cart(context, packed_as<cart::command>(command));
 }
 
 handler_result merge_cart(request_context& context) {
@@ -138,7 +138,7 @@ handler_result merge_cart(request_context& context) {
   const auto& token = context.body<cart::merge_body>().guest_token.value;
   const auto guest = read_guest_token(shared.keys.guest, token, shared.now());
   if (!guest) co_return problem{code::not_found, "The guest token is invalid or has expired."};
-  auto command = packed(cart::command{cart::merge{cart::guest_cart_of(guest->user)}});
+  auto command = packed_as<cart::command>(cart::merge{cart::guest_cart_of(guest->user)});
   co_return co_await send_to_entity(context, cart_id::kind, request_mode::command,
                                     std::move(command));
 }

@@ -95,12 +95,12 @@ milliseconds reservation_duration(const request_context& context) {
 handler_result reserve_checkout(request_context& context) {
   return send_to_entity(
       context, checkout_id::kind, request_mode::command,
-      packed(checkout::command{checkout::reserve{reservation_duration(context)}}));
+      packed_as<checkout::command>(checkout::reserve{reservation_duration(context)}));
 }
 
 handler_result extend_checkout(request_context& context) {
   return send_to_entity(context, checkout_id::kind, request_mode::command,
-                        packed(checkout::command{checkout::extend{reservation_duration(context)}}));
+                        packed_as<checkout::command>(checkout::extend{reservation_duration(context)}));
 }
 
 handler_result complete_checkout(request_context& context) {
@@ -108,7 +108,7 @@ handler_result complete_checkout(request_context& context) {
   checkout::complete command{.payment_method = {}, .reservation_ms = reservation_duration(context)};
   if (body.payment_method) command.payment_method = body.payment_method->value;
   return send_to_entity(context, checkout_id::kind, request_mode::command,
-                        packed(checkout::command{std::move(command)}));
+                        packed_as<checkout::command>(command));
 }
 
 handler_result list_checkouts(request_context& context) {
@@ -116,7 +116,7 @@ handler_result list_checkouts(request_context& context) {
   list_query checkouts{.index = checkout::buyer_checkouts_index(user),
                        .slot = user.slot,
                        .kind = checkout_id::kind,
-                       .query = packed(checkout::query{checkout::read{}})};
+                       .query = packed_as<checkout::query>(checkout::read{})};
   co_return co_await respond_with_entity_list(context, std::move(checkouts));
 }
 

@@ -25,7 +25,7 @@ handler_result create_coupon(request_context& context) {
 handler_result list_coupons(request_context& context) {
   return respond_with_entity_list(context, {.index = coupon::issuer_index(context.caller_id()),
                                             .kind = coupon::coupon_id::kind,
-                                            .query = packed(coupon::query{coupon::read{}})});
+                                            .query = packed_as<coupon::query>(coupon::read{})});
 }
 
 handler_result disable_coupon(request_context& context) {

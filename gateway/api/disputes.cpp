@@ -67,9 +67,9 @@ handler_result open_order_dispute(request_context& context) {
   auto conversation = co_await copy_conversation(context, *sold);
   if (!conversation) co_return conversation.problem();
   auto command =
-      packed(order::command{order::open_dispute{.claim = context.body<dispute::claim>(),
+      packed_as<order::command>(order::open_dispute{.claim = context.body<dispute::claim>(),
                                                 .terms = context.services().options.dispute_terms,
-                                                .conversation = *std::move(conversation)}});
+                                                .conversation = *std::move(conversation)});
   co_return co_await send_to_entity(context, order_id::kind, request_mode::command,
                                     std::move(command));
 }
@@ -93,7 +93,7 @@ handler_result list_dispute_statements(request_context& context) {
 handler_result list_disputes_under_review(request_context& context) {
   list_query disputes{.index = std::string{dispute::review_index},
                       .kind = dispute_id::kind,
-                      .query = packed(dispute::query{dispute::read{}})};
+                      .query = packed_as<dispute::query>(dispute::read{})};
   return respond_with_entity_list(context, std::move(disputes));
 }
 

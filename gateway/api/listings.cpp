@@ -35,7 +35,7 @@ handler_result edit_listing(request_context& context) {
     if (member.name == "category") category = body.values.category.value;
   });
   if (auto refusal = check_category(context, category)) co_return *std::move(refusal);
-  auto command = packed(listing::command{listing::edit{body}});
+  auto command = packed_as<listing::command>(listing::edit{body});
   co_return co_await send_to_entity(context, listing_id::kind, request_mode::command,
                                     std::move(command));
 }
@@ -134,7 +134,7 @@ list_query choose_list_query(const listing_filter& filter, std::string_view sort
 handler_result respond_with_listings(const request_context& context, listing_filter filter) {
   auto listings = choose_list_query(filter, *context.query_parameters.text_value("sort"));
   listings.kind = listing_id::kind;
-  listings.query = packed(listing::query{listing::read{}});
+  listings.query = packed_as<listing::query>(listing::read{});
   listings.matches_row = [filter](std::string_view value) {
     listing::filter_fields row{};
     return unpack(value, row) && filter.matches(row);

@@ -255,7 +255,7 @@ task<live_connection::refusal> live_connection::handle_chat_read(const live_enve
   if (!room) co_return unknown_channel_problem();
   const auto seq = static_cast<std::uint64_t>(mark->seq.value);
   auto response = co_await loop_.entities->send(make_entity_request(
-      *room, request_mode::command, packed(room::command{room::mark_read{seq}})));
+      *room, request_mode::command, packed_as<room::command>(room::mark_read{seq})));
   if (!response) co_return std::move(response).problem();
   const auto data = R"({"seq":)" + std::to_string(seq) + R"(,"status":"read"})";
   send_message({.type = "ack", .ref = message.message_id(), .channel = channel, .data = data});
@@ -324,7 +324,7 @@ task<live_connection::refusal> live_connection::confirm_unnumbered_subscription(
   std::string data = R"({"head_seq":0})";
   if (const auto id = listing_of_channel(channel)) {
     auto response = co_await loop_.entities->send(make_entity_request(
-        *id, request_mode::query, packed(listing::query{listing::read_live_view{}})));
+        *id, request_mode::query, packed_as<listing::query>(listing::read_live_view{})));
     if (!response && response.problem().code == code::not_found)
       co_return unknown_channel_problem();
     if (!response) co_return std::move(response).problem();
@@ -407,7 +407,7 @@ task<void> live_connection::read_missed_messages(std::shared_ptr<live_connection
 /// Returns the number of the room's last message, or an error if the user is not a member.
 task<result<std::uint64_t>> live_connection::read_last_sequence(room_id room) {
   auto response = co_await loop_.entities->send(
-      make_entity_request(room, request_mode::query, packed(room::query{room::read_membership{}})));
+      make_entity_request(room, request_mode::query, packed_as<room::query>(room::read_membership{})));
   if (!response) co_return std::move(response).problem();
   room::membership_response membership{};
   if (!unpack(response->bytes, membership))

@@ -48,7 +48,7 @@ task<void> recheck_live_sessions(loop_state& loop) {
     request_envelope request;
     request.to = connection->claims().user;
     request.mode = request_mode::query;
-    request.body = packed(user::query{user::read_session{connection->claims().session}});
+    request.body = packed_as<user::query>(user::read_session{connection->claims().session});
     requests.push_back(std::move(request));
   }
   const auto responses = co_await send_in_batches(loop, std::move(requests));
@@ -90,7 +90,7 @@ task<void> catch_up_subscriptions_once(loop_state& loop) {
       request.to = *room;
       request.by = connection->claims().user;
       request.mode = request_mode::query;
-      request.body = packed(room::query{room::read_membership{}});
+      request.body = packed_as<room::query>(room::read_membership{});
       requests.push_back(std::move(request));
       subscriptions.push_back({connection, std::move(position)});
     }

@@ -24,7 +24,7 @@ handler_result make_offer(request_context& context) {
 handler_result list_offers(request_context& context) {
   list_query offers{.index = offer::person_offers_index(context.user()),
                     .kind = offer_id::kind,
-                    .query = packed(offer::query{offer::read{}})};
+                    .query = packed_as<offer::query>(offer::read{})};
   const auto wanted = context.query_parameters.text_value("role");
   if (wanted) offers.matches_row = [wanted](std::string_view value) { return value == wanted; };
   if (wanted == "seller") offers.slot = context.user().slot;

@@ -16,7 +16,7 @@ handler_result list_orders(request_context& context) {
       .index = as_seller ? earning::sales_index(user) : order::buyer_orders_index(user),
       .slot = user.slot,
       .kind = order_id::kind,
-      .query = packed(order::query{order::read{}})};
+      .query = packed_as<order::query>(order::read{})};
   co_return co_await respond_with_entity_list(context, std::move(orders));
 }
 
@@ -67,7 +67,7 @@ handler_result read_order_group(request_context& context) {
 }
 
 handler_result hand_over_order(request_context& context) {
-  auto command = packed(order::command{order::hand_over{context.body<order::hand_over_body>()}});
+  auto command = packed_as<order::command>(order::hand_over{context.body<order::hand_over_body>()});
   auto response =
       co_await send_to_entity(context, order_id::kind, request_mode::command, std::move(command));
   if (!response) co_return response;

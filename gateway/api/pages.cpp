@@ -107,7 +107,7 @@ task<http_response> listing_page_response(loop_state& loop, const http_request& 
   request_envelope query;
   query.to = *id;
   query.mode = request_mode::query;
-  query.body = packed(listing::query{listing::read{}});
+  query.body = packed_as<listing::query>(listing::read{});
   query.deadline = loop.shared.deadline();
   const auto found = co_await loop.entities->send(std::move(query));
   if (!found) {

@@ -86,7 +86,7 @@ handler_result retry_failed_refund(request_context& context) {
 handler_result list_payments_needing_attention(request_context& context) {
   return respond_with_entity_list(context, {.index = std::string{payment::attention_index},
                                             .kind = payment_id::kind,
-                                            .query = packed(payment::query{payment::read{}})});
+                                            .query = packed_as<payment::query>(payment::read{})});
 }
 
 }  // namespace

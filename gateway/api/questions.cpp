@@ -36,7 +36,7 @@ handler_result list_questions(request_context& context) {
   list_query questions{.index = question::listing_questions_index(*listing),
                        .slot = listing->slot,
                        .kind = question_id::kind,
-                       .query = packed(question::query{question::read{}})};
+                       .query = packed_as<question::query>(question::read{})};
   co_return co_await respond_with_entity_list(context, std::move(questions));
 }
 

@@ -21,7 +21,7 @@ request_envelope make_post_message_request(const secret_key& fingerprint_key, co
   out.mode = request_mode::keyed;
   out.id = derive_request_id("message", to_text(room), to_text(sender), body.client_msg_id.value);
   out.fingerprint = body_fingerprint_of(fingerprint_key, to_json(body));
-  out.body = packed(room::command{room::post{body.client_msg_id.value, body.text.value}});
+  out.body = packed_as<room::command>(room::post{body.client_msg_id.value, body.text.value});
   return out;
 }
 
@@ -87,7 +87,7 @@ struct refreshed_room_page {
 /// total of unread messages is corrected with the rooms' current counts.
 task<result<refreshed_room_page>> refresh_room_page(const request_context& context,
                                                     const room_list::page& listed) {
-  static const std::string read_room = packed(room::query{room::read{}});
+  static const std::string read_room = packed_as<room::query>(room::read{});
   std::vector<request_envelope> queries;
   for (const auto& one : listed.entries)
     queries.push_back(context.make_request(one.room_id, request_mode::query, read_room));
@@ -154,7 +154,7 @@ handler_result post_message(request_context& context) {
 handler_result mark_room_read(request_context& context) {
   const auto seq = static_cast<std::uint64_t>(context.body<room::mark_read_body>().seq.value);
   return send_to_entity(context, room_id::kind, request_mode::command,
-                        packed(room::command{room::mark_read{seq}}));
+                        packed_as<room::command>(room::mark_read{seq}));
 }
 
 handler_result list_messages(request_context& context) {

@@ -11,7 +11,7 @@ handler_result send_to_vacation(request_context& context, request_mode mode, std
 }
 
 handler_result read_vacation(request_context& context) {
-  return send_to_vacation(context, request_mode::query, packed(vacation::query{vacation::read{}}));
+  return send_to_vacation(context, request_mode::query, packed_as<vacation::query>(vacation::read{}));
 }
 
 handler_result start_vacation(request_context& context) {
@@ -21,7 +21,7 @@ handler_result start_vacation(request_context& context) {
 
 handler_result end_vacation(request_context& context) {
   return send_to_vacation(context, request_mode::command,
-                          packed(vacation::command{vacation::end{}}));
+                          packed_as<vacation::command>(vacation::end{}));
 }
 
 }  // namespace

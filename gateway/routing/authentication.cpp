@@ -18,7 +18,7 @@ task<result<bool>> query_session(loop_state& loop, session_claims claims, steady
   request_envelope query;
   query.to = claims.user;
   query.mode = request_mode::query;
-  query.body = packed(user::query{user::read_session{claims.session}});
+  query.body = packed_as<user::query>(user::read_session{claims.session});
   query.deadline = deadline;
   auto response = co_await loop.entities->send(std::move(query));
   if (!response) {
@@ -125,7 +125,7 @@ task<result<session_claims>> redeem_ticket(loop_state& loop, std::string_view ti
   // A random fingerprint makes every further attempt to use the ticket fail as
   // idempotency_key_reused, even one that arrives while this one is running.
   use.fingerprint = loop.shared.ports.entropy.next() | 1;
-  use.body = packed(user::command{user::use_ticket{read->claims.session}});
+  use.body = packed_as<user::command>(user::use_ticket{read->claims.session});
   use.deadline = loop.shared.deadline();
   auto response = co_await loop.entities->send(std::move(use));
   if (response) co_return read->claims;

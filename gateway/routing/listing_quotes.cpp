@@ -11,7 +11,7 @@ task<result<listing::quote>> fetch_quote(const request_context& context, listing
 
 task<result<std::vector<std::optional<listing::quote>>>> fetch_quotes(
     const request_context& context, const std::vector<sale_line>& lines) {
-  static const std::string read_quote = packed(listing::query{listing::read_quote{}});
+  static const std::string read_quote = packed_as<listing::query>(listing::read_quote{});
   std::vector<request_envelope> queries;
   for (const auto& line : lines)
     queries.push_back(context.make_request(line.item.listing_id, request_mode::query, read_quote));

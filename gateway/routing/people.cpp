@@ -86,7 +86,7 @@ std::vector<user_id> fill_in_cached_names(loop_state& loop, std::string& json) {
 
 task<void> fill_in_missing_names(loop_state& loop, const std::vector<user_id>& missing,
                                  std::string& json) {
-  static const std::string query = packed(user::query{user::read_public_profile{}});
+  static const std::string query = packed_as<user::query>(user::read_public_profile{});
   std::vector<request_envelope> requests;
   for (const auto& id : missing) {
     request_envelope request;

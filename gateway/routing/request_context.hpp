@@ -69,13 +69,13 @@ struct request_context {
   /// Makes a query on behalf of the caller. `Query` is the entity's variant of all queries,
   /// `message` one of them.
   template <class Query, class Alternative>
-  request_envelope query(entity_id to, Alternative&& message) const {
-    return make_request(to, request_mode::query, packed(Query{std::forward<Alternative>(message)}));
+  request_envelope query(entity_id to, const Alternative& message) const {
+    return make_request(to, request_mode::query, packed_as<Query>(message));
   }
   /// Makes a query on behalf of the gateway itself, because some queries are not allowed for users.
   template <class Query, class Alternative>
-  request_envelope internal_query(entity_id to, Alternative&& message) const {
-    auto out = query<Query>(to, std::forward<Alternative>(message));
+  request_envelope internal_query(entity_id to, const Alternative& message) const {
+    auto out = query<Query>(to, message);
     out.by = {};
     return out;
   }
@@ -87,8 +87,8 @@ struct request_context {
                         std::move(command));
   }
   template <class Command, class Alternative>
-  request_envelope command(entity_id to, Alternative&& message) const {
-    return packed_command(to, packed(Command{std::forward<Alternative>(message)}));
+  request_envelope command(entity_id to, const Alternative& message) const {
+    return packed_command(to, packed_as<Command>(message));
   }
 };
 

@@ -78,11 +78,11 @@ struct entity_routes {
   static route command(route row) {
     row.handler = [](request_context& context) -> handler_result {
       if constexpr (std::is_empty_v<Body>) {
-        static const std::string packed_command = packed(Command{Alternative{}});
+        static const std::string packed_command = packed_as<Command>(Alternative{});
         return send_to_entity(context, Id::kind, request_mode::command, packed_command);
       } else {
         return send_to_entity(context, Id::kind, request_mode::command,
-                              packed(Command{Alternative{context.body<Body>()}}));
+                              packed_as<Command>(Alternative{context.body<Body>()}));
       }
     };
     if (row.method != http_method::del) row.body = &json_body<Body>;
@@ -95,7 +95,7 @@ struct entity_routes {
   template <class Alternative>
   static route query(route row) {
     row.handler = [](request_context& context) -> handler_result {
-      static const std::string packed_query = packed(Query{Alternative{}});
+      static const std::string packed_query = packed_as<Query>(Alternative{});
       return send_to_entity(context, Id::kind, request_mode::query, packed_query);
     };
     if (row.responses.empty()) row.responses = {json_response_spec<View>()};

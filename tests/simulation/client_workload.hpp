@@ -21,7 +21,7 @@ resalehub::request_envelope command_of(const entity_id& to, const entity_id& by,
   request.to = to;
   request.by = by;
   request.mode = request_mode::keyed;
-  request.body = packed(Command{std::move(what)});
+  request.body = packed_as<Command>(what);
   request.id = derive_request_id(to_text(by), to_text(to), key);
   request.fingerprint = 1;
   return request;
@@ -32,7 +32,7 @@ resalehub::request_envelope query_of(const entity_id& of, const entity_id& by, W
   request.to = of;
   request.by = by;
   request.mode = request_mode::query;
-  request.body = packed(Query{std::move(what)});
+  request.body = packed_as<Query>(what);
   return request;
 }
 

@@ -91,7 +91,7 @@ class room_workload final : public client_workload {
     request.mode = request_mode::keyed;
     request.id = derive_request_id("message", to_text(one.id), to_text(what.sender), name);
     request.fingerprint = hash_of(what.text) | 1;
-    request.body = packed(room::command{room::post{name, what.text}});
+    request.body = packed_as<room::command>(room::post{name, what.text});
     send(std::move(request), [this, client, &one, name](const client_response& response) {
       if (response) record_response(one, name, *response);
       schedule_next(client);

@@ -186,7 +186,7 @@ bool simulated_cluster::start_cluster() {
         resalehub::request_envelope request;
         request.to = controller_id();
         request.mode = request_mode::query;
-        request.body = packed(controller::query{controller::read{}});
+        request.body = packed_as<controller::query>(controller::read{});
         request.deadline = steady_at(1) + milliseconds{5000};
         send(1, std::move(request), [&](client_response response) {
           waiting = false;

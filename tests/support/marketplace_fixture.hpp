@@ -32,7 +32,7 @@ class marketplace_fixture {
     request_envelope request;
     request.to = to;
     request.by = by;
-    request.body = packed(Command{std::move(what)});
+    request.body = packed_as<Command>(what);
     if (!key.empty()) {
       request.mode = request_mode::keyed;
       request.id = derive_request_id(to_text(by), to_text(to), key);

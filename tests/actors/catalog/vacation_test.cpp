@@ -26,11 +26,11 @@ TEST_CASE("all listings follow the vacation switch, in any order of deliveries",
     CAPTURE(seed);
     entity_simulator world{seed, {}};
     for (std::uint8_t n = 0; n < (seed <= 2 ? listings_per_batch + 1 : 4); ++n)
-      world.ask(nth<listing_id>(n), ann, packed(listing::command{draft}));
+      world.ask(nth<listing_id>(n), ann, packed_as<listing::command>(draft));
     world.run();
     const auto listings = world.all_of(listing_id::kind);
     for (const auto& id : listings)
-      world.ask(id, ann, packed(listing::command{listing::publish{}}));
+      world.ask(id, ann, packed_as<listing::command>(listing::publish{}));
     for (const auto& changes :
          {std::vector<command>{start{}, end{}, start{}, end{}}, {start{}}, {end{}}}) {
       for (const auto& c : changes) world.ask(self, ann, packed(c));

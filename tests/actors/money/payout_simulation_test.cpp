@@ -20,13 +20,13 @@ TEST_CASE("a seller gets exactly their earnings, in any order of deliveries", "[
     CAPTURE(seed);
     entity_simulator world{seed, {.early_timer = 0.1}};
     const auto choose = [&](sandbox_bank::behaviour one) {
-      world.ask(bank, seller, packed(sandbox_bank::command{sandbox_bank::choose{one}}));
+      world.ask(bank, seller, packed_as<sandbox_bank::command>(sandbox_bank::choose{one}));
     };
     const auto ask_all_payouts = [&](const payout::command& c) {
       for (const auto& id : world.all_of(payout_id::kind)) world.ask(id, {}, packed(c));
     };
     world.ask(payout_account::derive_id(seller), seller,
-              packed(payout_account::command{payout_account::onboard{"", {milliseconds{100}, 1}}}));
+              packed_as<payout_account::command>(payout_account::onboard{"", {milliseconds{100}, 1}}));
     world.run();
 
     std::map<order_id, std::int64_t> due;
@@ -36,13 +36,12 @@ TEST_CASE("a seller gets exactly their earnings, in any order of deliveries", "[
       const bool is_received = world.draw(4) > 0;
       due[order] = is_received ? amount : 0;
       world.ask(earning::derive_id(seller, order), order,
-                packed(earning::command{
-                    earning::report{.order_version = version,
+                packed_as<earning::command>(earning::report{.order_version = version,
                                     .seller = seller,
                                     .amount = {amount, *currency::from_text("EUR")},
                                     .stage = is_received ? earning::order_stage::received
                                                          : earning::order_stage::contested,
-                                    .placed_at = {}}}));
+                                    .placed_at = {}}));
       if (world.draw(2) == 0)
         choose(std::array{pays, pays, delays, refuses, fails, returns}[world.draw(6)]);
       if (world.draw(5) == 0) ask_all_payouts(payout::retry{});

@@ -249,7 +249,7 @@ TEST_CASE("a captured payment creates one order per seller and closes the cart")
   CHECK(d.state().orders[0].order_id != d.state().orders[1].order_id);
   CHECK(d.state().orders[0].order_id.slot == bob.slot);
   for (const int line : {0, 1})
-    CHECK(d.effects<send>().at(line).command == packed(listing::command{listing::convert{1}}));
+    CHECK(d.effects<send>().at(line).command == packed_as<listing::command>(listing::convert{1}));
   order::command sent;
   REQUIRE(unpack(d.effects<send>().at(3).command, sent));
   CHECK((std::get<order::place>(sent).details.total == money{2000, ten.currency}));

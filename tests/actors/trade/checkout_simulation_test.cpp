@@ -56,9 +56,9 @@ class shop {
                                                           .price = ten},
                                               .quantity = stock},
                                      .seller = {.user_id = seller, .is_seller = true}};
-      world.ask(id, seller, packed(listing::command{creation}));
+      world.ask(id, seller, packed_as<listing::command>(creation));
       world.run();
-      world.ask(id, seller, packed(listing::command{listing::publish{}}));
+      world.ask(id, seller, packed_as<listing::command>(listing::publish{}));
       world.run();
       listings.push_back(id);
     }
@@ -73,11 +73,11 @@ class shop {
     if (carts[buyer] && world.draw(2) == 0) {
       c.cart = *carts[buyer];
       for (const auto& line : c.lines)
-        world.ask(*c.cart, buyers[buyer], packed(cart::command{cart::add_item{line.listing, 1}}));
+        world.ask(*c.cart, buyers[buyer], packed_as<cart::command>(cart::add_item{line.listing, 1}));
     }
     const auto id = nth<checkout_id>(static_cast<std::uint8_t>(checkouts.size() + 1));
     checkouts.push_back({id, buyers[buyer]});
-    asks.push_back(world.ask(id, buyers[buyer], packed(checkout::command{c})));
+    asks.push_back(world.ask(id, buyers[buyer], packed_as<checkout::command>(c)));
   }
 
   /// Sends one of the commands that a client may send at any time.
@@ -114,14 +114,14 @@ class shop {
     const auto mail = "buyer" + std::to_string(n) + "@example.org";
     world.ask(
         buyer, {},
-        packed(user::command{user::sign_up{.profile = {.email = mail, .display_name = "Buyer"},
-                                           .password_hash = "hash"}}));
+        packed_as<user::command>(user::sign_up{.profile = {.email = mail, .display_name = "Buyer"},
+                                           .password_hash = "hash"}));
     world.run();
-    const auto asked = world.ask(buyer, buyer, packed(user::command{user::open_cart{}}));
+    const auto asked = world.ask(buyer, buyer, packed_as<user::command>(user::open_cart{}));
     world.run();
     user::open_cart_response pointer{};
     REQUIRE(unpack(world.answer_of(asked)->value(), pointer));
-    world.ask(pointer.cart_id, buyer, packed(cart::command{cart::open{}}));
+    world.ask(pointer.cart_id, buyer, packed_as<cart::command>(cart::open{}));
     world.run();
     carts.push_back(pointer.cart_id);
   }
@@ -257,14 +257,14 @@ TEST_CASE("only one of many buyers gets the last item") {
       s.checkouts.push_back({id, buyer});
       s.asks.push_back(s.world.ask(
           id, buyer,
-          packed(checkout::command{checkout::start{{}, {{quote_of(s.world, s.listings[0]), 1}}}})));
+          packed_as<checkout::command>(checkout::start{{}, {{quote_of(s.world, s.listings[0]), 1}}})));
     }
     s.world.run();
     std::vector<std::size_t> purchases;
     for (const auto& [id, buyer] : s.checkouts)
       purchases.push_back(s.world.ask(
           id, buyer,
-          packed(checkout::command{checkout::complete{"pm_card_visa", reservation_ms}})));
+          packed_as<checkout::command>(checkout::complete{"pm_card_visa", reservation_ms})));
     s.world.run();
     s.check_at_rest();
     int bought = 0;
@@ -286,7 +286,7 @@ TEST_CASE("the reservation expires when the payment provider never answers") {
     const auto [id, buyer] = s.checkouts.front();
     const auto asked = s.world.ask(
         id, buyer,
-        packed(checkout::command{checkout::complete{"pm_sandbox_timeout", reservation_ms}}));
+        packed_as<checkout::command>(checkout::complete{"pm_sandbox_timeout", reservation_ms}));
     s.world.run();
     s.check_at_rest();
     REQUIRE(!s.world.answer_of(asked)->ok());
@@ -302,9 +302,9 @@ TEST_CASE("only one of several sign-ups with the same e-mail address succeeds") 
     std::vector<std::size_t> asks;
     for (std::uint8_t n = 1; n <= 3; ++n)
       asks.push_back(world.ask(nth<user_id>(n), {},
-                               packed(user::command{user::sign_up{
+                               packed_as<user::command>(user::sign_up{
                                    .profile = {.email = "ann@example.org", .display_name = "Ann"},
-                                   .password_hash = "hash"}})));
+                                   .password_hash = "hash"})));
     world.run();
     int made = 0;
     for (std::uint8_t n = 1; n <= 3; ++n) {

@@ -34,7 +34,7 @@ given_offer agreed() { return pending().after(ann, accept{}).after(self, held(1)
 
 bool releases_stock(const command_outcome<state, event>& d) {
   const auto sent = d.effects<send>();
-  return sent.size() == 1 && sent[0].command == packed(listing::command{release{1}});
+  return sent.size() == 1 && sent[0].command == packed_as<listing::command>(release{1});
 }
 
 }  // namespace
