@@ -96,5 +96,3 @@ add_library(resalehub_actors STATIC
   verify/verifier.cpp
 )
 target_link_libraries(resalehub_actors PUBLIC resalehub_entity)
-# The rules change often, so a change of one entity must not compile the others.
-set_target_properties(resalehub_actors PROPERTIES UNITY_BUILD OFF)

@@ -168,11 +168,11 @@ struct is_variant<std::variant<Ts...>> : std::true_type {};
 
 /// Makes a struct encodable and comparable. Write it after the struct, in the same namespace. The
 /// comparison is a template, so that it is compiled only where it is used.
-#define RESALEHUB_DESCRIBE(type, ...) \
-  BOOST_DESCRIBE_STRUCT(type, (), (__VA_ARGS__)) \
-  template <class T = type> \
+#define RESALEHUB_DESCRIBE(type, ...)             \
+  BOOST_DESCRIBE_STRUCT(type, (), (__VA_ARGS__))  \
+  template <class T = type>                       \
   bool operator==(const type& a, const type& b) { \
-    return ::resalehub::equal_members<T>(a, b); \
+    return ::resalehub::equal_members<T>(a, b);   \
   }
 
 /// Like RESALEHUB_DESCRIBE, for a group of fields that several structs share. If a described struct

@@ -244,7 +244,8 @@ std::optional<std::size_t> take_member_by_name(message_pack_reader& in, void* ob
   if (!in.read_text(name)) return std::nullopt;
   std::size_t n = 0;
   while (n < members.size() && members[n].name != name) ++n;
-  const bool taken = n < members.size() ? members[n].take_value(in, members[n].address(object)) : in.skip_value();
+  const bool taken =
+      n < members.size() ? members[n].take_value(in, members[n].address(object)) : in.skip_value();
   return taken ? std::optional{n} : std::nullopt;
 }
 

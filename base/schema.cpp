@@ -81,8 +81,9 @@ std::string object_builder::text(schema_use use) const {
 
 }  // namespace schema_text
 
-std::string schema_registry::add_component(std::string_view qualified_name, std::span<const member> members,
-                            bool is_partial, schema_use use) {
+std::string schema_registry::add_component(std::string_view qualified_name,
+                                           std::span<const member> members, bool is_partial,
+                                           schema_use use) {
   auto name = schema_text::component_name(qualified_name);
   if (use == schema_use::request) name += "_request";
   // The empty schema ends the recursion of a struct that contains itself.

@@ -89,7 +89,8 @@ class schema_registry {
 };
 
 template <class T>
-std::string schema_registry::struct_schema(std::string_view qualified_name, bool is_partial, schema_use use) {
+std::string schema_registry::struct_schema(std::string_view qualified_name, bool is_partial,
+                                           schema_use use) {
   static constexpr auto members = []<class... Member>(boost::mp11::mp_list<Member...>) {
     return std::array<member, sizeof...(Member)>{
         member{.name = Member::name,
@@ -109,8 +110,7 @@ std::string schema_registry::of(schema_use use) {
   if constexpr (std::is_same_v<T, bool>) {
     return R"({"type":"boolean"})";
   } else if constexpr (described_enum<T>) {
-    return schema_text::enum_schema(enum_names<T>.data(),
-                                    enum_names<T>.size());
+    return schema_text::enum_schema(enum_names<T>.data(), enum_names<T>.size());
   } else if constexpr (std::is_integral_v<T>) {
     using limits = std::numeric_limits<T>;
     constexpr bool wide = sizeof(T) > 4;

@@ -198,15 +198,11 @@ inline reply empty_reply() { return {.content = reply_bytes{}}; }
 
 template <class Command, class Alternative>
 send send_to(const entity_id& receiver, const Alternative& command, std::string tag = {}) {
-  return {.to = receiver,
-          .command = packed_as<Command>(command),
-          .tag = std::move(tag)};
+  return {.to = receiver, .command = packed_as<Command>(command), .tag = std::move(tag)};
 }
 template <class Command, class Alternative>
 set_timer set_timer_at(std::string timer, instant when, const Alternative& command) {
-  return {.timer = std::move(timer),
-          .at = when,
-          .command = packed_as<Command>(command)};
+  return {.timer = std::move(timer), .at = when, .command = packed_as<Command>(command)};
 }
 
 }  // namespace resalehub

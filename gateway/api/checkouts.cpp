@@ -99,8 +99,9 @@ handler_result reserve_checkout(request_context& context) {
 }
 
 handler_result extend_checkout(request_context& context) {
-  return send_to_entity(context, checkout_id::kind, request_mode::command,
-                        packed_as<checkout::command>(checkout::extend{reservation_duration(context)}));
+  return send_to_entity(
+      context, checkout_id::kind, request_mode::command,
+      packed_as<checkout::command>(checkout::extend{reservation_duration(context)}));
 }
 
 handler_result complete_checkout(request_context& context) {

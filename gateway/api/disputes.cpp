@@ -66,10 +66,10 @@ handler_result open_order_dispute(request_context& context) {
   if (!sold) co_return sold.problem();
   auto conversation = co_await copy_conversation(context, *sold);
   if (!conversation) co_return conversation.problem();
-  auto command =
-      packed_as<order::command>(order::open_dispute{.claim = context.body<dispute::claim>(),
-                                                .terms = context.services().options.dispute_terms,
-                                                .conversation = *std::move(conversation)});
+  auto command = packed_as<order::command>(
+      order::open_dispute{.claim = context.body<dispute::claim>(),
+                          .terms = context.services().options.dispute_terms,
+                          .conversation = *std::move(conversation)});
   co_return co_await send_to_entity(context, order_id::kind, request_mode::command,
                                     std::move(command));
 }

@@ -406,8 +406,8 @@ task<void> live_connection::read_missed_messages(std::shared_ptr<live_connection
 
 /// Returns the number of the room's last message, or an error if the user is not a member.
 task<result<std::uint64_t>> live_connection::read_last_sequence(room_id room) {
-  auto response = co_await loop_.entities->send(
-      make_entity_request(room, request_mode::query, packed_as<room::query>(room::read_membership{})));
+  auto response = co_await loop_.entities->send(make_entity_request(
+      room, request_mode::query, packed_as<room::query>(room::read_membership{})));
   if (!response) co_return std::move(response).problem();
   room::membership_response membership{};
   if (!unpack(response->bytes, membership))

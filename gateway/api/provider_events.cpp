@@ -22,10 +22,10 @@ handler_result receive_provider_event(request_context& context) {
 }
 
 handler_result list_undelivered_provider_events(request_context& context) {
-  return respond_with_entity_list(context,
-                                  {.index = std::string{provider_event::undelivered_index},
-                                   .kind = provider_event_id::kind,
-                                   .query = packed_as<provider_event::query>(provider_event::read{})});
+  return respond_with_entity_list(
+      context, {.index = std::string{provider_event::undelivered_index},
+                .kind = provider_event_id::kind,
+                .query = packed_as<provider_event::query>(provider_event::read{})});
 }
 
 }  // namespace

@@ -11,7 +11,8 @@ handler_result send_to_vacation(request_context& context, request_mode mode, std
 }
 
 handler_result read_vacation(request_context& context) {
-  return send_to_vacation(context, request_mode::query, packed_as<vacation::query>(vacation::read{}));
+  return send_to_vacation(context, request_mode::query,
+                          packed_as<vacation::query>(vacation::read{}));
 }
 
 handler_result start_vacation(request_context& context) {

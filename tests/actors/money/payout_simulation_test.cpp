@@ -25,8 +25,9 @@ TEST_CASE("a seller gets exactly their earnings, in any order of deliveries", "[
     const auto ask_all_payouts = [&](const payout::command& c) {
       for (const auto& id : world.all_of(payout_id::kind)) world.ask(id, {}, packed(c));
     };
-    world.ask(payout_account::derive_id(seller), seller,
-              packed_as<payout_account::command>(payout_account::onboard{"", {milliseconds{100}, 1}}));
+    world.ask(
+        payout_account::derive_id(seller), seller,
+        packed_as<payout_account::command>(payout_account::onboard{"", {milliseconds{100}, 1}}));
     world.run();
 
     std::map<order_id, std::int64_t> due;
@@ -36,7 +37,8 @@ TEST_CASE("a seller gets exactly their earnings, in any order of deliveries", "[
       const bool is_received = world.draw(4) > 0;
       due[order] = is_received ? amount : 0;
       world.ask(earning::derive_id(seller, order), order,
-                packed_as<earning::command>(earning::report{.order_version = version,
+                packed_as<earning::command>(
+                    earning::report{.order_version = version,
                                     .seller = seller,
                                     .amount = {amount, *currency::from_text("EUR")},
                                     .stage = is_received ? earning::order_stage::received

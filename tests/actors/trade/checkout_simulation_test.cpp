@@ -73,7 +73,8 @@ class shop {
     if (carts[buyer] && world.draw(2) == 0) {
       c.cart = *carts[buyer];
       for (const auto& line : c.lines)
-        world.ask(*c.cart, buyers[buyer], packed_as<cart::command>(cart::add_item{line.listing, 1}));
+        world.ask(*c.cart, buyers[buyer],
+                  packed_as<cart::command>(cart::add_item{line.listing, 1}));
     }
     const auto id = nth<checkout_id>(static_cast<std::uint8_t>(checkouts.size() + 1));
     checkouts.push_back({id, buyers[buyer]});
@@ -115,7 +116,7 @@ class shop {
     world.ask(
         buyer, {},
         packed_as<user::command>(user::sign_up{.profile = {.email = mail, .display_name = "Buyer"},
-                                           .password_hash = "hash"}));
+                                               .password_hash = "hash"}));
     world.run();
     const auto asked = world.ask(buyer, buyer, packed_as<user::command>(user::open_cart{}));
     world.run();
@@ -255,9 +256,10 @@ TEST_CASE("only one of many buyers gets the last item") {
       const auto buyer = nth<user_id>(static_cast<std::uint8_t>(100 + i));
       const auto id = nth<checkout_id>(static_cast<std::uint8_t>(i + 1));
       s.checkouts.push_back({id, buyer});
-      s.asks.push_back(s.world.ask(
-          id, buyer,
-          packed_as<checkout::command>(checkout::start{{}, {{quote_of(s.world, s.listings[0]), 1}}})));
+      s.asks.push_back(
+          s.world.ask(id, buyer,
+                      packed_as<checkout::command>(
+                          checkout::start{{}, {{quote_of(s.world, s.listings[0]), 1}}})));
     }
     s.world.run();
     std::vector<std::size_t> purchases;
