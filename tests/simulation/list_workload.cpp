@@ -91,7 +91,7 @@ class list_workload final : public client_workload {
         seller.slot, derive_ulid("walked", std::to_string(client), std::to_string(made_[client]))};
     listings_[id].client = client;
     const money price{random_.between(100, 10'000), *currency::from_text("EUR")};
-    listing::create what{{"A thing", "", category, listing::condition::good, price, 3},
+    listing::create what{{{"A thing", "", category, listing::condition::good, price}, 3},
                          {seller, true}};
     change_listing(client, id, std::move(what), listing::phase::draft);
   }

@@ -77,7 +77,7 @@ class webhook_workload final : public client_workload {
     const auto name = "listing with webhooks " + std::to_string(client);
     const listing_id id{derive_slot(name), derive_ulid(name)};
     const money price{1000, *currency::from_text("EUR")};
-    const listing::create first{{"A thing", "", "webhooks", listing::condition::good, price, 1},
+    const listing::create first{{{"A thing", "", "webhooks", listing::condition::good, price}, 1},
                                 {owner_, true}};
     auto request = listings_[id].acknowledged_version == 0
                        ? command_of<listing::command>(id, owner_, first, "new")
