@@ -692,7 +692,7 @@ const de: Texts = {
       available: 'Verfügbar',
       claimed: 'Wird ausgezahlt',
       settled: 'Ausgezahlt',
-      reversed: 'Erstattet',
+      reversed: 'Erstattet oder gratis',
     },
     sale: 'Verkauf',
     commission: (amount: string) => `nach ${amount} Provision`,

@@ -671,7 +671,7 @@ const en = {
       available: 'Available',
       claimed: 'Being paid out',
       settled: 'Paid out',
-      reversed: 'Refunded',
+      reversed: 'Refunded or free',
     },
     sale: 'Sale',
     commission: (amount: string) => `after ${amount} commission`,
