@@ -86,6 +86,7 @@ target_link_libraries(simulation PRIVATE resalehub_simulation_main resalehub_sim
 # contain variants are compiled again with RESALEHUB_BROKEN_VARIANTS. As their sources are part of
 # the program itself, the linker takes nothing from these libraries.
 add_executable(simulation_breakable broken_variant_runner.cpp ../../actors/catalog/listing.cpp
+  ../../actors/money/balance.cpp
   ../../actors/money/payment_flow.cpp ../../actors/money/provider_event.cpp
   ../../actors/feed/event_log.cpp)
 foreach(library IN ITEMS resalehub_storage resalehub_runtime resalehub_cluster)
