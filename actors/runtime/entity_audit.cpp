@@ -30,7 +30,7 @@ audited_entity audit_entity(const state_store& store, keys::partition_number par
   const auto record = stored ? decode_entity_record(*stored) : stored_entity_record{};
   // The first starts from nothing, the second from the snapshot, like an entity that is loaded.
   const auto rebuilt = kind.make_entity();
-  const auto restored = stored ? kind.make_entity() : nullptr;
+  const auto restored = record.state.empty() ? nullptr : kind.make_entity();
   if (restored) restored->restore(record.state);
   store.scan({family::events, prefix, keys::prefix_end_key(prefix)},
              [&](std::string_view, std::string_view row) {

@@ -1,6 +1,5 @@
 #include "actors/verify/verifier.hpp"
 #include "cluster/node/leader_directory.hpp"
-#include "cluster/placement/controller.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
 
@@ -56,12 +55,9 @@ constexpr int verify_scan_attempts_max = 5;
 
 handler_result verify_market(request_context& context) {
   const auto& services = context.services();
-  auto query = context.internal_query<controller::query>(controller_id(), controller::read{});
-  const auto cluster = unpack_answer<controller::view>(co_await context.send(std::move(query)));
-  if (!cluster) co_return cluster.problem();
   std::vector<slot_number> slots;
-  for (keys::partition_number number = 0; number < cluster->partitions_count; ++number)
-    slots.push_back(first_slot_of(number, cluster->partitions_count));
+  for (keys::partition_number number = 0; number < services.ports.partitions; ++number)
+    slots.push_back(first_slot_of(number, services.ports.partitions));
   verify::verifier verifier{std::move(slots), services.now()};
   int failures = 0;
   while (const auto* range = verifier.next_scan()) {

@@ -119,6 +119,7 @@ def test_an_operator_resolves_a_failed_payout(market, seller, buyer, action, sta
 
 def test_verify_fails_if_it_may_not_read_everything(start_node):
     node = start_node(OPTIONS | {"verify.read_bytes": 1})
+    Market(node.http).person()
     status, _, error = run_program("verify", "--admin", node.admin)
     assert status == 1 and "verify.read_bytes" in error
 
