@@ -8,6 +8,7 @@
 
 #include "actors/entity/ids.hpp"
 #include "actors/entity/row_key.hpp"
+#include "tests/support/transitions.hpp"
 
 namespace resalehub {
 
@@ -37,6 +38,17 @@ TEST_CASE("an action leads from a phase to one other phase") {
     for (const auto& row : kind.transitions)
       CHECK(seen.insert({row.from, row.action, row.who}).second);
   }
+}
+
+TEST_CASE("the check of transitions names each difference from the table") {
+  given_words::transition_coverage coverage{{{"new", "ship", "seller", "sent"}}, {}};
+  coverage.check_accepted("lost", "ship", role::seller, {{"shipped", "sent"}});
+  coverage.check_refused("sent", "ship", role::seller, {code::invalid_transition, ""});
+  CHECK(coverage.failures() ==
+        "lost ship by seller: accepted without a row\n"
+        "lost ship by seller: no row leads to sent\n"
+        "new ship by seller: never taken\n"
+        "sent ship by seller: wrong `from` or `allowed`\n");
 }
 
 // -- docs/machines.md -----------------------------------------------------------------------------

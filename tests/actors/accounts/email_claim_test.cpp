@@ -1,6 +1,7 @@
 #include "actors/accounts/email_claim.hpp"
 
 #include "tests/support/every_entity.hpp"
+#include "tests/support/transitions.hpp"
 
 namespace resalehub::email_claim {
 
@@ -93,6 +94,16 @@ TEST_CASE("only the gateway can look up the owner of an address") {
   owner found;
   REQUIRE(unpack(of_ann().ask({}, read_owner{})->bytes, found));
   CHECK(found.user_id == ann);
+}
+
+TEST_CASE("an e-mail claim takes every transition of its table and no other") {
+  const auto commands = [](const state&) -> std::vector<tried_command<command>> {
+    return {{role::saga, ann, claim{mail}},
+            {role::owner, ann, confirm{}},
+            {role::owner, ann, release{}}};
+  };
+  // The exceptions get not_found, because the caller cannot see the entity then.
+  check_transitions<given_claim>({free_one()}, commands, {"free confirm"});
 }
 
 TEST_CASE("every command in every phase of a claim is accepted or refused by name") {

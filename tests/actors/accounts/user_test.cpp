@@ -2,6 +2,7 @@
 
 #include "actors/accounts/email_claim.hpp"
 #include "tests/support/every_entity.hpp"
+#include "tests/support/transitions.hpp"
 
 namespace resalehub::user {
 
@@ -230,6 +231,18 @@ TEST_CASE("the view of an account contains no secrets") {
   credentials found;
   REQUIRE(unpack(active().ask({}, read_credentials{})->bytes, found));
   CHECK(found.password_hash == "hash");
+}
+
+TEST_CASE("a user takes every transition of its table and no other") {
+  const auto commands = [](const state&) -> std::vector<tried_command<command>> {
+    return {
+        {role::anyone, {}, of_ann()},
+        {role::system, ann, accepted},
+        {role::system, ann, receive_answer{accepted.tag, {}, problem{code::already_exists, ""}}},
+        {role::owner, ann, open_seller{}}};
+  };
+  // The exceptions get not_found, because the caller cannot see the entity then.
+  check_transitions<given_user>({absent()}, commands, {"registering open_seller"});
 }
 
 TEST_CASE("every command in every phase of an account is accepted or refused by name") {

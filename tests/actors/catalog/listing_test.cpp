@@ -442,6 +442,14 @@ TEST_CASE("a listing takes every transition and no other") {
       {"sold_out publish", "sold_out resume", "paused pause"});  // repetitions
 }
 
+TEST_CASE("a restock may overtake the purchase that it undoes") {
+  given<state, command, event, query> one{bike, {made(1), published{noon}, reserved(1, 1)}};
+  CHECK(one.after(nth<order_id>(1), restock{1}).state().available() == 1);
+  CHECK(one.after(purchase, convert{1}).state().available() == 1);
+  CHECK(one.state().sold == 0);
+  CHECK(one.state().phase == phase::published);
+}
+
 TEST_CASE("golden bytes of listing events decode") {
   edited e{.changes = {}, .at = noon};
   e.changes.set(&details::title, "Another");

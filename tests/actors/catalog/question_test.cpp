@@ -2,6 +2,7 @@
 
 #include "actors/catalog/question_check.hpp"
 #include "tests/support/every_entity.hpp"
+#include "tests/support/transitions.hpp"
 
 namespace resalehub::question_check {
 
@@ -133,6 +134,17 @@ TEST_CASE("the seller answers an approved question once") {
   CHECK(answered_one().view_for(eve).find(R"("status":"answered","answer":"Yes")") !=
         std::string::npos);
   CHECK(approved_one().view_for(ann).find(R"("allowed_actions":["answer"])") != std::string::npos);
+}
+
+TEST_CASE("a question takes every transition of its table and no other") {
+  const auto commands = [](const state&) -> std::vector<tried_command<command>> {
+    return {{role::anyone, bob, question_of(bob)},
+            {role::system, self, verdict_of(true)},
+            {role::system, self, verdict_of(false)},
+            {role::seller, ann, yes()}};
+  };
+  // The exceptions get not_found, because the caller cannot see the entity then.
+  check_transitions<given_question>({absent()}, commands, {"pending answer", "rejected answer"});
 }
 
 TEST_CASE("every command in every phase of a question is accepted or refused by name") {
