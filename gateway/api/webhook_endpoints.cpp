@@ -11,13 +11,18 @@
 namespace resalehub {
 namespace webhook_endpoint {
 
+/// Keeps the fields of the event, which are a group, in an object of their own.
+struct delivered_event {
+  event_view fields;
+};
 struct delivery_view {
   std::uint64_t id;  ///< the `seq` of the event
   delivery_status status;
-  event_view event;
+  delivered_event event;
   std::optional<instant> next_attempt_at;
   std::vector<webhook::attempt> attempts;
 };
+RESALEHUB_DESCRIBE(delivered_event, fields)
 RESALEHUB_DESCRIBE(delivery_view, id, status, event, next_attempt_at, attempts)
 
 namespace {
@@ -40,7 +45,7 @@ handler_result respond_with_secret(request_context& context, result<endpoint_id>
 
 handler_result create_endpoint(request_context& context) {
   const endpoint_id id{context.user().slot, context.ulid_from_idempotency_key("webhook_endpoint")};
-  return respond_with_secret(context, id, packed(command{create{context.body<settings>()}}));
+  return respond_with_secret(context, id, packed_as<command>(create{context.body<settings>()}));
 }
 
 constexpr body_type optional_rotation_body = [] {
@@ -51,14 +56,14 @@ constexpr body_type optional_rotation_body = [] {
 
 handler_result rotate_endpoint_secret(request_context& context) {
   return respond_with_secret(context, context.path_id<endpoint_id>(),
-                             packed(command{context.body<rotate_secret>()}));
+                             packed_as<command>(context.body<rotate_secret>()));
 }
 
 handler_result list_endpoints(request_context& context) {
   list_query endpoints{.index = owner_index(context.user()),
                        .slot = context.user().slot,
                        .kind = endpoint_id::kind,
-                       .query = packed(query{read{}})};
+                       .query = packed_as<query>(read{})};
   return respond_with_entity_list(context, std::move(endpoints));
 }
 
@@ -72,7 +77,7 @@ result<std::string> delivery_json(listed_row& row) {
   auto stored = delivery_in_row(row.value);
   return to_json(delivery_view{.id = stored.event.seq,
                                .status = stored.status,
-                               .event = view_of_event(stored.event),
+                               .event = {view_of_event(stored.event)},
                                .next_attempt_at = stored.next_attempt_at,
                                .attempts = std::move(stored.attempts)});
 }
@@ -108,7 +113,7 @@ handler_result redeliver_event(request_context& context) {
   if (!rows) co_return rows.problem();
   // The endpoint gives the same refusal to anybody but its owner.
   if (rows->empty()) co_return entity_not_found();
-  auto again = packed(command{redeliver{delivery_in_row(rows->front().value)}});
+  auto again = packed_as<command>(redeliver{delivery_in_row(rows->front().value)});
   co_return co_await send_to_entity(context, endpoint_id::kind, request_mode::command,
                                     std::move(again));
 }
