@@ -46,6 +46,7 @@ resalehub_test(runtime
   runtime/eviction_test.cpp
   runtime/idempotency_test.cpp
   runtime/inspection_test.cpp
+  runtime/outbox_test.cpp
   runtime/pending_requests_test.cpp
   runtime/purchase_test.cpp
   runtime/slow_reads_test.cpp

@@ -4,6 +4,7 @@ refuses private addresses as in production; FakeInternet gives the receivers a p
 import datetime
 import email.utils
 import json
+import ssl
 import subprocess
 import time
 
@@ -100,6 +101,7 @@ def test_the_official_libraries_verify_signatures_through_rotations(seller, rece
     listing = seller.draft(title="Grünes Rad 🚲")
     first = receiver.wait_for(1)
     assert verifies(endpoint.secret, first)
+    assert first.event in seller.api.get("/v1/events").expect(200)["data"]
     assert first.headers["webhook-id"] == first.event["id"]
     assert (first.event["type"], first.event["entity"]["id"]) == ("listing.created", listing["id"])
 
@@ -224,6 +226,18 @@ def test_a_response_of_a_gigabyte_is_not_read(seller, receiver):
     attempt = Endpoint(seller, receiver.url(PUBLIC)).ping()
     assert (attempt["response_status"], attempt["response_body"]) == (200, "x" * 256)
     assert len(megabytes_sent) < 50  # what the buffers of the sockets can hold
+
+
+def test_a_receiver_with_an_untrusted_certificate_gets_nothing(seller, tmp_path):
+    subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj",
+                    f"/CN={PUBLIC}", "-keyout", "key", "-out", "certificate"], cwd=tmp_path,
+                   check=True)
+    tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    tls.load_cert_chain(tmp_path / "certificate", tmp_path / "key")
+    with Receiver(tls) as receiver:
+        endpoint = Endpoint(seller, receiver.url(PUBLIC).replace("http:", "https:"))
+        assert "peer certificate" in endpoint.ping()["error"]
+        assert receiver.received == []
 
 
 def test_a_redirect_to_a_loopback_address_is_not_followed(seller, receiver):

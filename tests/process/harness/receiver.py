@@ -38,8 +38,10 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
 
 class Receiver(http.server.ThreadingHTTPServer):
-    def __init__(self):
+    def __init__(self, tls=None):
         super().__init__(("127.0.0.1", 0), Handler)
+        if tls:
+            self.socket = tls.wrap_socket(self.socket, server_side=True)
         self.behaviour = respond_with(200, body=b"thanks")
         self.received = []
         threading.Thread(target=self.serve_forever, args=[0.02], daemon=True).start()
