@@ -10,7 +10,7 @@ import { formatMoney } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { addressesQuery, AddressForm, countryName } from '../ui/address_form';
 import { Button } from '../ui/button';
-import { Load } from '../ui/page';
+import { Load, Loading } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
 
 /** While such a change is under way, the total may be about to change, so the buyer cannot pay. */
@@ -24,6 +24,7 @@ export function Shipping({ checkout, onChange }: { checkout: Checkout; onChange:
     mutationFn: async (body: CheckoutUpdate) =>
       onChange(await bodyOf(api.PATCH('/v1/checkouts/{id}', { params: { path: { id: checkout.id } }, body }))),
   });
+  const hasParcel = checkout.lines.some((line) => checkout.shipments.find((one) => one.seller_id === line.seller_id)?.method !== 'pickup');
   return (
     <>
       {checkout.shipments.map(({ seller_id, options, method }) => (
@@ -47,8 +48,8 @@ export function Shipping({ checkout, onChange }: { checkout: Checkout; onChange:
           ))}
         </RadioGroup>
       ))}
-      {checkout.shipments.some(({ method }) => method !== 'pickup') && (
-        <AddressChoice chosen={checkout.address} update={mutate} />
+      {hasParcel && (
+        <AddressChoice checkout={checkout} update={mutate} />
       )}
       {!isPending && <ProblemNote error={error} />}
     </>
@@ -57,11 +58,11 @@ export function Shipping({ checkout, onChange }: { checkout: Checkout; onChange:
 
 const withoutId = ({ id: _, ...address }: Address) => address;
 
-function AddressChoice({ chosen, update }: { chosen: Checkout['address']; update: (body: CheckoutUpdate) => void }) {
+function AddressChoice({ checkout, update }: { checkout: Checkout; update: (body: CheckoutUpdate) => void }) {
   const t = useTexts();
   const query = useQuery(addressesQuery);
   const [isAdding, setAdding] = useState(false);
-  const suggested = chosen ? undefined : query.data?.[0];
+  const suggested = checkout.address ? undefined : query.data?.[0];
   useEffect(() => {
     if (suggested) update({ address: withoutId(suggested) });
   }, [suggested, update]);
@@ -72,15 +73,15 @@ function AddressChoice({ chosen, update }: { chosen: Checkout['address']; update
   }
   if (isAdding) return <AddressForm onDone={finishAdding} />;
   return (
-    <Load query={query}>
+    <Load query={query} ghost={<Loading count={1} />}>
       {(addresses) => (
         <>
           {addresses.length === 0 ? (
-            <p>{t.shipping.needsAddress}</p>
+            checkout.requirements.includes('address') && <p>{t.shipping.needsAddress}</p>
           ) : (
             <RadioGroup
               className="methods"
-              value={JSON.stringify(chosen)}
+              value={JSON.stringify(checkout.address)}
               onChange={(address) => update({ address: JSON.parse(address) })}
             >
               <Label>{t.shipping.sendTo}</Label>
