@@ -10,13 +10,14 @@
 #include "actors/money/payment_books.hpp"
 #include "actors/money/payout.hpp"
 #include "actors/trade/checkout.hpp"
+#include "actors/trade/offer.hpp"
 #include "actors/trade/order.hpp"
 
 namespace resalehub::verify {
 
 bool is_state_checked(kind_prefix kind) {
   static const std::set<kind_prefix> checked{
-      listing_id::kind, checkout_id::kind, order_id::kind, payment_id::kind,  earning_id::kind,
+      listing_id::kind, offer_id::kind, checkout_id::kind, order_id::kind, payment_id::kind,  earning_id::kind,
       balance_id::kind, payout_id::kind,   room_id::kind,  event_log_id::kind};
   return checked.contains(kind);
 }
@@ -260,17 +261,25 @@ class checker {
     }
   }
 
+  bool may_reserve(const entity_id& holder) {
+    if (offer_id::has_same_kind(holder)) {
+      using enum offer::phase;
+      const auto at = state_of<offer::state>(holder).phase;
+      return at == accepting || at == accepted || at == checking_out;
+    }
+    using enum checkout::phase;
+    const auto at = state_of<checkout::state>(holder).phase;
+    return at != absent && at != completed && at != expired && at != cancelled;
+  }
+
   void check_listing(const listing_id& id, const listing::state& s) {
     const subjects own{{id}, true};
     if (s.available() < 0) report(stock_accounted, own, "more is sold and reserved than exists");
     std::int64_t reserved = 0;
     for (const auto& [holder, reservation] : s.holds) {
       reserved += reservation.quantity;
-      if (!checkout_id::has_same_kind(holder)) continue;
-      using enum checkout::phase;
-      const auto at = state_of<checkout::state>(holder).phase;
-      if (at == absent || at == completed || at == expired || at == cancelled)
-        report(stock_accounted, between({id, holder}), "a reservation has no running checkout");
+      if (!may_reserve(holder))
+        report(stock_accounted, between({id, holder}), "a reservation has no running checkout or offer");
     }
     expect(stock_accounted, own, "the reserved quantity", s.held, reserved);
     // A seller may or may not restock a refunded item.
