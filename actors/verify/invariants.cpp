@@ -17,8 +17,8 @@ namespace resalehub::verify {
 
 bool is_state_checked(kind_prefix kind) {
   static const std::set<kind_prefix> checked{
-      listing_id::kind, offer_id::kind, checkout_id::kind, order_id::kind, payment_id::kind,  earning_id::kind,
-      balance_id::kind, payout_id::kind,   room_id::kind,  event_log_id::kind};
+      listing_id::kind, offer_id::kind,   checkout_id::kind, order_id::kind, payment_id::kind,
+      earning_id::kind, balance_id::kind, payout_id::kind,   room_id::kind,  event_log_id::kind};
   return checked.contains(kind);
 }
 
@@ -279,7 +279,8 @@ class checker {
     for (const auto& [holder, reservation] : s.holds) {
       reserved += reservation.quantity;
       if (!may_reserve(holder))
-        report(stock_accounted, between({id, holder}), "a reservation has no running checkout or offer");
+        report(stock_accounted, between({id, holder}),
+               "a reservation has no running checkout or offer");
     }
     expect(stock_accounted, own, "the reserved quantity", s.held, reserved);
     // A seller may or may not restock a refunded item.

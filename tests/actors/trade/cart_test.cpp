@@ -1,6 +1,7 @@
 #include "actors/trade/cart.hpp"
 
 #include "actors/entity/channels.hpp"
+#include "tests/support/entity_simulator.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
 
@@ -312,6 +313,38 @@ TEST_CASE("a purchase during a merge loses no item of the guest's cart") {
   CHECK(merging.state().phase == phase::open);
   CHECK((merging.state().lines == std::vector{line(3, lamp, 4)}));
   CHECK(completed_one().when(bob, sign_in).effects<send>().at(0).to == bob);
+}
+
+TEST_CASE("a guest's item reaches exactly one open cart, in any order of deliveries") {
+  const auto guest = nth<user_id>(9);
+  const auto eve = nth<user_id>(3);
+  const user::merge_guest_cart merge{guest_cart_of(guest), ten.currency};
+  for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+    CAPTURE(seed);
+    entity_simulator world{seed, {.early_timer = 0}};
+    const auto ask = [&](const entity_id& to, const entity_id& by, std::string c) {
+      const auto number = world.ask(to, by, std::move(c));
+      while (!world.answer_of(number)) REQUIRE(world.step());
+    };
+    const auto cart_of = [&](const user_id& who) { return *world.state_of<user::state>(who).cart; };
+    ask(bob, {}, packed_as<user::command>(user::sign_up{{"bob@example.org", "Bob"}, "hash"}));
+    ask(bob, bob, packed_as<user::command>(user::open_cart{}));
+    ask(cart_of(bob), bob, packed_as<command>(open{}));
+    ask(merge.guest_cart, guest, packed_as<command>(open{.is_of_guest = true}));
+    ask(merge.guest_cart, guest, packed_as<command>(add_item{of(bike), 1}));
+    world.ask(cart_of(bob), purchase, packed_as<command>(complete{}));
+    for (int n = 0; n < 2; ++n)
+      world.ask(bob, {}, packed_as<user::command>(user::open_session{.merge = merge}));
+    world.ask(
+        eve, {},
+        packed_as<user::command>(user::sign_up{{"eve@example.org", "Eve"}, "hash", {}, merge}));
+    world.run();
+    std::size_t lines = 0;
+    for (const auto& who : {bob, eve})
+      if (const auto own = world.state_of<state>(cart_of(who)); own.phase == phase::open)
+        lines += own.lines.size();
+    REQUIRE(lines == 1);
+  }
 }
 
 TEST_CASE("a guest's item that does not fit into the cart is saved for later") {

@@ -265,9 +265,11 @@ TEST_CASE("a checkout takes every transition and no other") {
              complete{"pm_card_visa", reservation_ms}, cancel{}, update{}, extend{reservation_ms}})
       all.push_back({role::buyer, bob, c});
     all.push_back({role::system, self, expire_reservation{s.round}});
-    for (const auto& report : {needs_action, was_authorized, was_captured, has_failed})
-      if (s.charge && s.phase != phase::completed)
-        all.push_back({role::saga, s.charge->id, report});
+    for (const auto& report : {needs_action, was_authorized, has_failed})
+      if (s.charge) all.push_back({role::saga, s.charge->id, report});
+    // A payment captures only while its checkout waits for that.
+    if (s.charge && (s.phase == phase::awaiting_payment || s.phase == phase::voiding))
+      all.push_back({role::saga, s.charge->id, was_captured});
     for (const auto& one : s.pending_steps) {
       all.push_back({role::system, self, accepted(one)});
       all.push_back({role::system, self, refused(one, code::insufficient_stock)});

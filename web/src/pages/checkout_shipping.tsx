@@ -24,7 +24,9 @@ export function Shipping({ checkout, onChange }: { checkout: Checkout; onChange:
     mutationFn: async (body: CheckoutUpdate) =>
       onChange(await bodyOf(api.PATCH('/v1/checkouts/{id}', { params: { path: { id: checkout.id } }, body }))),
   });
-  const hasParcel = checkout.lines.some((line) => checkout.shipments.find((one) => one.seller_id === line.seller_id)?.method !== 'pickup');
+  const hasParcel = checkout.lines.some(
+    (line) => checkout.shipments.find((one) => one.seller_id === line.seller_id)?.method !== 'pickup',
+  );
   return (
     <>
       {checkout.shipments.map(({ seller_id, options, method }) => (
@@ -48,9 +50,7 @@ export function Shipping({ checkout, onChange }: { checkout: Checkout; onChange:
           ))}
         </RadioGroup>
       ))}
-      {hasParcel && (
-        <AddressChoice checkout={checkout} update={mutate} />
-      )}
+      {hasParcel && <AddressChoice checkout={checkout} update={mutate} />}
       {!isPending && <ProblemNote error={error} />}
     </>
   );
