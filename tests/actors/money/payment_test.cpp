@@ -106,6 +106,16 @@ TEST_CASE("a cancelled payment is never captured", "[payment]") {
   given_payment{self}.after(purchase, cancel{}).when(purchase, begin).then();
 }
 
+TEST_CASE("money captured during a second step counts only if the checkout agrees", "[payment]") {
+  auto g = processing().after({}, is(status::requires_action));
+  g.when({}, is(status::captured)).then(authorized{});
+  g.after({}, is(status::captured));
+  CHECK(calls_of(g.when(purchase, capture{})) == "capture");
+  g.after(purchase, cancel{});
+  CHECK(calls_of(g.when(self, answer_to(step_kind::cancel, is(status::captured)))) ==
+        "refund 3000");
+}
+
 TEST_CASE("a capture of another amount buys nothing and is refunded", "[payment]") {
   auto less = is(status::captured);
   less.captured = 2999;
