@@ -230,7 +230,10 @@ void apply_event(state& s, const opened& e) {
 }
 void apply_event(state& s, const posted& e) {
   const auto& receiver = e.sender == s.subject.buyer ? s.subject.seller : s.subject.buyer;
-  add_unread_message(reading_position_of(s, receiver).unread, e.seq);
+  auto& position = reading_position_of(s, receiver);
+  add_unread_message(position.unread, e.seq);
+  position.follows_pause = e.at - position.received_at >= notification_pause;
+  position.received_at = e.at;
   // The sender has read everything, unless there are unread messages before this one.
   if (auto& sender = reading_position_of(s, e.sender); sender.unread.empty())
     sender.read_seq = e.seq;
@@ -244,8 +247,9 @@ void apply_event(state& s, const posted& e) {
                            .created_at = e.at};
 }
 void apply_event(state& s, const read_marked& e) {
-  auto& [read_seq, unread] = reading_position_of(s, e.member);
-  read_seq = e.seq;
+  auto& position = reading_position_of(s, e.member);
+  position.read_seq = e.seq;
+  auto& unread = position.unread;
   std::erase_if(unread, [&](const unread_run& run) { return run.last <= e.seq; });
   if (!unread.empty()) unread[0].count = std::min(unread[0].count, unread[0].last - e.seq);
 }
@@ -298,13 +302,17 @@ result<answer> ask(const state& s, const query& q, const context& ctx) {
 
 constexpr auto message_events = make_event_types<message_event_data>({
     {"message.created", "A member posted a chat message."},
+    {"room.unread", "The other member wrote for the first time in ten minutes."},
 });
 
 void add_feed_events(const state& s, const event& e, feed_writer& feed) {
-  if (const auto* one = std::get_if<posted>(&e))
-    feed.add(message_events["message.created"],
-             {.message_id = one->id, .sender_id = one->sender, .seq = one->seq},
-             {s.subject.buyer, s.subject.seller});
+  const auto* one = std::get_if<posted>(&e);
+  if (one == nullptr) return;
+  const auto& receiver = one->sender == s.subject.buyer ? s.subject.seller : s.subject.buyer;
+  const message_event_data data{.message_id = one->id, .sender_id = one->sender, .seq = one->seq};
+  feed.add(message_events["message.created"], data, {one->sender, receiver});
+  if (reading_position_of(s, receiver).follows_pause)
+    feed.add(message_events["room.unread"], data, {receiver});
 }
 
 // -- kind -----------------------------------------------------------------------------------------

@@ -84,14 +84,19 @@ struct unread_run {
 };
 RESALEHUB_DESCRIBE(unread_run, last, count)
 
+/// Only a member's first message after such a pause causes a notification.
+inline constexpr milliseconds notification_pause{600'000};
+
 /// What a member has read. One's own messages are never unread.
 struct reading_position {
   std::uint64_t read_seq = 0;
   std::vector<unread_run> unread = {};  ///< ranges of unread messages, oldest first
+  instant received_at = {};  ///< time of the other member's last message
+  bool follows_pause = false;  ///< that message was their first for `notification_pause`
 
   std::uint64_t count_unread() const;
 };
-RESALEHUB_DESCRIBE(reading_position, read_seq, unread)
+RESALEHUB_DESCRIBE(reading_position, read_seq, unread, received_at, follows_pause)
 
 struct state {
   room_id id;

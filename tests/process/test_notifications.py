@@ -55,6 +55,16 @@ def test_the_inbox_is_read_up_to_a_position(seller, buyer):
     assert [one["seen_at"] is None for one in inbox(seller, 3)] == [True, False, False]
 
 
+def test_only_the_first_of_several_chat_messages_notifies(seller, buyer):
+    room = buyer.open_room(seller.sell())
+    for sender in buyer, seller, buyer, buyer:
+        sender.send_message(room, "Hello")
+    events = "/v1/events?types=message.created"
+    wait_until(lambda: len(seller.api.get(events).json["data"]) == 4, "all events have arrived")
+    for person in buyer, seller:
+        assert inbox(person, 1)[0]["link"] == f"/messages/{room['id']}"
+
+
 def test_one_click_unsubscribes_from_one_topic(market, seller, buyer):
     listing = seller.sell(quantity=2)
     buyer.buy(listing)
