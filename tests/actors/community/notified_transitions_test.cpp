@@ -5,6 +5,7 @@
 
 #include "actors/community/notification_rules.hpp"
 #include "actors/entity_kinds.hpp"
+#include "actors/money/payment_flow.hpp"
 
 namespace resalehub {
 
@@ -18,6 +19,8 @@ TEST_CASE("every transition of every machine maps to templates or to none", "[no
       if (row.to != row.from) name << " to " << row.to;
       (starts[name.str()] += ' ') += row.from;
     }
+  for (const auto& [from, to] : payment::refund_moves)
+    (starts["refund.moved by system to " + std::string{name_of(to)}] += ' ') += name_of(from);
   std::set<std::string> unmapped;
   for (const auto& [name, phases] : starts) unmapped.insert(name + " in" + phases);
 
