@@ -91,8 +91,8 @@ inline constexpr milliseconds notification_pause{600'000};
 struct reading_position {
   std::uint64_t read_seq = 0;
   std::vector<unread_run> unread = {};  ///< ranges of unread messages, oldest first
-  instant received_at = {};  ///< time of the other member's last message
-  bool follows_pause = false;  ///< that message was their first for `notification_pause`
+  instant received_at = {};             ///< time of the other member's last message
+  bool follows_pause = false;           ///< that message was their first for `notification_pause`
 
   std::uint64_t count_unread() const;
 };
