@@ -1,5 +1,6 @@
 # Only ./bench.sh builds these programs, with the target `benchmarks`. They are not part of `all`.
 add_executable(resalehub_bench EXCLUDE_FROM_ALL
+  channel.cpp
   chat_load.cpp
   checkout.cpp
   cluster_commands.cpp
@@ -9,6 +10,7 @@ add_executable(resalehub_bench EXCLUDE_FROM_ALL
   cluster_purchases.cpp
   cluster_reads.cpp
   commits.cpp
+  consumer.cpp
   etcd.cpp
   harness.cpp
   hot.cpp

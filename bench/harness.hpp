@@ -23,7 +23,7 @@ struct settings {
   double seconds = 5;               ///< duration of one measurement
   int rounds = 3;                   ///< the median of them is reported
   std::uint64_t listings = 1'000'000;
-  std::size_t idle_connections = 5'000;
+  std::size_t idle_connections = 10'000;
   std::size_t kills = 50;
   std::uint64_t log_entries = 1'000'000;
   /// "name=value" for the server; override those of the benchmark.
@@ -43,6 +43,7 @@ class server {
          const std::vector<std::string>& options = {});
 
   const endpoint& http() const { return http_; }
+  const endpoint& admin() const { return admin_; }
   pid_t id() const { return process_.id(); }
   std::string metrics() const;
 

@@ -29,6 +29,11 @@ constexpr benchmark benchmarks[] = {
      measure_checkout},
     {"hot", "reservations per second of one listing, compared with reservations of many listings",
      measure_hot},
+    {"channel",
+     "messages per second to 1,000 subscribers of a listing, compared with Redis and NATS",
+     measure_channel},
+    {"consumer", "99th percentile of a purchase's time, with and without a stalled event consumer",
+     measure_consumer},
     {"memory",
      "bytes of memory per entity and per connection; a million listings on a node with 512 MB",
      measure_memory},
@@ -132,7 +137,7 @@ int main(int count, char** arguments) {
   app.add_option("--listings", all.listings, "listings created by `memory`")
       ->capture_default_str()
       ->check(CLI::PositiveNumber);
-  app.add_option("--idle", all.idle_connections, "idle connections opened by `memory`")
+  app.add_option("--idle", all.idle_connections, "idle WebSockets opened by `memory`")
       ->capture_default_str()
       ->check(CLI::PositiveNumber);
   app.add_option("--kills", all.kills, "nodes killed by `cluster.failover`")

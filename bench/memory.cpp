@@ -34,39 +34,23 @@ double growth_per_item(const server& node, std::uint64_t before, std::size_t cou
 
 // -- connections ----------------------------------------------------------------------------------
 
-std::vector<std::string> make_tickets(const endpoint& to, const person& who, std::size_t count) {
-  std::vector<std::string> tickets(count);
-  send_all(to, {.count = count,
-                .at =
-                    [&](std::size_t) {
-                      return request{.method = "POST",
-                                     .path = "/v1/ws/tickets",
-                                     .token = who.token,
-                                     .body = "{}"};
-                    },
-                .take =
-                    [&](std::size_t which, const reply& answer) {
-                      expect(answer, 201);
-                      tickets[which] = text_in(answer.body, "ticket");
-                    }});
-  return tickets;
-}
-
 void measure_connections(const settings& all, report& into) {
   const work_directory place(all.directory);
   const server node(all, place.path(),
-                    {"limits.websocket_ticket_ms=600000", "limits.websocket_heartbeat_ms=3600000"});
+                    {"limits.websocket_ticket_ms=600000", "limits.websocket_heartbeat_ms=1800000",
+                     "limits.websocket_dead_ms=3600000"});
   const auto who = std::move(sign_up(node.http(), 1).front());
   const auto count = all.idle_connections;
+  const auto http_count = count / 2;  // both kinds together must fit into the limit on open files
   std::vector<open_socket> open;
   idle_http(node.http());
 
   auto before = resident_bytes(node.id());
-  for (std::size_t i = 0; i < count; ++i) open.push_back(idle_http(node.http()));
+  for (std::size_t i = 0; i < http_count; ++i) open.push_back(idle_http(node.http()));
   into.add({.name = "memory.idle_http",
-            .value = growth_per_item(node, before, count),
+            .value = growth_per_item(node, before, http_count),
             .unit = "bytes",
-            .details = {{"connections", static_cast<double>(count)}}});
+            .details = {{"connections", static_cast<double>(http_count)}}});
 
   const auto tickets = make_tickets(node.http(), who, count);
   before = resident_bytes(node.id());

@@ -8,8 +8,9 @@ import matplotlib
 from matplotlib.figure import Figure
 
 MEASURED_COLOUR, REFERENCE_COLOUR = "#1f6f5c", "#aab2b8"
-# The ceiling of each benchmark that measures another program.
-CEILINGS = {"cluster.commands": "etcd", "cluster.purchases": "PostgreSQL"}
+# The ceiling of a benchmark, where it has a short name.
+CEILINGS = {"cluster.commands": "etcd", "cluster.purchases": "PostgreSQL",
+            "channel": "broker", "consumer": "no consumer"}
 
 
 def format_number(value):

@@ -38,6 +38,24 @@ person sign_up_seller(const endpoint& to) {
   return seller;
 }
 
+std::vector<std::string> make_tickets(const endpoint& to, const person& who, std::size_t count) {
+  std::vector<std::string> tickets(count);
+  send_all(to, {.count = count,
+                .at =
+                    [&](std::size_t) {
+                      return request{.method = "POST",
+                                     .path = "/v1/ws/tickets",
+                                     .token = who.token,
+                                     .body = "{}"};
+                    },
+                .take =
+                    [&](std::size_t which, const reply& answer) {
+                      expect(answer, 201);
+                      tickets[which] = text_in(answer.body, "ticket");
+                    }});
+  return tickets;
+}
+
 request listing_creation(const person& seller, std::int64_t quantity) {
   return {.method = "POST",
           .path = "/v1/listings",

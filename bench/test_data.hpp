@@ -15,6 +15,8 @@ struct person {
 std::vector<person> sign_up(const endpoint& to, std::size_t count);
 /// Signs up a user with a seller account.
 person sign_up_seller(const endpoint& to);
+/// Returns tickets, each of which opens one WebSocket connection.
+std::vector<std::string> make_tickets(const endpoint& to, const person& who, std::size_t count);
 
 struct stock {
   std::size_t listings = 0;

@@ -9,6 +9,11 @@
 
 namespace resalehub::bench {
 
+open_socket::open_socket(int socket) : socket_(socket) {
+  const timeval limit{.tv_sec = 30, .tv_usec = 0};
+  ::setsockopt(socket_, SOL_SOCKET, SO_RCVTIMEO, &limit, sizeof limit);
+}
+
 open_socket::open_socket(open_socket&& from) noexcept : socket_(std::exchange(from.socket_, -1)) {}
 
 open_socket::~open_socket() {
@@ -21,13 +26,24 @@ void open_socket::send(std::string_view bytes) const {
     throw std::runtime_error("the server closed a connection");
 }
 
-std::string open_socket::receive_until(std::string_view text) const {
+void open_socket::send_frame(std::string_view text) const {
+  // A text frame whose mask is zero.
+  std::string frame{'\x81', static_cast<char>(0x80 | text.size()), 0, 0, 0, 0};
+  send(frame.append(text));
+}
+
+std::string open_socket::receive_until(std::string_view text, std::size_t times) const {
   std::string received;
-  std::array<char, 4096> part;
-  while (received.find(text) == received.npos) {
+  std::array<char, 16'384> part;
+  for (std::size_t from = 0; times > 0;) {
+    if (const auto found = received.find(text, from); found != received.npos) {
+      from = found + text.size();
+      --times;
+      continue;
+    }
     const auto count = ::recv(socket_, part.data(), part.size(), 0);
     if (count <= 0)
-      throw std::runtime_error("a connection closed before \"" + std::string(text) +
+      throw std::runtime_error("a connection closed or timed out before \"" + std::string(text) +
                                "\" arrived, after: " + received);
     received.append(part.data(), static_cast<std::size_t>(count));
   }
@@ -50,10 +66,7 @@ open_socket idle_websocket(const endpoint& to, std::string_view ticket) {
            "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n"
            "Sec-WebSocket-Protocol: resalehub.v1.json\r\n\r\n");
   one.receive_until("\r\n\r\n");
-  const std::string_view hello = R"({"v":1,"id":"1","type":"hello","data":{}})";
-  // A text frame whose mask is zero.
-  std::string frame{'\x81', static_cast<char>(0x80 | hello.size()), 0, 0, 0, 0};
-  one.send(frame.append(hello));
+  one.send_frame(R"({"v":1,"id":"1","type":"hello","data":{}})");
   one.receive_until("welcome");
   return one;
 }

@@ -1,5 +1,5 @@
 #pragma once
-/// Idle connections, to measure their memory. All calls block.
+/// Connections that stay open: idle ones and subscribers. All calls block, for at most 30 seconds.
 
 #include "bench/harness.hpp"
 
@@ -7,14 +7,16 @@ namespace resalehub::bench {
 
 class open_socket {
  public:
-  explicit open_socket(int socket) : socket_(socket) {}
+  explicit open_socket(int socket);
   open_socket(open_socket&& from) noexcept;
   open_socket& operator=(open_socket&&) = delete;
   ~open_socket();
 
   void send(std::string_view bytes) const;
-  /// Returns everything received until this text has arrived.
-  std::string receive_until(std::string_view text) const;
+  /// Sends a WebSocket message of at most 125 bytes.
+  void send_frame(std::string_view text) const;
+  /// Returns everything received until this text has arrived `times` times.
+  std::string receive_until(std::string_view text, std::size_t times = 1) const;
 
  private:
   int socket_;
