@@ -27,9 +27,21 @@ constexpr std::string_view external_port_names[] = {
 
 }  // namespace
 
-result<done> external_services::start(entity_router& entities, const secret_key& cluster_secret) {
-  attach(psp::port, make_sandbox_payment_port(entities));
-  attach(payout_port::name, make_sandbox_payout_port(entities));
+result<done> external_services::configure() {
+  auto loaded = stripe::load_settings(options_);
+  if (!loaded) return loaded.problem();
+  stripe_ = *std::move(loaded);
+  return check_messaging_options(options_);
+}
+
+void external_services::start(entity_router& entities, const secret_key& cluster_secret) {
+  if (stripe_) {
+    attach(psp::port, stripe::make_payment_port(*stripe_, add_client(), clock_));
+    attach(payout_port::name, stripe::make_payout_port(*stripe_, add_client(), clock_));
+  } else {
+    attach(psp::port, make_sandbox_payment_port(entities));
+    attach(payout_port::name, make_sandbox_payout_port(entities));
+  }
   attach(webhook::port, make_webhook_sender({.keys = derive_secrets(cluster_secret),
                                              .timeout = *options_.webhooks_timeout_ms,
                                              .first_retry = *options_.webhooks_first_retry_ms},
@@ -46,7 +58,11 @@ result<done> external_services::start(entity_router& entities, const secret_key&
                                                     .client = client,
                                                     .keys = derive_secrets(cluster_secret)}));
   }
-  return done{};
+}
+
+std::optional<psp::webhook_reader> external_services::provider_webhooks() const {
+  if (!stripe_) return std::nullopt;
+  return stripe::make_webhook_reader(*stripe_);
 }
 
 /// Passes calls from the node's actors to a driver that is attached while they already run.

@@ -14,6 +14,7 @@
 #include "config/options.hpp"
 #include "gateway/auth/secrets.hpp"
 #include "gateway/providers/async_client.hpp"
+#include "gateway/providers/stripe.hpp"
 
 namespace resalehub {
 
@@ -22,10 +23,15 @@ class external_services {
   external_services(const options& set, clock_port& clock, entropy_port& entropy);
   ~external_services();
 
+  /// Checks the options of the drivers and reads their keys. The detail of an error is a sentence
+  /// for the operator.
+  result<done> configure();
   /// Returns all ports by name, for the node.
   std::map<std::string, external_port*> ports() const;
-  /// Creates the drivers. The detail of an error is a sentence for the operator.
-  result<done> start(entity_router& entities, const secret_key& cluster_secret);
+  /// Creates the drivers.
+  void start(entity_router& entities, const secret_key& cluster_secret);
+  /// Returns the reader of the payment provider's webhooks; nothing for the sandbox.
+  std::optional<psp::webhook_reader> provider_webhooks() const;
   /// Ends the running calls. Call this before the node stops, because they report to its actors.
   void stop();
 
@@ -41,6 +47,7 @@ class external_services {
   const options& options_;
   clock_port& clock_;
   entropy_port& entropy_;
+  std::optional<stripe::account_settings> stripe_;
   std::vector<std::unique_ptr<async_client>> clients_;
   std::map<std::string_view, std::unique_ptr<port_forwarder>> ports_;
 };

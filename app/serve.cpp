@@ -20,7 +20,6 @@
 #include "cluster/node/node_settings.hpp"
 #include "gateway/api/gateway.hpp"
 #include "gateway/api/node_monitor.hpp"
-#include "gateway/providers/messaging_drivers.hpp"
 #include "gateway/routing/gateway_settings.hpp"
 #include "gateway/server/http_server.hpp"
 #include "gateway/server/http_server_settings.hpp"
@@ -108,10 +107,11 @@ class server {
 
 result<done> server::start() {
   if (auto valid = check_options(); !valid) return valid;
+  if (auto valid = services_.configure(); !valid) return valid;
   if (auto started = start_node(); !started) return started;
   const auto secret = load_cluster_secret();
   if (!secret) return secret.problem();
-  if (auto started = services_.start(node_->entities(), *secret); !started) return started;
+  services_.start(node_->entities(), *secret);
   start_gateway(*secret);
   if (auto opened = open_public_listener(); !opened) return opened;
   if (auto opened = open_admin_listener(); !opened) return opened;
@@ -136,7 +136,6 @@ result<done> server::check_options() const {
   if (auto error = check_admin_options(options_)) return *std::move(error);
   if (auto error = check_origins(options_)) return *std::move(error);
   if (auto error = check_trusted_proxies(options_)) return *std::move(error);
-  if (auto valid = check_messaging_options(options_); !valid) return valid;
   if (auto valid = check_catalog_options(options_); !valid) return valid;
   return done{};
 }
@@ -180,7 +179,9 @@ void server::start_gateway(const secret_key& key) {
                             .node = monitor_,
                             .cluster = &node_->admin(),
                             .partitions = node_->partitions()};
-  gateway_ = std::make_unique<gateway>(gateway_options_of(options_), ports, key, executors);
+  auto settings = gateway_options_of(options_);
+  if (auto reader = services_.provider_webhooks()) settings.psp_webhooks = *std::move(reader);
+  gateway_ = std::make_unique<gateway>(std::move(settings), ports, key, executors);
   pushes_.target = &gateway_->pushes();
   gateway_->start();
 }

@@ -439,6 +439,30 @@ struct options {
       900'000,
       {100, 86'400'000},
       "How long a checkout reserves its items. Afterwards they are for sale again."};
+  option<std::string> payments_provider{
+      all,
+      "payments.provider",
+      "sandbox",
+      {"sandbox", "stripe"},
+      "Provider of payments and payouts. Use the same on all nodes, from the first purchase on."};
+  option<std::string> stripe_api_secret{
+      all, "stripe.api_secret", "",
+      "Secret or restricted API key of Stripe, or the absolute path of a file that contains it."};
+  option<std::string> stripe_webhook_secret{
+      all, "stripe.webhook_secret", "",
+      "Signing secret of the endpoint for events of your Stripe account, or the absolute path of "
+      "a file that contains it."};
+  option<std::string> stripe_connect_webhook_secret{
+      all, "stripe.connect_webhook_secret", "",
+      "Like stripe.webhook_secret, of the endpoint for events of connected accounts."};
+  option<std::string> stripe_url{all, "stripe.url", "https://api.stripe.com",
+                                 "Address of Stripe's API."};
+  option<milliseconds> stripe_timeout_ms{
+      all,
+      "stripe.timeout_ms",
+      30'000,
+      {10, 120'000},
+      "How long a request to Stripe may take. Afterwards it is repeated."};
   option<std::string> payments_sandbox_webhook_secret{
       all, "payments.sandbox_webhook_secret", "",
       "Key with which requests to /v1/hooks/psp/sandbox are signed. Empty: all are refused."};

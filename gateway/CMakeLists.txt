@@ -134,6 +134,10 @@ target_link_libraries(resalehub_providers PUBLIC resalehub_base PRIVATE curl)
 add_library(resalehub_drivers STATIC
   providers/mail_format.cpp
   providers/messaging_drivers.cpp
+  providers/stripe.cpp
+  providers/stripe_api.cpp
+  providers/stripe_payments.cpp
+  providers/stripe_payouts.cpp
   providers/webhook_sender.cpp
 )
 target_link_libraries(resalehub_drivers PUBLIC resalehub_providers resalehub_gateway PRIVATE curl)
