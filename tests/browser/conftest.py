@@ -13,12 +13,19 @@ from playwright.sync_api import expect, sync_playwright
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path += [str(ROOT / "tests" / "process"), str(ROOT / "deploy")]
 
+from harness import books  # noqa: E402
 from harness.node import Node  # noqa: E402
 from harness.story import PASSWORD, Market  # noqa: E402
 from harness.waiting import TIMEOUT_FACTOR  # noqa: E402
 
 WAIT_MS = 30_000 * TIMEOUT_FACTOR  # tests wait for conditions, and seldom that long
 expect.set_options(timeout=WAIT_MS)
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_runtest_call():
+    """Runs after a test has passed, before its fixtures stop their nodes."""
+    books.verify_all_that_traded()
 
 
 @pytest.fixture(scope="session")
@@ -48,6 +55,8 @@ def open_context(chromium, address, email=None, password=PASSWORD, **options):
     context = chromium.new_context(base_url=f"http://{address}", reduced_motion="reduce",
                                    **{"locale": "en-GB"} | options)
     context.set_default_timeout(WAIT_MS)
+    context.on("request", lambda request: books.note_request(
+        address, request.method, request.url.partition(address)[2]))
     context.errors = []
     context.on("weberror", lambda error: context.errors.append(str(error.error)))
     context.on("console", lambda line: "Content Security Policy" in line.text

@@ -7,11 +7,18 @@ import pytest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 
+from harness import books  # noqa: E402
 from harness.document import check_every_response, document_of  # noqa: E402
 from harness.node import Node  # noqa: E402
 from harness.story import Market  # noqa: E402
 
 check_every_response()
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_runtest_call():
+    """Runs after a test has passed, before its fixtures stop their nodes."""
+    books.verify_all_that_traded()
 
 
 @pytest.fixture(scope="module")

@@ -15,6 +15,7 @@ import socket
 import subprocess
 import tempfile
 
+from harness import books
 from harness.document import admin_addresses
 from harness.node import TEST_OPTIONS, Node, binary, clean_environment
 from harness.connections import HttpConnection
@@ -173,6 +174,7 @@ class Cluster:
         assert line, f"no node was printed\n{self.up_log()}\n{self.logs()}"
         shown = [Member(one) for one in json.loads(line)]
         self.members += shown
+        books.nodes |= {one.http: self.members for one in shown}
         return shown
 
     def start(self):
@@ -265,8 +267,12 @@ class Cluster:
     def __enter__(self):
         return self.start()
 
-    def __exit__(self, *_):
-        self.discard()
+    def __exit__(self, failure, *_):
+        try:
+            if failure is None:
+                books.verify_if_traded(self.members)
+        finally:
+            self.discard()
 
 
 __all__ = ["Cluster", "Member", "Node", "fetch"]

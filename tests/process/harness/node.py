@@ -12,6 +12,7 @@ import tempfile
 import urllib.error
 import urllib.request
 
+from harness import books
 from harness.document import admin_addresses
 from harness.waiting import TIMEOUT_FACTOR, wait_until
 
@@ -76,6 +77,7 @@ class Node:
         self.http = f"127.0.0.1:{free_port()}"
         self.admin = f"127.0.0.1:{free_port()}"
         admin_addresses.add(self.admin)
+        books.nodes[self.http] = [self]
         self.process = None
         atexit.register(self.discard)
 
@@ -170,5 +172,9 @@ class Node:
     def __enter__(self):
         return self if self.is_running() else self.start()
 
-    def __exit__(self, *_):
-        self.discard()
+    def __exit__(self, failure, *_):
+        try:
+            if failure is None:
+                books.verify_if_traded([self])
+        finally:
+            self.discard()
