@@ -36,6 +36,8 @@ SIMULATED_SEEDS_SANITIZED = 100  # a run takes ten times as long
 BROKEN_VARIANTS = ["log_unsynced", "state_unsynced", "hard_state_dropped", "acknowledged_unsynced",
                    "answered_before_commit", "reads_unconfirmed", "idempotency_records_ignored",
                    "cut_chain_forgotten"]
+BROKEN_MONEY_VARIANTS = ["refund_counted_twice", "earning_claimed_twice", "late_success_ignored",
+                         "webhook_lost"]
 BROKEN_SEEDS_MAX = 100
 NOTHING_COLLECTED = 5  # pytest's exit status if no test matches
 
@@ -221,6 +223,9 @@ def broken_jobs(folder, sanitizer, name, output):
     command = [str(program), "--broken", ",".join(BROKEN_VARIANTS),
                "--seeds", str(BROKEN_SEEDS_MAX)]
     yield Job("broken variants", command, output / "broken.none", parse_simulation)
+    command = [str(program), "--broken", ",".join(BROKEN_MONEY_VARIANTS),
+               "--workloads", "histories", "--seeds", str(BROKEN_SEEDS_MAX)]
+    yield Job("broken money variants", command, output / "broken-money.none", parse_simulation)
 
 
 # -- running ---------------------------------------------------------------------------------------

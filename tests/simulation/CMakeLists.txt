@@ -58,6 +58,7 @@ add_library(resalehub_simulated_cluster STATIC
   email_workload.cpp
   feed_workload.cpp
   flaky_payment_port.cpp
+  history_workload.cpp
   list_workload.cpp
   log_checker.cpp
   money_workload.cpp

@@ -130,6 +130,9 @@ void process::open_payment(const process_environment& environment) {
         std::move(payment_), environment.time, random_stream(environment.seed, provider_stream));
   external_ports["payment"] = payment_.get();
   payout_ = make_sandbox_payout_port(*own_router_);
+  if (random_stream(environment.seed, "payout").chance(half_per_million))
+    payout_ = std::make_unique<flaky_payment_port>(
+        std::move(payout_), environment.time, random_stream(environment.seed, provider_stream + "/payout"));
   external_ports["payout"] = payout_.get();
 }
 

@@ -21,6 +21,7 @@ std::unique_ptr<workload> make_bicycle_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_bargain_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_purchase_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_money_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_history_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_feed_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_notification_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_question_workload(simulated_cluster& cluster);
@@ -49,6 +50,7 @@ inline constexpr std::array workload_rows{
     workload_row{"notifications", make_notification_workload},
     workload_row{"takeovers", make_takeover_workload},
     workload_row{"webhooks", make_webhook_workload},
+    workload_row{"histories", make_history_workload},  // last: its check moves the clocks
 };
 
 }  // namespace resalehub::simulation
