@@ -47,6 +47,7 @@ resalehub_test(runtime
   runtime/idempotency_test.cpp
   runtime/inspection_test.cpp
   runtime/outbox_test.cpp
+  runtime/money_crash_test.cpp
   runtime/pending_requests_test.cpp
   runtime/purchase_test.cpp
   runtime/slow_reads_test.cpp

@@ -99,13 +99,25 @@ void marketplace_fixture::receive(const user_id& buyer, const user_id& seller,
   check(send<order::command>(order, buyer, order::confirm_receipt{})->ok(), "and received");
 }
 
-void marketplace_fixture::onboard(const user_id& seller) {
+void marketplace_fixture::onboard(const user_id& seller, milliseconds payout_interval) {
   send<payout_account::command>(payout_account::derive_id(seller), seller,
-                                payout_account::onboard{"", {milliseconds{1000}, 1}});
+                                payout_account::onboard{"", {payout_interval, 1}});
   const sandbox_bank::choose bank{sandbox_bank::behaviour::pays};
   check(send<sandbox_bank::command>(sandbox_bank::derive_id(seller), seller, bank)->ok(),
         "a seller chooses a bank");
 }
+
+verify::market_facts marketplace_fixture::collect_facts(const std::function<void()>& before_scan) {
+    std::vector<slot_number> slots;
+    for (std::uint32_t slot = 0; slot < slots_max; slot += slots_max / node.partitions())
+      slots.push_back(static_cast<slot_number>(slot));
+    verify::verifier reader{slots, node.clock.now()};
+    while (const auto* range = reader.next_scan()) {
+      before_scan();
+      reader.add_page(node.rows_of(range->index, range->slot, range->from, range->limit));
+    }
+    return reader.facts();
+  }
 
 std::size_t marketplace_fixture::captures() {
   std::size_t count = 0;

@@ -13,6 +13,7 @@
 #include "actors/entity_kinds.hpp"
 #include "actors/trade/cart.hpp"
 #include "actors/trade/checkout.hpp"
+#include "actors/verify/verifier.hpp"
 #include "tests/support/scripted_port.hpp"
 #include "tests/support/simulated_node.hpp"
 
@@ -60,8 +61,9 @@ class marketplace_fixture {
                     std::optional<cart_id> cart = {});
   order_id buy(const user_id& buyer, const listing_id& listing);
   void receive(const user_id& buyer, const user_id& seller, const order_id& order);
-  void onboard(const user_id& seller);  ///< the seller is then paid out every second
+  void onboard(const user_id& seller, milliseconds payout_interval = milliseconds{1000});
 
+  verify::market_facts collect_facts(const std::function<void()>& before_scan = [] {});
   std::size_t captures();  ///< number of charges that the payment sandbox captured
   std::size_t orders(const user_id& buyer);  ///< number of the buyer's orders
 

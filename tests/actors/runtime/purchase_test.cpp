@@ -62,6 +62,8 @@ void check_consistency(purchase& p) {
   CHECK(p.market.orders(p.bob) == 2 * captures);  // one order per seller
   CHECK(bike.available == (captures == 1 ? 0 : 1));
   CHECK(lamp.available == (captures == 1 ? 4 : 5));
+  const auto found = verify::check_invariants(p.market.collect_facts());
+  CHECK(to_json(found.violations) + to_json(found.in_flight) == "[][]");
 }
 
 }  // namespace

@@ -6,7 +6,6 @@
 #include "actors/money/payout.hpp"
 #include "actors/runtime/entity_audit.hpp"
 #include "actors/trade/order.hpp"
-#include "actors/verify/verifier.hpp"
 #include "tests/storage/store_samples.hpp"
 #include "tests/support/marketplace_fixture.hpp"
 #include "tests/support/tally.hpp"
@@ -28,18 +27,6 @@ struct traded_market {
                                room::open{{.listing = bike, .buyer = bob, .seller = ann}});
     market.send<room::command>(chat, bob, room::post{"1", "Thanks"});
     market.node.advance(milliseconds{2000});
-  }
-
-  market_facts collect(const std::function<void()>& before_scan = [] {}) {
-    std::vector<slot_number> slots;
-    for (std::uint32_t slot = 0; slot < slots_max; slot += slots_max / market.node.partitions())
-      slots.push_back(static_cast<slot_number>(slot));
-    verifier reader{slots, market.node.clock.now()};
-    while (const auto* range = reader.next_scan()) {
-      before_scan();
-      reader.add_page(market.node.rows_of(range->index, range->slot, range->from, range->limit));
-    }
-    return reader.facts();
   }
 
   marketplace_fixture market;
@@ -82,7 +69,7 @@ TEST_CASE("every check of verify can fail, and names an entity", "[verify]") {
   traded_market traded;
   traded.market.node.clock.at = traded.market.node.clock.at + 2 * fan_out_delay_max;
   traded.market.node.advance(milliseconds{2000});
-  const auto sound = traded.collect();
+  const auto sound = traded.market.collect_facts();
   const auto clean = check_invariants(sound);
   REQUIRE(to_json(clean.violations) + to_json(clean.in_flight) == "[][]");
   REQUIRE(clean.transactions_checked == 4);
@@ -175,7 +162,7 @@ TEST_CASE("verify raises no alarm while people buy, cancel and are paid out", "[
         market.send<order::command>(market.buy(t.bob, t.bike), t.bob, order::cancel{});
     };
     for (int round = 0; round < 2; ++round) {
-      const auto found = check_invariants(t.collect(trade));
+      const auto found = check_invariants(t.market.collect_facts(trade));
       CAPTURE(seed);
       REQUIRE(to_json(found.violations) == "[]");
       for (const auto& one : found.in_flight) in_flight += one.invariant == money_accounted;
@@ -186,7 +173,7 @@ TEST_CASE("verify raises no alarm while people buy, cancel and are paid out", "[
 
 TEST_CASE("a delivery that waits in the outbox is in flight; a lost one is a violation",
           "[verify]") {
-  auto facts = traded_market{}.collect();
+  auto facts = traded_market{}.market.collect_facts();
   change<earning::state>("ern", [](auto& s) { s.booked.pending = 1; })(facts);
   CHECK_FALSE(check_invariants(facts).violations.empty());
   first_of(facts, "ern").audit.is_busy = true;
