@@ -1,7 +1,7 @@
-// The workload "histories": random purchases in two currencies are paid in every way of the sandbox,
-// then cancelled, shipped, returned or disputed, while refunds, chargebacks, payouts and bank returns
-// interfere. `verify` must find no violation, during the faults or after them. In the end the ledger
-// must agree to the cent with what the providers have taken in and paid out.
+// The workload "histories": random purchases in two currencies are paid in every way of the
+// sandbox, then cancelled, shipped, returned or disputed, while refunds, chargebacks, payouts and
+// bank returns interfere. `verify` must find no violation, during the faults or after them. In the
+// end the ledger must agree to the cent with what the providers have taken in and paid out.
 
 #include <deque>
 
@@ -31,22 +31,29 @@ class history_workload final : public client_workload {
     script setup;
     for (const auto& seller : sellers_)
       for (const auto& unit : currencies_) {
-        const listing::quote quote{{seller.slot, derive_ulid(fresh_key())}, seller, "A thing",
-                                   {random_.between(1000, 9999), unit}, 1000,
-                                   listing::sale_status::on_sale, 2};
+        const listing::quote quote{{seller.slot, derive_ulid(fresh_key())},
+                                   seller,
+                                   "A thing",
+                                   {random_.between(1000, 9999), unit},
+                                   1000,
+                                   listing::sale_status::on_sale,
+                                   2};
         const listing::create what{
-            {{"A thing", "", "shop", listing::condition::good, quote.unit_price}, 1000}, {seller, true}};
+            {{"A thing", "", "shop", listing::condition::good, quote.unit_price}, 1000},
+            {seller, true}};
         setup.push_back(step(quote.listing_id, seller, what));
         setup.push_back(step(quote.listing_id, seller, listing::publish{}));
         quotes_[unit].push_back(quote);
       }
     for (const auto& one : coupons_)
-      setup.push_back(step(coupon::derive_id(one.rules.code.value), one.seller_id.value_or(user_id{}),
-                           coupon::create{one.rules}));
-    play(setup, [this] { client_workload::start(); }, setup_retries);
+      setup.push_back(step(coupon::derive_id(one.rules.code.value),
+                           one.seller_id.value_or(user_id{}), coupon::create{one.rules}));
+    play(
+        setup, [this] { client_workload::start(); }, setup_retries);
     for (const auto& seller : sellers_)
       play({onboarding(seller), choose_bank(seller, sandbox_bank::behaviour::pays)}, [] {});
-    cluster_.time().after(random_.between(2, 20) * second_ns, [this] { verify_during_faults(make_verifier()); });
+    cluster_.time().after(random_.between(2, 20) * second_ns,
+                          [this] { verify_during_faults(make_verifier()); });
   }
 
   void check() override {
@@ -69,7 +76,8 @@ class history_workload final : public client_workload {
   milliseconds some_seconds() { return milliseconds{random_.between(1000, 8000)}; }
   template <class Enum>
   Enum any_value() {
-    return static_cast<Enum>(random_.below(boost::mp11::mp_size<boost::describe::describe_enumerators<Enum>>::value));
+    return static_cast<Enum>(
+        random_.below(boost::mp11::mp_size<boost::describe::describe_enumerators<Enum>>::value));
   }
 
   // -- histories ----------------------------------------------------------------------------------
@@ -79,7 +87,8 @@ class history_workload final : public client_workload {
     return command_of<std::variant<What>>(to, by, std::move(what), fresh_key());
   }
   resalehub::request_envelope onboarding(const user_id& seller) {
-    return step(payout_account::derive_id(seller), seller, payout_account::onboard{"", {milliseconds{2000}, 1}});
+    return step(payout_account::derive_id(seller), seller,
+                payout_account::onboard{"", {milliseconds{2000}, 1}});
   }
   resalehub::request_envelope choose_bank(const user_id& seller, sandbox_bank::behaviour how) {
     return step(sandbox_bank::derive_id(seller), seller, sandbox_bank::choose{how});
@@ -91,7 +100,8 @@ class history_workload final : public client_workload {
     const auto& json = (*response)->bytes;
     const auto at = json.find('"' + kind.text() + '_');
     if (at == std::string::npos) return {};
-    return entity_id_from_text(json.substr(at + 1, json.find('"', at + 1) - at - 1)).value_or(entity_id{});
+    return entity_id_from_text(json.substr(at + 1, json.find('"', at + 1) - at - 1))
+        .value_or(entity_id{});
   }
 
   /// Sends the steps in turn, whatever their outcome. A step without a receiver goes to the dispute
@@ -101,10 +111,15 @@ class history_workload final : public client_workload {
     if (steps.empty() || stopped()) return then();
     auto first = std::move(steps.front());
     steps.pop_front();
-    send(std::move(first), [=, this](const client_response& response) mutable {
-          if (!steps.empty() && steps.front().to.is_none()) steps.front().to = id_in(response, dispute_id::kind);
-          cluster_.time().after(random_.exponential(200) * millisecond_ns, [=, this] { play(steps, then, how); });
-        }, how);
+    send(
+        std::move(first),
+        [=, this](const client_response& response) mutable {
+          if (!steps.empty() && steps.front().to.is_none())
+            steps.front().to = id_in(response, dispute_id::kind);
+          cluster_.time().after(random_.exponential(200) * millisecond_ns,
+                                [=, this] { play(steps, then, how); });
+        },
+        how);
   }
 
   void act(std::uint32_t client) override {
@@ -119,8 +134,11 @@ class history_workload final : public client_workload {
       if (wanted.lines.empty() || one_in(2)) wanted.lines.push_back({quote, random_.between(1, 3)});
     for (const auto& one : coupons_)
       if (one_in(3)) wanted.coupons.push_back(one);
-    const auto how = one_in(3) ? sandbox_charge::behaviour::success : any_value<sandbox_charge::behaviour>();
-    const auto pay = step(id, buyer, checkout::complete{"pm_sandbox_" + std::string{resalehub::name_of(how)}, 2 * some_seconds()});
+    const auto how =
+        one_in(3) ? sandbox_charge::behaviour::success : any_value<sandbox_charge::behaviour>();
+    const auto pay = step(id, buyer,
+                          checkout::complete{"pm_sandbox_" + std::string{resalehub::name_of(how)},
+                                             2 * some_seconds()});
     play({step(id, buyer, wanted)}, [=, this] {
       if (stopped()) return;
       send(pay, [=, this](const client_response& response) {
@@ -154,9 +172,11 @@ class history_workload final : public client_workload {
     if (one_in(4)) {
       dispute::remedy remedy{any_value<dispute::outcome>()};
       if (remedy.outcome == dispute::outcome::refund_partial) remedy.amount = some_of(o);
-      const order::dispute_terms terms{some_seconds(), some_seconds(), some_seconds(), milliseconds{10'000}};
+      const order::dispute_terms terms{some_seconds(), some_seconds(), some_seconds(),
+                                       milliseconds{10'000}};
       steps.push_back(step(o.id, o.seller_id, order::mark_delivered{}));
-      steps.push_back(step(o.id, o.buyer_id, order::open_dispute{{dispute::reason::damaged}, terms}));
+      steps.push_back(
+          step(o.id, o.buyer_id, order::open_dispute{{dispute::reason::damaged}, terms}));
       steps.push_back(step({}, o.buyer_id, dispute::escalate{}));
       steps.push_back(step({}, {}, dispute::resolve{{remedy}}));
     } else {
@@ -182,11 +202,14 @@ class history_workload final : public client_workload {
     switch (random_.below(may_provider_act ? 5 : 3)) {
       case 0: return {step(o.id, o.seller_id, order::refund{{to_text(o.id), some_of(o)}})};
       case 1: return {choose_bank(o.seller_id, returns), choose_bank(o.seller_id, pays)};
-      case 2: return {choose_bank(o.seller_id, random_.one_of(std::vector{pays, delays, times_out, refuses, fails}))};
+      case 2:
+        return {choose_bank(o.seller_id,
+                            random_.one_of(std::vector{pays, delays, times_out, refuses, fails}))};
       case 3: return {step(charge, {}, sandbox_charge::start_refund{some_of(o).amount})};
       default:
-        return {step(charge, {}, sandbox_charge::set_chargeback{needs_response, 2 * some_of(o).amount}),
-                step(charge, {}, sandbox_charge::set_chargeback{one_in(3) ? won : lost})};
+        return {
+            step(charge, {}, sandbox_charge::set_chargeback{needs_response, 2 * some_of(o).amount}),
+            step(charge, {}, sandbox_charge::set_chargeback{one_in(3) ? won : lost})};
     }
   }
 
@@ -195,13 +218,15 @@ class history_workload final : public client_workload {
   /// Other workloads imitate entities, so only the people of this one are audited.
   bool is_ours(const entity_id& id) const {
     const auto owns = [&](const user_id& who) { return who.slot == id.slot; };
-    return std::any_of(sellers_.begin(), sellers_.end(), owns) || std::any_of(buyers_.begin(), buyers_.end(), owns);
+    return std::any_of(sellers_.begin(), sellers_.end(), owns) ||
+           std::any_of(buyers_.begin(), buyers_.end(), owns);
   }
 
   std::shared_ptr<verify::verifier> make_verifier() {
     std::vector<slot_number> slots;
     const auto partitions = cluster_.options().partitions;
-    for (keys::partition_number p = 0; p < partitions; ++p) slots.push_back(first_slot_of(p, partitions));
+    for (keys::partition_number p = 0; p < partitions; ++p)
+      slots.push_back(first_slot_of(p, partitions));
     return std::make_shared<verify::verifier>(slots, cluster_.now_at(1));
   }
   static scan scan_of(const verify::row_range& range) {
@@ -221,7 +246,8 @@ class history_workload final : public client_workload {
     for (const auto& one : found.violations) {
       if (!is_ours(one.entities.front())) continue;
       unresolved = to_json(one);
-      if (one.invariant != verify::invariant::timers_punctual && one.invariant != verify::invariant::events_delivered)
+      if (one.invariant != verify::invariant::timers_punctual &&
+          one.invariant != verify::invariant::events_delivered)
         report_violation("histories", unresolved);
     }
     return unresolved;
@@ -260,7 +286,8 @@ class history_workload final : public client_workload {
       ends["refunds"] += s.refunds.size();
       ends["chargebacks"] += s.chargebacks.size();
       for (const auto& one : s.refunds)
-        if (one.phase == payment::refund_phase::failed || one.phase == payment::refund_phase::reversed) {
+        if (one.phase == payment::refund_phase::failed ||
+            one.phase == payment::refund_phase::reversed) {
           response_of(1, step(id, {}, payment::retry_refund{one.id}));
           return false;
         }
@@ -283,7 +310,8 @@ class history_workload final : public client_workload {
   }
 
   std::string audit() {
-    // By the records of the providers: what they hold for the marketplace, and in connected accounts.
+    // By the records of the providers: what they hold for the marketplace, and in connected
+    // accounts.
     std::map<currency, std::int64_t> held;
     std::map<currency, std::int64_t> connected;
     for (const auto& seller : sellers_) {
@@ -299,7 +327,8 @@ class history_workload final : public client_workload {
           held[unit] -= amount;
           connected[unit] += amount;
         }
-        if (one.kind == sandbox_bank::movement_kind::payout && one.status == payout_port::bank_status::paid)
+        if (one.kind == sandbox_bank::movement_kind::payout &&
+            one.status == payout_port::bank_status::paid)
           connected[unit] -= amount;
       }
     }
@@ -310,7 +339,8 @@ class history_workload final : public client_workload {
     auto unresolved = judge(found);
     std::map<std::string, std::uint64_t> ends;
     for (const auto& [id, one] : reader->facts().entities)
-      if (is_ours(id) && !bring_to_rest(one.audit, ends)) unresolved = to_text(id) + " does not come to rest";
+      if (is_ours(id) && !bring_to_rest(one.audit, ends))
+        unresolved = to_text(id) + " does not come to rest";
     if (!unresolved.empty()) return unresolved;
 
     scan captures;
@@ -325,7 +355,8 @@ class history_workload final : public client_workload {
       verify::trial_balance books{unit};
       for (const auto& one : found.ledger)
         if (one.currency == unit) books = one;
-      if (books.provider != held[unit] || books.payments != 0 || books.payouts != 0 || connected[unit] != 0)
+      if (books.provider != held[unit] || books.payments != 0 || books.payouts != 0 ||
+          connected[unit] != 0)
         return "the provider holds " + std::to_string(held[unit]) + " and connected accounts " +
                std::to_string(connected[unit]) + ", but the ledger is " + to_json(books);
     }
@@ -336,7 +367,8 @@ class history_workload final : public client_workload {
   /// No other workload uses these currencies, so their ledgers are all ours.
   const std::vector<currency> currencies_{*currency::from_text("CHF"), *currency::from_text("JPY")};
   const std::vector<user_id> sellers_{person_named("Ann"), person_named("Cyd")};
-  const std::vector<user_id> buyers_{person_named("Bob"), person_named("Dee"), person_named("Eve"), person_named("Flo"), person_named("Gus")};
+  const std::vector<user_id> buyers_{person_named("Bob"), person_named("Dee"), person_named("Eve"),
+                                     person_named("Flo"), person_named("Gus")};
   const std::vector<coupon::terms> coupons_{{{.code = "SELLER", .percent_off = 13}, sellers_[0]},
                                             {{.code = "MARKET", .percent_off = 17}, std::nullopt}};
   std::map<currency, std::vector<listing::quote>> quotes_;

@@ -132,7 +132,8 @@ void process::open_payment(const process_environment& environment) {
   payout_ = make_sandbox_payout_port(*own_router_);
   if (random_stream(environment.seed, "payout").chance(half_per_million))
     payout_ = std::make_unique<flaky_payment_port>(
-        std::move(payout_), environment.time, random_stream(environment.seed, provider_stream + "/payout"));
+        std::move(payout_), environment.time,
+        random_stream(environment.seed, provider_stream + "/payout"));
   external_ports["payout"] = payout_.get();
 }
 

@@ -108,16 +108,16 @@ void marketplace_fixture::onboard(const user_id& seller, milliseconds payout_int
 }
 
 verify::market_facts marketplace_fixture::collect_facts(const std::function<void()>& before_scan) {
-    std::vector<slot_number> slots;
-    for (std::uint32_t slot = 0; slot < slots_max; slot += slots_max / node.partitions())
-      slots.push_back(static_cast<slot_number>(slot));
-    verify::verifier reader{slots, node.clock.now()};
-    while (const auto* range = reader.next_scan()) {
-      before_scan();
-      reader.add_page(node.rows_of(range->index, range->slot, range->from, range->limit));
-    }
-    return reader.facts();
+  std::vector<slot_number> slots;
+  for (std::uint32_t slot = 0; slot < slots_max; slot += slots_max / node.partitions())
+    slots.push_back(static_cast<slot_number>(slot));
+  verify::verifier reader{slots, node.clock.now()};
+  while (const auto* range = reader.next_scan()) {
+    before_scan();
+    reader.add_page(node.rows_of(range->index, range->slot, range->from, range->limit));
   }
+  return reader.facts();
+}
 
 std::size_t marketplace_fixture::captures() {
   std::size_t count = 0;

@@ -14,11 +14,13 @@ struct sold_bike {
 
   /// Returns the cents of Ann's movements of this kind at the provider that have not failed.
   std::int64_t moved(sandbox_bank::movement_kind kind) {
-    const auto read = market.read<sandbox_bank::query>(sandbox_bank::derive_id(ann), ann, sandbox_bank::read{});
+    const auto read =
+        market.read<sandbox_bank::query>(sandbox_bank::derive_id(ann), ann, sandbox_bank::read{});
     const auto bank = *from_own_json<sandbox_bank::view>((*read)->bytes);
     std::int64_t sum = 0;
     for (const auto& one : bank.movements)
-      if (one.kind == kind && one.status == payout_port::bank_status::paid) sum += one.amount.amount;
+      if (one.kind == kind && one.status == payout_port::bank_status::paid)
+        sum += one.amount.amount;
     return sum;
   }
   void earn() {
@@ -27,7 +29,8 @@ struct sold_bike {
     market.node.run();
   }
   request_envelope pay_out() {
-    return market.request_to<balance::command>(balance::derive_id(ann), {}, balance::pay_out{}, "run");
+    return market.request_to<balance::command>(balance::derive_id(ann), {}, balance::pay_out{},
+                                               "run");
   }
 
   marketplace_fixture market;
@@ -39,7 +42,8 @@ struct sold_bike {
 
 /// Crashes the node after each decision that follows the request of `prepare`. `is_complete` checks
 /// that the request has all of its effects or none. A retry of the request must complete it.
-void kill_after_every_commit(request_envelope (*prepare)(sold_bike&), bool (*is_complete)(sold_bike&, const verify::trial_balance&)) {
+void kill_after_every_commit(request_envelope (*prepare)(sold_bike&),
+                             bool (*is_complete)(sold_bike&, const verify::trial_balance&)) {
   // Without chains, every decision is a commit of its own.
   const auto [has_chains, is_synced] = GENERATE(table<bool, bool>({{false, true}, {true, false}}));
   std::uint64_t commits = 0;
@@ -85,10 +89,12 @@ bool is_paid_out(sold_bike& sold, const verify::trial_balance& books) {
 TEST_CASE("a refund completes or is undone when killed after any commit", "[verify]") {
   kill_after_every_commit(
       [](sold_bike& sold) {
-        return sold.market.request_to<order::command>(sold.sale, sold.bob, order::cancel{}, "cancel");
+        return sold.market.request_to<order::command>(sold.sale, sold.bob, order::cancel{},
+                                                      "cancel");
       },
       [](sold_bike& sold, const verify::trial_balance& books) {
-        const auto rows = sold.market.node.rows_of(std::string{sandbox_charge::captures_index}, sold.bob.slot);
+        const auto rows =
+            sold.market.node.rows_of(std::string{sandbox_charge::captures_index}, sold.bob.slot);
         sandbox_charge::capture_row charge;
         REQUIRE(unpack(rows.at(0).value, charge));
         CHECK(charge.returned == 1000 * sold.market.quote(sold.bike)->available);
@@ -98,10 +104,12 @@ TEST_CASE("a refund completes or is undone when killed after any commit", "[veri
 }
 
 TEST_CASE("a payout completes or is undone when killed after any commit", "[verify]") {
-  kill_after_every_commit([](sold_bike& sold) {
+  kill_after_every_commit(
+      [](sold_bike& sold) {
         sold.earn();
         return sold.pay_out();
-      }, is_paid_out);
+      },
+      is_paid_out);
 }
 
 TEST_CASE("a bank return completes or is undone when killed after any commit", "[verify]") {
@@ -112,9 +120,12 @@ TEST_CASE("a bank return completes or is undone when killed after any commit", "
         sold.market.node.run();
         REQUIRE(sold.moved(sandbox_bank::movement_kind::payout) == 1000);
         return sold.market.request_to<sandbox_bank::command>(
-            sandbox_bank::derive_id(sold.ann), sold.ann, sandbox_bank::choose{sandbox_bank::behaviour::returns}, "return");
+            sandbox_bank::derive_id(sold.ann), sold.ann,
+            sandbox_bank::choose{sandbox_bank::behaviour::returns}, "return");
       },
-      [](sold_bike& sold, const verify::trial_balance& books) { return !is_paid_out(sold, books); });
+      [](sold_bike& sold, const verify::trial_balance& books) {
+        return !is_paid_out(sold, books);
+      });
 }
 
 }  // namespace resalehub::testing
