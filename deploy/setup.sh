@@ -9,7 +9,7 @@ DEBIAN_PACKAGES="
   libcurl4-openssl-dev libssl-dev libutf8proc-dev libgoogle-perftools-dev catch2 protobuf-compiler
   zlib1g-dev
   python3 python3-pytest python3-jsonschema python3-websockets python3-aiosmtpd python3-cryptography
-  clang-format-14 git iproute2"
+  clang-format-14 curl git iproute2"
 # Only needed if there is no cargo, or an old one like Debian's package `cargo`.
 CARGO_PACKAGES="cargo-web rustc-web"
 CARGO_MINOR_MIN=85
