@@ -20,6 +20,7 @@ import { Select } from '../ui/select';
 
 export default function SellCoupons() {
   const t = useTexts();
+  const market = useQuery(categoriesQuery);
   const query = useInfiniteQuery({
     queryKey: ['coupons'],
     queryFn: ({ pageParam }): Promise<CouponPage> =>
@@ -42,7 +43,7 @@ export default function SellCoupons() {
       <More query={query} />
       <section aria-labelledby="new-coupon">
         <h2 id="new-coupon">{t.coupons.new}</h2>
-        <Load query={useQuery(categoriesQuery)}>{({ currency }) => <CouponForm currency={currency} />}</Load>
+        <Load query={market}>{({ currency }) => <CouponForm currency={currency} />}</Load>
       </section>
     </Page>
   );
