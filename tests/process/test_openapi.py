@@ -195,6 +195,7 @@ def test_every_keyed_operation_declares_its_idempotency_key(document):
                      "/v1/webhook-endpoints", "/v1/webhook-endpoints/{id}/rotate-secret",
                      "/v1/refunds", "/v1/orders/{id}/disputes",
                      "/v1/payments", "/v1/payments/{id}/confirm",
+                     "/v1/listings/{id}/offers", "/v1/carts/{id}/merge",
                      "/v1/listings/{id}/questions", "/v1/carts/{id}/items", "/v1/checkouts",
                      "/v1/checkouts/{id}/reserve", "/v1/checkouts/{id}/complete", "/v1/rooms"}
 

@@ -7,14 +7,14 @@ import copy
 SAMPLES = {
     "email": "sample@example.org", "password": "correct horse", "category": "bikes",
     "payment_method": "pm_card_visa", "client_msg_id": "sample-1",
-    "price": {"amount": 100, "currency": "EUR"}, "country": "DE",
+    "price": {"amount": 100, "currency": "EUR"}, "currency": "EUR", "country": "DE",
 }
 
 
 def without_null(schema):
     """Returns the schema without the alternative null."""
     if "anyOf" in schema:
-        return next(one for one in schema["anyOf"] if one.get("type") != "null")
+        return without_null(next(one for one in schema["anyOf"] if one.get("type") != "null"))
     return schema
 
 
