@@ -211,6 +211,10 @@ void replica::close_group() {
 void replica::tick() {
   if (!group_) return;
   group_->tick();
+  // Voters that have not seen a connection close ignore an early election, so repeat it at the
+  // regular time.
+  if (role_ == raft_role::pre_candidate && skipped_ticks_ > 0 && --skipped_ticks_ == 0)
+    group_->campaign();
   snapshots_out_.tick();
   silent_ticks_ = is_leader() ? 0 : silent_ticks_ + 1;
 }
@@ -240,7 +244,7 @@ void replica::receive(const raft_message_batch& batch) {
   if (!group_ || snapshot_in_.is_complete()) return;
   // Only messages of the leader reset `silent_ticks_`: other members that were removed keep
   // sending, too.
-  if (node_of(batch.from) == known_leader_.node) silent_ticks_ = 0;
+  if (node_of(batch.from) == known_leader_.node) silent_ticks_ = skipped_ticks_ = 0;
   for (const auto& step : batch.steps) group_->step(step);
 }
 
@@ -279,14 +283,13 @@ std::optional<membership_ended> replica::answer_membership_query(
 }
 
 /// A connection that closes right after a message of the leader suggests that its process has
-/// ended. So a follower skips a part of its election timeout; all skip the same part and keep their
+/// ended. So a follower skips most of its election timeout; all skip the same part and keep their
 /// order. If only this connection broke, the other voters still reach the leader and ignore the
 /// pre-vote.
 void replica::on_peer_disconnected(node_number peer) {
   if (!group_) return;
-  const auto& timing = options_.timing;
-  if (peer == known_leader_.node && silent_ticks_ <= timing.heartbeat_ticks)
-    for (int n = timing.heartbeat_ticks; n < timing.election_ticks; ++n) tick();
+  if (peer == known_leader_.node && silent_ticks_ <= options_.timing.heartbeat_ticks)
+    for (; skipped_ticks_ < options_.timing.election_ticks - 1; ++skipped_ticks_) group_->tick();
   if (!is_leader()) return;
   for (const auto* list : {&members_.members.voters, &members_.members.learners})
     for (const auto member : *list)

@@ -148,8 +148,9 @@ class replica {
   hard_state hard_;
   raft_role role_ = raft_role::follower;
   leader_hint known_leader_;
-  bool leading_ = false;  ///< the owner was notified that this replica leads
-  int silent_ticks_ = 0;  ///< ticks since the last message from the leader
+  bool leading_ = false;   ///< the owner was notified that this replica leads
+  int silent_ticks_ = 0;   ///< ticks since the last message from the leader
+  int skipped_ticks_ = 0;  ///< by which `on_peer_disconnected` has brought the election forward
   int pending_appends_ = 0;
   /// Number of log appends that were pending when the Raft group was closed or restarted. Their
   /// completion is ignored.

@@ -38,8 +38,7 @@ TEST_CASE("a dead leader is replaced within two election timeouts") {
   std::vector<virtual_ns> times;
   for (std::uint64_t seed = 100; seed < 300; ++seed) times.push_back(time_without_leader(seed));
   std::sort(times.begin(), times.end());
-  CHECK(times[times.size() / 2] < election * 3 / 2);
-  CHECK(times[times.size() / 4] < election);  // some crashes close the connections at once
+  CHECK(times[times.size() / 2] < election);  // most crashes close the connections at once
   CHECK(times.back() <= 2 * election);
 }
 
@@ -123,11 +122,14 @@ TEST_CASE("disks that take 200 ms per read delay neither loaded entities nor lea
   const auto began = cluster.time().now();
   std::vector<pending_response> loading;
   for (const auto& one : unloaded) loading.push_back(bank.send(one, command{deposit{1}}));
+  int queries = 0, slow_queries = 0;
   while (!std::all_of(loading.begin(), loading.end(), std::mem_fn(&pending_response::arrived))) {
     const auto sent_at = cluster.time().now();
     REQUIRE(bank.query(anna, query{read_state{}}));
-    REQUIRE(cluster.time().now() - sent_at < 50 * millisecond_ns);
+    ++queries;
+    slow_queries += cluster.time().now() - sent_at > 20 * millisecond_ns;
   }
+  CHECK(slow_queries < queries / 20);  // the simulated network delays a few messages
   CHECK(cluster.time().now() - began >= 4 * second_ns);
   for (const auto& one : loading) CHECK(bank.wait(one)->version == 2);
   CHECK(elections() == elections_before);
