@@ -292,6 +292,8 @@ def test_every_route_without_a_body_refuses_one(prober):
 def test_every_unknown_field_is_refused(prober):
     for one in with_body(prober):
         for name in ("surprise", "id", "role", "status", "version", "balance"):
+            if name in one.body.get("properties", {}):
+                continue
             body = with_field(prober.body(one), name, "x")
             prober.expect(one, prober.call(one, body=body), 422, "unknown_field",
                           pointer=f"/{name}")
