@@ -1,6 +1,5 @@
 """What happens after a purchase, in real browsers: delivery, payout, return and dispute."""
 
-from harness import books
 from harness.story import Market
 from playwright.sync_api import expect
 from test_admin import TOKEN, ProtectedNode
@@ -56,7 +55,6 @@ def test_buy_ship_receive_and_review_the_payout(browse, market):
     buyer.emulate_media(media="print")
     expect(fact(buyer, "Total")).to_have_text("€45.00")
     expect(buyer.locator("a:visible, button:visible")).to_have_count(0)
-    books.verify(market.admin)
 
 
 def test_buy_return_and_refund(browse, market):
@@ -72,7 +70,6 @@ def test_buy_return_and_refund(browse, market):
     expect(fact(seller, "You earn")).to_have_text("€0.00")
     link(buyer, "Blue bicycle").click()
     expect(button(buyer, "Buy now")).to_be_enabled()
-    books.verify(market.admin)
 
 
 def test_an_operator_decides_a_dispute(browse):

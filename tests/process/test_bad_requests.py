@@ -40,7 +40,7 @@ class Prober:
     def path(self, operation, path_variables=None):
         """Returns the path with the given values, by default well-formed ids that do not exist."""
         path = operation.pattern
-        kind = path.split("/")[2] if path.startswith("/v1/") else ""
+        kind = path.split("/")[2] if path.startswith(("/v1/", "/admin/")) else ""
         given = {"id": f"{PREFIX.get(kind, 'lst')}_{UNKNOWN}", "line_id": "1", "name": "n9",
                  "provider": "nobody",
                  "token": "forged",

@@ -19,10 +19,10 @@ def note_request(address, method, path, _response=None):
 client.observers.append(note_request)
 
 
-def verify(admin):
+def verify(admin, token=None):
     """Waits until nothing is in flight and returns the report. A violation fails at once, unless it
     is a delay: tests stop nodes and shift clocks."""
-    operator, responses = client.Client(admin, seconds=120), []
+    operator, responses = client.Client(admin, token, seconds=120), []
 
     def is_sound():
         responses.append(operator.get("/admin/verify"))
@@ -45,7 +45,8 @@ def verify_if_traded(members):
     has_traded = traded & addresses
     traded.difference_update(addresses)
     if has_traded and running:
-        verify(running[0].admin)
+        environment = getattr(running[0], "environment", {})
+        verify(running[0].admin, environment.get("RESALEHUB_ADMIN_TOKEN"))
 
 
 def verify_all_that_traded():
