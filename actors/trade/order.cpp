@@ -154,8 +154,10 @@ void start_deadline(state& s, instant at) {
       s.reminder = *s.deadline - terms.receive_ms / 7;
       break;
     case phase::received:
+      // A return can end at its deadline, after the time for returns. The new deadline must differ
+      // from that one, because only a changed deadline sets a timer.
       s.deadline =
-          std::max(at, first_time_of(s, milestone::received).value_or(at) + terms.return_ms);
+          std::max(at + milliseconds{1}, first_time_of(s, milestone::received).value_or(at) + terms.return_ms);
       break;
     case phase::completed:
     case phase::return_requested:

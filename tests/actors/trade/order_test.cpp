@@ -200,6 +200,15 @@ TEST_CASE("a dispute does not refund what a chargeback has returned", "[order]")
   CHECK(refunded_by(one.when(quarrel, demand_refund{})) == 2500);
 }
 
+TEST_CASE("an order is completed after its return has expired punctually", "[order]") {
+  auto one = received().after(bob, request_return{{"Too small"}}).after(ann, approve_return{});
+  const auto due = *one.state().deadline;
+  const auto next = one.at(due).when(self, expire{due}).effects<set_timer>().at(0).at;
+  CHECK(next > due);
+  one.after(self, expire{due});
+  CHECK(one.when(self, expire{next}).state().phase == phase::completed);
+}
+
 TEST_CASE("no sequence of commands refunds or restocks more than was sold", "[order]") {
   std::mt19937_64 random{1};
   for (int run = 0; run < 100; ++run) {
