@@ -216,6 +216,10 @@ void apply_event(state& s, const reminded& e) {
 }
 void apply_event(state& s, const shipment_recorded& e) { s.shipment = e.shipment; }
 void apply_event(state& s, const wrong_code_entered& e) { s.wrong_codes.insert(e.code); }
+void apply_event(state& s, const pickup_code_renewed& e) {
+  s.pickup_code = e.pickup_code;
+  s.wrong_codes.clear();
+}
 void apply_event(state& s, const return_changed& e) { s.latest_return = e.latest; }
 void apply_event(state& s, const dispute_linked& e) { s.disputes.push_back(e.dispute); }
 void apply_event(state& s, const items_refunded& e) {
@@ -289,6 +293,10 @@ void refund_items(draft& d, const quantities& items, bool restock, const char* r
 
 // -- decide: delivery -----------------------------------------------------------------------------
 
+std::string make_pickup_code(const context& ctx) {
+  return std::to_string(100'000 + ctx.random_bits % 900'000);
+}
+
 refusal handle(draft& d, const place& c) {
   const checkout_id checkout{d.ctx.caller};
   if (d.s.phase != phase::absent) {
@@ -297,7 +305,7 @@ refusal handle(draft& d, const place& c) {
   }
   placed e{.id = order_id{d.ctx.self}, .checkout = checkout, .details = c.details};
   if (c.details.delivery == shipping_method::pickup)
-    e.pickup_code = std::to_string(100'000 + d.ctx.random_bits % 900'000);
+    e.pickup_code = make_pickup_code(d.ctx);
   d.add(std::move(e));
   return {};
 }
@@ -405,7 +413,10 @@ refusal handle(draft& d, const open_dispute& c) {
   const auto& sold = d.s.details;
   if (d.who == role::buyer && d.s.phase == phase::shipped &&
       c.claim.reason == dispute::reason::not_received) {
-    const auto late_at = *first_time_of(d.s, milestone::shipped) + sold.terms.receive_ms / 2;
+    const auto latest_parcel =
+        std::find_if(d.s.history.rbegin(), d.s.history.rend(),
+                     [](const history_entry& one) { return one.type == milestone::shipped; });
+    const auto late_at = latest_parcel->occurred_at + sold.terms.receive_ms / 2;
     if (d.ctx.now < late_at)
       return invalid_field("/reason", code::out_of_range, "the parcel is not late yet")
           .with("late_at", to_rfc3339(late_at));
@@ -442,7 +453,11 @@ refusal handle(draft& d, const demand_return&) {
   d.add(return_changed{{.items = unrefunded_items(d.s)}});
   return d.advance(milestone::return_approved);
 }
-refusal handle(draft& d, const demand_replacement&) { return d.advance(milestone::dispute_ended); }
+refusal handle(draft& d, const demand_replacement&) {
+  if (d.s.details.delivery == shipping_method::pickup)
+    d.add(pickup_code_renewed{make_pickup_code(d.ctx)});
+  return d.advance(milestone::dispute_ended);
+}
 
 refusal handle(draft& d, const report_payment& c) {
   if (c.version <= d.s.reported.version) return {};

@@ -318,6 +318,9 @@ struct shipment_recorded {
 struct wrong_code_entered {
   std::string code;
 };
+struct pickup_code_renewed {
+  std::string pickup_code;
+};
 struct return_changed {
   return_case latest;
 };
@@ -336,13 +339,14 @@ struct payment_reported {
 };
 using event = std::variant<placed, advanced, fully_refunded, reminded, shipment_recorded,
                            wrong_code_entered, return_changed, dispute_linked, items_refunded,
-                           refund_requested, payment_reported>;
+                           refund_requested, payment_reported, pickup_code_renewed>;
 RESALEHUB_DESCRIBE(placed, id, checkout, details, pickup_code)
 RESALEHUB_DESCRIBE(advanced, action, to, entry)
 RESALEHUB_DESCRIBE(fully_refunded, at)
 RESALEHUB_DESCRIBE(reminded, entry)
 RESALEHUB_DESCRIBE(shipment_recorded, shipment)
 RESALEHUB_DESCRIBE(wrong_code_entered, code)
+RESALEHUB_DESCRIBE(pickup_code_renewed, pickup_code)
 RESALEHUB_DESCRIBE(return_changed, latest)
 RESALEHUB_DESCRIBE(dispute_linked, dispute)
 RESALEHUB_DESCRIBE(items_refunded, items, restocked)

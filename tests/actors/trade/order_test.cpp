@@ -187,6 +187,9 @@ TEST_CASE("a parcel can be disputed as missing only when it is late", "[order]")
   const open_dispute missing{.claim = {.reason = dispute::reason::not_received}, .terms = {}};
   shipped().at(noon + days{6}).when(bob, missing).refused(code::validation_failed);
   shipped().at(noon + days{7}).when(bob, missing).then_a<dispute_linked, advanced>();
+  auto replaced = shipped().at(noon + days{7}).after(bob, missing);
+  replaced.after(replaced.state().disputes.back(), demand_replacement{}).after(ann, ship{box});
+  replaced.when(bob, missing).refused(code::validation_failed);
 }
 
 TEST_CASE("a dispute does not refund what a chargeback has returned", "[order]") {
@@ -207,6 +210,13 @@ TEST_CASE("an order is completed after its return has expired punctually", "[ord
   CHECK(next > due);
   one.after(self, expire{due});
   CHECK(one.when(self, expire{next}).state().phase == phase::completed);
+}
+
+TEST_CASE("a replacement is picked up with a new code", "[order]") {
+  auto one = to_pick_up().after(bob, confirm_receipt{}).after(bob, request_return{{"Broken"}});
+  one.after(ann, reject_return{{"Used"}}).after(bob, complaint);
+  one.after(one.state().disputes.back(), demand_replacement{});
+  CHECK(one.when(ann, hand_over{{one.state().pickup_code}}).state().phase == phase::received);
 }
 
 TEST_CASE("no sequence of commands refunds or restocks more than was sold", "[order]") {
@@ -248,7 +258,7 @@ TEST_CASE("golden bytes of order events decode", "[order]") {
        fully_refunded{noon}, reminded{entry}, shipment_recorded{box}, wrong_code_entered{"000000"},
        return_changed{{{{1, 2}}, "Too small", "Used", box}}, dispute_linked{nth<dispute_id>(1)},
        items_refunded{{{1, 2}}, true}, refund_requested{entry},
-       payment_reported{{1, 2, 3, 4, true, {nth<refund_id>(1)}}}});
+       payment_reported{{1, 2, 3, 4, true, {nth<refund_id>(1)}}}, pickup_code_renewed{"123456"}});
 }
 
 }  // namespace resalehub::order
