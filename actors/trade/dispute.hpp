@@ -37,7 +37,7 @@ struct details {
   person buyer;
   person seller;
   std::string title;  ///< of the order's first line
-  money amount;       ///< the part of the order that was not refunded before the dispute
+  money amount;       ///< paid for the disputed items and not refunded before the dispute
   dispute::claim claim;
   role opened_by;
   instant opened_at;
@@ -134,8 +134,7 @@ struct state {
 RESALEHUB_DESCRIBE(state, details, terms, phase, last_action, deadline, proposals, authors,
                    resolution, may_appeal, reported, version)
 
-// -- commands: people get the view, the order and the timer an empty reply
-// -------------------------
+// -- commands: people get the view, the order and the timer an empty reply ------------------------
 
 struct open {  ///< Sent by the order.
   dispute::details details;

@@ -221,7 +221,12 @@ void apply_event(state& s, const pickup_code_renewed& e) {
   s.wrong_codes.clear();
 }
 void apply_event(state& s, const return_changed& e) { s.latest_return = e.latest; }
-void apply_event(state& s, const dispute_linked& e) { s.disputes.push_back(e.dispute); }
+void apply_event(state& s, const dispute_linked& e) {
+  s.disputes.push_back(e.dispute);
+  const bool is_about_return = s.phase == phase::return_rejected || s.phase == phase::return_shipped;
+  s.disputed_items = is_about_return ? s.latest_return->items : unrefunded_items(s);
+  s.undisputed_amount = refundable(s) - refund_for_items(s, s.disputed_items);
+}
 void apply_event(state& s, const items_refunded& e) {
   for (const auto& [number, quantity] : e.items) s.refunded_items[number] += quantity;
 }
@@ -403,6 +408,8 @@ refusal handle(draft& d, const refund& c) {
 
 // -- decide: disputes and chargebacks -------------------------------------------------------------
 
+std::int64_t disputed_amount(const state& s) { return refundable(s) - s.undisputed_amount; }
+
 dispute::report_order report_for_dispute(const state& s) {
   return {.version = s.reported.version,
           .is_chargeback_open = s.reported.is_chargeback_open,
@@ -421,19 +428,19 @@ refusal handle(draft& d, const open_dispute& c) {
       return invalid_field("/reason", code::out_of_range, "the parcel is not late yet")
           .with("late_at", to_rfc3339(late_at));
   }
-  const dispute::open opening{.details = {.id = d.ctx.make_id<dispute_id>(d.s.id.slot),
+  d.add(dispute_linked{d.ctx.make_id<dispute_id>(d.s.id.slot)});
+  const dispute::open opening{.details = {.id = d.s.disputes.back(),
                                           .order_id = d.s.id,
                                           .buyer = {.id = sold.buyer},
                                           .seller = {.id = sold.seller},
                                           .title = sold.lines.front().item.title,
-                                          .amount = {refundable(d.s), sold.total.currency},
+                                          .amount = {disputed_amount(d.s), sold.total.currency},
                                           .claim = c.claim,
                                           .opened_by = d.who,
                                           .opened_at = d.ctx.now},
                               .terms = c.terms,
                               .report = report_for_dispute(d.s),
                               .conversation = c.conversation};
-  d.add(dispute_linked{opening.details.id});
   d.made.effects.push_back(send_to<dispute::command>(opening.details.id, opening));
   d.made.reply = {.content = reply_bytes{dispute::first_view_json(opening, d.ctx.caller)},
                   .created = true};
@@ -442,15 +449,18 @@ refusal handle(draft& d, const open_dispute& c) {
 
 refusal handle(draft& d, const end_dispute& c) {
   d.advance(milestone::dispute_ended);
-  if (c.reduced_price) refund_amount(d, refundable(d.s) - *c.reduced_price, "dispute");
+  if (c.reduced_price) refund_amount(d, disputed_amount(d.s) - *c.reduced_price, "dispute");
   return {};
 }
 refusal handle(draft& d, const demand_refund&) {
-  refund_items(d, unrefunded_items(d.s), false, "dispute");
-  return d.advance(milestone::refunded);
+  refund_amount(d, disputed_amount(d.s), "dispute");
+  mark_refunded(d, d.s.disputed_items, false);
+  if (unrefunded_items(d.s).empty()) return d.advance(milestone::refunded);
+  d.action = action<end_dispute>;  // the order goes on with the items that were not disputed
+  return d.advance(milestone::dispute_ended);
 }
 refusal handle(draft& d, const demand_return&) {
-  d.add(return_changed{{.items = unrefunded_items(d.s)}});
+  d.add(return_changed{{.items = d.s.disputed_items}});
   return d.advance(milestone::return_approved);
 }
 refusal handle(draft& d, const demand_replacement&) {

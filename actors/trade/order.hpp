@@ -199,12 +199,14 @@ struct state {
   std::set<std::string> wrong_codes;  ///< a set, so that a retry does not use up another try
   std::optional<return_case> latest_return;
   std::vector<dispute_id> disputes;
+  quantities disputed_items;  ///< of the latest dispute
+  std::int64_t undisputed_amount = 0;  ///< paid for the other items; that dispute cannot refund it
   quantities refunded_items;
   report_payment reported;
   std::uint64_t version = 0;
 };
 RESALEHUB_DESCRIBE(state, id, checkout, details, phase, last_action, deadline, reminder, history,
-                   shipment, pickup_code, wrong_codes, latest_return, disputes, refunded_items,
+                   shipment, pickup_code, wrong_codes, latest_return, disputes, disputed_items, undisputed_amount, refunded_items,
                    reported, version)
 
 /// Returns the money of the order as the ledger has it.
@@ -256,7 +258,7 @@ struct place {  ///< Sent by the checkout to create the order.
 struct end_dispute {
   std::optional<std::int64_t> reduced_price = {};  ///< in minor units; empty: nothing is refunded
 };
-struct demand_refund {};       ///< Sent by the dispute: the buyer gets all that is left.
+struct demand_refund {};       ///< Sent by the dispute: the disputed items are refunded.
 struct demand_return {};       ///< Sent by the dispute: the buyer is refunded after a return.
 struct demand_replacement {};  ///< Sent by the dispute: the seller sends the items again.
 struct remind {

@@ -5,6 +5,7 @@
 #include "actors/entity/row_key.hpp"
 #include "actors/money/earning.hpp"
 #include "actors/money/payment.hpp"
+#include "actors/trade/dispute.hpp"
 #include "actors/trade/order_amounts.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
@@ -217,6 +218,20 @@ TEST_CASE("a replacement is picked up with a new code", "[order]") {
   one.after(ann, reject_return{{"Used"}}).after(bob, complaint);
   one.after(one.state().disputes.back(), demand_replacement{});
   CHECK(one.when(ann, hand_over{{one.state().pickup_code}}).state().phase == phase::received);
+}
+
+TEST_CASE("a dispute about a return concerns only the returned items", "[order]") {
+  auto one = received().after(bob, request_return{{"Too small", one_cup}});
+  one.after(ann, approve_return{}).after(bob, ship_return{box});
+  CHECK(sent<dispute::open>(one.when(ann, complaint)).at(0).details.amount == cents(333));
+  const auto quarrel = one.after(ann, complaint).state().disputes.back();
+  const auto d = one.when(quarrel, demand_refund{});
+  CHECK(refunded_by(d) == 333);
+  CHECK(d.state().phase == phase::received);
+  CHECK(refunded_by(one.when(quarrel, end_dispute{333 - 100})) == 100);
+  CHECK((one.when(quarrel, demand_return{}).state().latest_return->items == quantities{{1, 1}}));
+  one.after(charge, report_payment{.version = 1, .charged_back = 300});
+  CHECK(refunded_by(one.when(quarrel, demand_refund{})) == 33);
 }
 
 TEST_CASE("no sequence of commands refunds or restocks more than was sold", "[order]") {
