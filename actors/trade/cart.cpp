@@ -354,6 +354,8 @@ decision_result handle(const state& s, const claim& c, const context& ctx) {
   if (!contains_all_lines(s, c.wanted))
     return problem{code::invalid_transition, "the cart has changed: start another checkout"}.with(
         "next_step", std::string{start_another_checkout});
+  // A late claim must not replace a newer one, because the checkout will end the late one.
+  if (s.claim && s.claim->attempt > c.attempt) return decision<event>{.reply = empty_reply()};
   return decision<event>{.events = {claimed{wanted}}, .reply = empty_reply()};
 }
 

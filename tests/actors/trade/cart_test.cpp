@@ -201,6 +201,7 @@ TEST_CASE("only one checkout of a cart can be in payment at a time") {
   g.when(purchase, claim{2, bikes}).then(claimed{{purchase, 2}});
   g.when(purchase, unclaim{1}).then(unclaimed{});
   g.after(purchase, claim{2, bikes}).when(purchase, unclaim{1}).then();
+  g.when(purchase, claim{1, bikes}).then();
   g.when(purchase, complete{bikes}).then(lines_bought{purchase, bikes});
 }
 
