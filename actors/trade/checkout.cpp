@@ -141,7 +141,9 @@ decision_result handle(const state& s, const start& c, const context& ctx) {
   if (auto refused = check_wanted_lines(c.lines, buyer)) return *refused;
   auto lines = sale_lines_of(c.lines);
   const auto total = sum_line_totals(lines);
-  if (!total) return problem{code::out_of_range, "the total is out of range"};
+  // Without this limit, a hundred purchases could overflow a seller's balance.
+  if (!total || total->amount > money_amount_max)
+    return problem{code::out_of_range, "the total is out of range"};
   if (auto to = table.next(s.phase, c, role::buyer); !to) return to.problem();
   checkout::purchase contents{.buyer = buyer,
                               .creation_request = ctx.request,

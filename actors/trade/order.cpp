@@ -156,8 +156,8 @@ void start_deadline(state& s, instant at) {
     case phase::received:
       // A return can end at its deadline, after the time for returns. The new deadline must differ
       // from that one, because only a changed deadline sets a timer.
-      s.deadline =
-          std::max(at + milliseconds{1}, first_time_of(s, milestone::received).value_or(at) + terms.return_ms);
+      s.deadline = std::max(at + milliseconds{1},
+                            first_time_of(s, milestone::received).value_or(at) + terms.return_ms);
       break;
     case phase::completed:
     case phase::return_requested:
@@ -223,7 +223,8 @@ void apply_event(state& s, const pickup_code_renewed& e) {
 void apply_event(state& s, const return_changed& e) { s.latest_return = e.latest; }
 void apply_event(state& s, const dispute_linked& e) {
   s.disputes.push_back(e.dispute);
-  const bool is_about_return = s.phase == phase::return_rejected || s.phase == phase::return_shipped;
+  const bool is_about_return =
+      s.phase == phase::return_rejected || s.phase == phase::return_shipped;
   s.disputed_items = is_about_return ? s.latest_return->items : unrefunded_items(s);
   s.undisputed_amount = refundable(s) - refund_for_items(s, s.disputed_items);
 }
@@ -309,8 +310,7 @@ refusal handle(draft& d, const place& c) {
     return problem{code::already_exists, "this order belongs to another checkout"};
   }
   placed e{.id = order_id{d.ctx.self}, .checkout = checkout, .details = c.details};
-  if (c.details.delivery == shipping_method::pickup)
-    e.pickup_code = make_pickup_code(d.ctx);
+  if (c.details.delivery == shipping_method::pickup) e.pickup_code = make_pickup_code(d.ctx);
   d.add(std::move(e));
   return {};
 }

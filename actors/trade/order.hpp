@@ -199,15 +199,15 @@ struct state {
   std::set<std::string> wrong_codes;  ///< a set, so that a retry does not use up another try
   std::optional<return_case> latest_return;
   std::vector<dispute_id> disputes;
-  quantities disputed_items;  ///< of the latest dispute
+  quantities disputed_items;           ///< of the latest dispute
   std::int64_t undisputed_amount = 0;  ///< paid for the other items; that dispute cannot refund it
   quantities refunded_items;
   report_payment reported;
   std::uint64_t version = 0;
 };
 RESALEHUB_DESCRIBE(state, id, checkout, details, phase, last_action, deadline, reminder, history,
-                   shipment, pickup_code, wrong_codes, latest_return, disputes, disputed_items, undisputed_amount, refunded_items,
-                   reported, version)
+                   shipment, pickup_code, wrong_codes, latest_return, disputes, disputed_items,
+                   undisputed_amount, refunded_items, reported, version)
 
 /// Returns the money of the order as the ledger has it.
 ledger::sale sale_of(const state& s);

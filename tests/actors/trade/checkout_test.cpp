@@ -28,6 +28,10 @@ TEST_CASE("an invalid checkout is refused") {
     CHECK((refusal.refusal().meta ==
            std::vector<meta_entry>{{"available", std::int64_t{5}}, {"listing_id", to_text(bike)}}));
   }
+  SECTION("items that cost more than the largest amount") {
+    one.unit_price.amount = money_amount_max;
+    absent().when(bob, start{{}, {{one, 2}}}).refused(code::out_of_range);
+  }
   SECTION("two currencies") {
     auto other = of(lamp, ann);
     other.unit_price = dollars;
