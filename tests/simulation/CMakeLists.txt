@@ -86,10 +86,18 @@ target_link_libraries(simulation PRIVATE resalehub_simulation_main resalehub_sim
 # The same program with the broken variants of the product (base/bug.hpp). The libraries that
 # contain variants are compiled again with RESALEHUB_BROKEN_VARIANTS. As their sources are part of
 # the program itself, the linker takes nothing from these libraries.
-add_executable(simulation_breakable broken_variant_runner.cpp ../../actors/catalog/listing.cpp
-  ../../actors/money/balance.cpp
-  ../../actors/money/payment_flow.cpp ../../actors/money/provider_event.cpp
-  ../../actors/feed/event_log.cpp)
+set(breakable_rules
+  actors/catalog/listing.cpp
+  actors/feed/event_log.cpp
+  actors/money/balance.cpp
+  actors/money/payment_flow.cpp
+  actors/money/provider_event.cpp
+)
+list(TRANSFORM breakable_rules PREPEND ${PROJECT_SOURCE_DIR}/)
+# In their library these need object files of their own, which the linker can leave out.
+set_source_files_properties(${breakable_rules} TARGET_DIRECTORY resalehub_actors
+                            PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+add_executable(simulation_breakable broken_variant_runner.cpp ${breakable_rules})
 foreach(library IN ITEMS resalehub_storage resalehub_runtime resalehub_cluster)
   get_target_property(sources ${library} SOURCES)
   get_target_property(folder ${library} SOURCE_DIR)
