@@ -511,7 +511,8 @@ const entity_kind& kind() {
                                 .name = "webhook_endpoint",
                                 .make_entity = make_entity<state, command, event, query>,
                                 .transitions = table.describe(),
-                                .event_types = describe_events(endpoint_events)};
+                                .event_types = describe_events(endpoint_events),
+ .hidden = {"url"}};
   return made;
 }
 
