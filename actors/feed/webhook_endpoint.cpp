@@ -512,7 +512,7 @@ const entity_kind& kind() {
                                 .make_entity = make_entity<state, command, event, query>,
                                 .transitions = table.describe(),
                                 .event_types = describe_events(endpoint_events),
- .hidden = {"url"}};
+                                .hidden = {"url"}};
   return made;
 }
 

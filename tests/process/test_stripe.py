@@ -82,10 +82,13 @@ def trade(stripe, seller, buyer):
 
 
 def return_payout(stripe, seller):
+    """Also restricts the account, so that no later test pays the amount out again."""
     payout = stripe.find("payout")[-1]
     payout |= {"status": "failed", "failure_code": "account_closed"}
+    stripe.objects[stripe.accounts[payout["id"]]]["payouts_enabled"] = False
     stripe.send_webhook(seller.market.http, payout)
     wait_for(lambda: (payouts(seller)[0]["status"], balance(seller)[2]), ("returned", 7200))
+    wait_for(lambda: seller.api.get(ACCOUNT).json["status"], "restricted")
 
 
 def start_second_step(seller, buyer):
