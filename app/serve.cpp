@@ -178,7 +178,8 @@ void server::start_gateway(const secret_key& key) {
                             .entropy = entropy_,
                             .node = monitor_,
                             .cluster = &node_->admin(),
-                            .partitions = node_->partitions()};
+                            .partitions = node_->partitions(),
+.broadcast = &node_->broadcast()};
   auto settings = gateway_options_of(options_);
   if (auto reader = services_.provider_webhooks()) settings.psp_webhooks = *std::move(reader);
   gateway_ = std::make_unique<gateway>(std::move(settings), ports, key, executors);

@@ -62,6 +62,7 @@ add_library(resalehub_gateway STATIC
   api/live_connection.cpp
   api/live_messages.cpp
   api/live_session.cpp
+  api/message_search.cpp
   api/monitoring.cpp
   api/node_monitor.cpp
   api/notifications.cpp

@@ -350,7 +350,7 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
   if (made && is_seen_by_everybody(s) &&
       std::any_of(made->events.begin(), made->events.end(), changes_view))
     made->effects.push_back(
-        push{.channel = listing_channel(s.id), .type = "listing.updated", .body = {}});
+        push{.channel = listing_channel(s.id), .sequence = s.version + made->events.size(), .type = "listing.updated", .body = {}});
   return made;
 }
 

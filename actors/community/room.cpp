@@ -41,6 +41,9 @@ constexpr auto table = make_state_machine<phase>({
     {phase::absent, action<open>, role::seller, phase::open},
     {phase::open, action<post>, role::member, phase::open},
     {phase::open, action<mark_read>, role::member, phase::open},
+    {phase::open, action<change_message>, role::member, phase::open},
+    {phase::open, action<mute>, role::member, phase::open},
+    {phase::open, action<archive>, role::member, phase::open},
     {phase::open, action<report>, role::system, phase::open},
 });
 
@@ -76,7 +79,9 @@ void report_to_room_lists(const std::vector<user_id>& members, const state& afte
         room_list::derive_id(member),
         room_list::update_room{{.updated_at = updated_at(after),
                                 .unread = reading_position_of(after, member).count_unread(),
-                                .room_version = after.version}}));
+                                .room_version = after.version,
+.listing = after.subject.listing,
+.archived = reading_position_of(after, member).archived}}));
 }
 
 /// Completes a decision that changes what these members see in their lists of rooms: pushes
@@ -84,15 +89,17 @@ void report_to_room_lists(const std::vector<user_id>& members, const state& afte
 decision<event> with_member_notifications(const state& s, decision<event> d,
                                           const std::vector<user_id>& members, instant now) {
   const bool is_recent = now >= s.reported_at && now - s.reported_at < report_interval;
-  const bool reports_now = !is_recent && !s.report_scheduled;
+  const auto* new_message = std::get_if<posted>(&d.events.front());
+  const auto last_seq = new_message ? new_message->seq : s.last_seq;
+  const auto returns = [](const reading_position& one) { return one.archived && !one.muted; };
+  const bool leaves_archive = new_message && (returns(s.buyer_position) || returns(s.seller_position));
+  const bool reports_now = leaves_archive || (!is_recent && !s.report_scheduled);
   if (reports_now) {
     d.events.push_back(reported{now});
   } else if (!s.report_scheduled) {
     d.events.push_back(report_scheduled{});
     d.effects.push_back(set_timer_at<command>("report", s.reported_at + report_interval, report{}));
   }
-  const auto* new_message = std::get_if<posted>(&d.events.front());
-  const auto last_seq = new_message ? new_message->seq : s.last_seq;
   push_change_notice(members, {.room_id = s.id, .last_seq = last_seq}, d.effects);
   if (!reports_now) return d;
   state after = s;
@@ -169,6 +176,44 @@ decision_result handle(const state& s, const mark_read& c, const context& ctx) {
   return with_member_notifications(s, std::move(d), {reader}, ctx.now);
 }
 
+decision_result handle(const state& s, const change_message& c, const context& ctx) {
+  const auto found = std::ranges::find(s.changeable, c.id, &message::id);
+  const problem too_late{code::invalid_transition, "this message can no longer be changed"};
+  if (found == s.changeable.end()) return too_late;
+  if (ctx.caller != found->sender_id) return problem{code::forbidden, "only its sender can change a message"};
+  if (found->deleted && !c.text) return decision<event>{.reply = {reply_bytes{to_json(*found)}}};
+  if (found->deleted || ctx.now - found->created_at > change_period) return too_late;
+  if (c.version && *c.version != found->version) return version_conflict(found->version);
+  auto changed = *found;
+  changed.text = c.text.value_or("");
+  changed.deleted = !c.text;
+  ++changed.version;
+  const auto json = to_json(changed);
+  decision<event> d{.events = {message_changed{changed}},
+      .reply = {reply_bytes{json}},
+      .effects = {store_row{.index = messages_index(s.id), .key = row_key::ascending(changed.seq), .value = json},
+                  push{.channel = channel_name(s.id), .type = changed.deleted ? "chat.deleted" : "chat.edited", .body = json}}};
+  push_change_notice(members_of(s), {.room_id = s.id, .last_seq = s.last_seq}, d.effects);
+  return d;
+}
+
+decision<event> set_preferences(const state& s, const preferences_set& e) {
+  const auto& before = reading_position_of(s, e.member);
+  if (e.muted == before.muted && e.archived == before.archived) return {};
+  decision<event> d{.events = {e}};
+  state after = s;
+  room::apply(after, e);
+  push_change_notice({e.member}, {.room_id = s.id, .last_seq = s.last_seq}, d.effects);
+  report_to_room_lists({e.member}, after, d.effects);
+  return d;
+}
+decision_result handle(const state& s, const mute& c, const context& ctx) {
+  return set_preferences(s, {.member = user_id{ctx.caller}, .muted = c.on, .archived = reading_position_of(s, ctx.caller).archived});
+}
+decision_result handle(const state& s, const archive& c, const context& ctx) {
+  return set_preferences(s, {.member = user_id{ctx.caller}, .muted = reading_position_of(s, ctx.caller).muted, .archived = c.on});
+}
+
 decision_result handle(const state& s, const report& c, const context& ctx) {
   if (auto to = table.next(s.phase, c, role::system); !to) return to.problem();
   decision<event> d{.reply = empty_reply()};
@@ -243,8 +288,27 @@ void apply_event(state& s, const posted& e) {
                            .seq = e.seq,
                            .sender_id = e.sender,
                            .client_msg_id = e.client_msg_id,
-                           .text = e.text,
+                           .text = {},
                            .created_at = e.at};
+  if (s.changeable.size() == changeable_messages_max) s.changeable.erase(s.changeable.begin());
+  std::erase_if(s.changeable, [&](const message& one) { return e.at - one.created_at > change_period; });
+  s.changeable.push_back(*s.last_message);
+  s.last_message->text = e.text;
+  for (auto* member : {&s.buyer_position, &s.seller_position})
+    if (!member->muted) member->archived = false;
+}
+void apply_event(state& s, const message_changed& e) {
+  for (auto& one : s.changeable) {
+    if (one.id != e.message.id) continue;
+    one.version = e.message.version;
+    one.deleted = e.message.deleted;
+  }
+  if (e.message.seq == s.last_seq) s.last_message = e.message;
+  s.last_changed_seq = std::max(s.last_changed_seq, e.message.seq);
+}
+void apply_event(state& s, const preferences_set& e) {
+  reading_position_of(s, e.member).muted = e.muted;
+  reading_position_of(s, e.member).archived = e.archived;
 }
 void apply_event(state& s, const read_marked& e) {
   auto& position = reading_position_of(s, e.member);
@@ -278,6 +342,8 @@ std::string view_json(const state& s, const entity_id& viewer) {
                       .last_seq = s.last_seq,
                       .read_seq = position.read_seq,
                       .unread = position.count_unread(),
+.muted = position.muted,
+.archived = position.archived,
                       .updated_at = updated_at(s),
                       .version = s.version});
 }
@@ -288,7 +354,7 @@ result<answer> answer_query(const state& s, const read&, const context& ctx) {
   return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
 }
 result<answer> answer_query(const state& s, const read_membership&, const context&) {
-  return answer{.bytes = packed(membership_response{s.last_seq}), .version = s.version};
+  return answer{.bytes = packed(membership_response{s.last_seq, s.last_changed_seq}), .version = s.version};
 }
 
 }  // namespace
@@ -302,16 +368,23 @@ result<answer> ask(const state& s, const query& q, const context& ctx) {
 
 constexpr auto message_events = make_event_types<message_event_data>({
     {"message.created", "A member posted a chat message."},
+    {"message.edited", "The sender edited a chat message."},
+    {"message.deleted", "The sender deleted a chat message."},
     {"room.unread", "The other member wrote for the first time in ten minutes."},
 });
 
 void add_feed_events(const state& s, const event& e, feed_writer& feed) {
+  if (const auto* change = std::get_if<message_changed>(&e)) {
+    const auto& now = change->message;
+    feed.add(now.deleted ? message_events["message.deleted"] : message_events["message.edited"],
+             {.message_id = now.id, .sender_id = now.sender_id, .seq = now.seq}, members_of(s));
+  }
   const auto* one = std::get_if<posted>(&e);
   if (one == nullptr) return;
   const auto& receiver = one->sender == s.subject.buyer ? s.subject.seller : s.subject.buyer;
   const message_event_data data{.message_id = one->id, .sender_id = one->sender, .seq = one->seq};
   feed.add(message_events["message.created"], data, {one->sender, receiver});
-  if (reading_position_of(s, receiver).follows_pause)
+  if (const auto& theirs = reading_position_of(s, receiver); theirs.follows_pause && !theirs.muted)
     feed.add(message_events["room.unread"], data, {receiver});
 }
 

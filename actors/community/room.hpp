@@ -1,7 +1,7 @@
 #pragma once
 /// A chat room of a buyer and a seller, about a listing or about an order. Each message is a stored
 /// row, numbered 1, 2, 3, ... without gaps, and is pushed to the clients that watch the room. The
-/// state has only the last message.
+/// state has only the text of the last message. An edit or a deletion overwrites the row.
 ///
 /// The room also tells its members what is new in it: it pushes `room.updated` to the channel of
 /// each, and reports to their lists of rooms (room_list.hpp).
@@ -20,6 +20,10 @@ namespace resalehub::room {
 
 /// Minimum time between two updates that a room sends to its members' room lists.
 inline constexpr milliseconds report_interval{30'000};
+
+/// A sender can edit or delete a message for this long, while it is among the room's last ones.
+inline constexpr milliseconds change_period{900'000};
+inline constexpr std::size_t changeable_messages_max = 50;
 
 /// Returns the id of the room for this buyer and this listing or order. There is one room for each
 /// pair; it is stored in the slot of the buyer.
@@ -51,11 +55,15 @@ struct post_body {
   resalehub::text<1, 64, text_form::printable_ascii> client_msg_id;
   resalehub::text<1, 4000, text_form::paragraph> text;
 };
+struct edit_body {
+  resalehub::text<1, 4000, text_form::paragraph> text;
+};
 struct mark_read_body {
   bounded_integer<0, 9'007'199'254'740'991> seq;
 };
 RESALEHUB_DESCRIBE(open_body, listing_id, order_id)
 RESALEHUB_DESCRIBE(post_body, client_msg_id, text)
+RESALEHUB_DESCRIBE(edit_body, text)
 RESALEHUB_DESCRIBE(mark_read_body, seq)
 
 /// Returns a problem unless the body names either a listing or an order.
@@ -74,8 +82,10 @@ struct message {
   std::string client_msg_id;
   std::string text;
   instant created_at;
+  std::uint64_t version = 1;  ///< grows with each edit and with the deletion
+  bool deleted = false;  ///< the text is empty then
 };
-RESALEHUB_DESCRIBE(message, id, room_id, seq, sender_id, client_msg_id, text, created_at)
+RESALEHUB_DESCRIBE(message, id, room_id, seq, sender_id, client_msg_id, text, created_at, version, deleted)
 
 /// Consecutive messages that a member has not read.
 struct unread_run {
@@ -93,10 +103,12 @@ struct reading_position {
   std::vector<unread_run> unread = {};  ///< ranges of unread messages, oldest first
   instant received_at = {};             ///< time of the other member's last message
   bool follows_pause = false;           ///< that message was their first for `notification_pause`
+  bool muted = false;
+  bool archived = false;
 
   std::uint64_t count_unread() const;
 };
-RESALEHUB_DESCRIBE(reading_position, read_seq, unread, received_at, follows_pause)
+RESALEHUB_DESCRIBE(reading_position, read_seq, unread, received_at, follows_pause, muted, archived)
 
 struct state {
   room_id id;
@@ -104,6 +116,8 @@ struct state {
   room::subject subject;
   std::uint64_t last_seq = 0;
   std::optional<message> last_message;
+  std::vector<message> changeable;  ///< the latest messages, without their texts
+  std::uint64_t last_changed_seq = 0;  ///< highest number of an edited or deleted message
   reading_position buyer_position;
   reading_position seller_position;
   instant opened_at;
@@ -111,7 +125,7 @@ struct state {
   bool report_scheduled = false;  ///< a timer is set to update the members' room lists
   std::uint64_t version = 0;
 };
-RESALEHUB_DESCRIBE(state, id, phase, subject, last_seq, last_message, buyer_position,
+RESALEHUB_DESCRIBE(state, id, phase, subject, last_seq, last_message, changeable, last_changed_seq, buyer_position,
                    seller_position, opened_at, reported_at, report_scheduled, version)
 
 // -- commands -------------------------------------------------------------------------------------
@@ -134,7 +148,24 @@ struct mark_read {
 };
 /// Sent by the room's own timer: reports the latest changes to the members' room lists.
 struct report {};
-using command = std::variant<open, post, mark_read, report>;
+/// Sent by the sender of a message. The reply is the `message` as JSON.
+struct change_message {
+  message_id id;
+  std::optional<std::string> text;  ///< empty: delete the message
+  std::optional<std::uint64_t> version = {};  ///< of the message, if it must not have changed
+};
+/// Sent by a member. The reply is the `view`. A muted room causes no notifications.
+struct mute {
+  bool on;
+};
+/// Sent by a member. The reply is the `view`. The next message ends it, unless the room is muted.
+struct archive {
+  bool on;
+};
+using command = std::variant<open, post, mark_read, report, change_message, mute, archive>;
+RESALEHUB_DESCRIBE(change_message, id, text, version)
+RESALEHUB_DESCRIBE(mute, on)
+RESALEHUB_DESCRIBE(archive, on)
 RESALEHUB_DESCRIBE(open, subject)
 RESALEHUB_DESCRIBE(post, client_msg_id, text)
 RESALEHUB_DESCRIBE(mark_read, seq)
@@ -164,7 +195,17 @@ struct reported {  ///< The room has sent its changes to its members' room lists
 };
 /// The members' room lists were updated recently, so a timer was set for the next update.
 struct report_scheduled {};
-using event = std::variant<opened, posted, read_marked, reported, report_scheduled>;
+struct message_changed {
+  room::message message;
+};
+struct preferences_set {
+  user_id member;
+  bool muted;
+  bool archived;
+};
+using event = std::variant<opened, posted, read_marked, reported, report_scheduled, message_changed, preferences_set>;
+RESALEHUB_DESCRIBE(message_changed, message)
+RESALEHUB_DESCRIBE(preferences_set, member, muted, archived)
 RESALEHUB_DESCRIBE(opened, id, subject, at)
 RESALEHUB_DESCRIBE(posted, id, seq, sender, client_msg_id, text, at)
 RESALEHUB_DESCRIBE(read_marked, member, seq)
@@ -204,6 +245,8 @@ struct view {
   std::uint64_t last_seq;
   std::uint64_t read_seq;  ///< number of the last message that the viewer has read
   std::uint64_t unread;
+  bool muted;
+  bool archived;
   instant updated_at;  ///< time of the last message, or else of the room's creation
   std::uint64_t version;
 };
@@ -220,12 +263,13 @@ struct change_notice {
 };
 struct membership_response {
   std::uint64_t last_seq;
+  std::uint64_t last_changed_seq;
 };
 RESALEHUB_DESCRIBE(context_view, listing_id, order_id)
 RESALEHUB_DESCRIBE(view, id, participants, people, context, last_message, last_seq, read_seq,
-                   unread, updated_at, version)
+                   unread, muted, archived, updated_at, version)
 RESALEHUB_DESCRIBE(read_receipt, room_id, reader_id, seq)
 RESALEHUB_DESCRIBE(change_notice, room_id, last_seq)
-RESALEHUB_DESCRIBE(membership_response, last_seq)
+RESALEHUB_DESCRIBE(membership_response, last_seq, last_changed_seq)
 
 }  // namespace resalehub::room

@@ -42,7 +42,8 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
     return decision<event>{.reply = empty_reply()};
   decision<event> d{.events = {room_updated{now}}, .reply = empty_reply()};
   const auto unread_before = is_known ? before->summary.unread : 0;
-  if (now.summary.unread == unread_before) return d;
+  const bool was_archived = is_known && before->summary.archived;
+  if (now.summary.unread == unread_before && now.summary.archived == was_archived) return d;
   const auto total = s.unread_total - unread_before + now.summary.unread;
   d.effects.push_back(push{.channel = user_channel(owner_of(ctx.self)),
                            .type = "unread.updated",
@@ -80,12 +81,14 @@ result<answer> ask(const state& s, const query& q, const context& ctx) {
     return position < sort_key_of(one);
   };
   const auto first = std::upper_bound(s.entries.begin(), s.entries.end(), wanted.after, is_after);
-  const auto left = static_cast<std::uint64_t>(s.entries.end() - first);
-  const auto last = first + static_cast<std::ptrdiff_t>(std::min(left, wanted.limit));
-  return answer{.bytes = packed(page{.entries = {first, last},
-                                     .has_more = left > wanted.limit,
-                                     .unread_total = s.unread_total}),
-                .version = s.version};
+  page found{.entries = {}, .has_more = false, .unread_total = s.unread_total};
+  for (auto one = first; one != s.entries.end() && !found.has_more; ++one) {
+    if (wanted.listing && wanted.listing != one->summary.listing) continue;
+    if (wanted.archived && wanted.archived != one->summary.archived) continue;
+    if (found.entries.size() == wanted.limit) found.has_more = true;
+    else found.entries.push_back(*one);
+  }
+  return answer{.bytes = packed(found), .version = s.version};
 }
 
 // -- kind -----------------------------------------------------------------------------------------

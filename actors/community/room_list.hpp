@@ -28,8 +28,10 @@ struct room_summary {
   instant updated_at;    ///< time of the last message, or else of the room's creation
   std::uint64_t unread;  ///< number of messages that the user of this list has not read
   std::uint64_t room_version;
+  std::optional<listing_id> listing = {};
+  bool archived = false;
 };
-RESALEHUB_DESCRIBE_GROUP(room_summary, updated_at, unread, room_version)
+RESALEHUB_DESCRIBE_GROUP(room_summary, updated_at, unread, room_version, listing, archived)
 
 struct entry {
   resalehub::room_id room_id;
@@ -75,9 +77,11 @@ RESALEHUB_DESCRIBE(room_updated, entry)
 struct read_page {
   std::string after;  ///< position of the last entry of the previous page; empty: the first page
   std::uint64_t limit;
+  std::optional<listing_id> listing = {};  ///< only the rooms about this listing
+  std::optional<bool> archived = {};  ///< empty: both archived and other rooms
 };
 using query = std::variant<read_page>;
-RESALEHUB_DESCRIBE(read_page, after, limit)
+RESALEHUB_DESCRIBE(read_page, after, limit, listing, archived)
 
 // -- answers --------------------------------------------------------------------------------------
 

@@ -540,6 +540,13 @@ earning::order_stage stage_of(const state& s) {
   return is_kept ? received : contested;
 }
 
+/// Both sides share the channel of the order, so its messages have no `allowed_actions`.
+struct status_notice {
+ resalehub::order_id order_id;
+ phase status;
+};
+RESALEHUB_DESCRIBE(status_notice, order_id, status)
+
 push update_for(const state& s, const user_id& side, role who) {
   return {.channel = user_channel(side),
           .type = "order.updated",
@@ -566,6 +573,7 @@ void add_effects_of_change(const state& before, const state& s, const context& c
                                                  s.details.terms.hold_ms));
   effects.push_back(update_for(s, s.details.buyer, role::buyer));
   effects.push_back(update_for(s, s.details.seller, role::seller));
+  effects.push_back(push{.channel = "order:" + to_text(s.id), .sequence = s.version, .type = "order.updated", .body = to_json(status_notice{.order_id = s.id, .status = s.phase})});
 }
 
 }  // namespace

@@ -110,6 +110,7 @@ class real_node final : public node {
 
   entity_router& entities() override { return *actors_; }
   std::uint32_t partitions() const override { return options_.actors.partitions; }
+  push_sink& broadcast() override { return actors_->broadcast(); }
   cluster_admin& admin() override { return *actors_; }
   bool ready() const override { return actors_->ready(); }
   void hand_over_leadership() override;

@@ -41,6 +41,7 @@ class node_actors : public entity_router, public cluster_admin, public link_list
   // -- entity_router ------------------------------------------------------------------------------
   void send(request_envelope request) override;
   void list(scan request) override;
+  push_sink& broadcast() const { return *context_.host.pushes; }
 
   // -- cluster_admin ------------------------------------------------------------------------------
   void request_cluster_status(cluster_status_callback callback) override;

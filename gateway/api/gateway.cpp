@@ -76,7 +76,9 @@ struct gateway::parts {
                .passwords = make_argon2_hasher(options.passwords)},
         public_api(shared, listener::public_api, api_resources(), try_make_web_response),
         admin(shared, listener::admin, api_resources(), nullptr),
-        pushes(shared) {}
+        pushes(shared) {
+if (ports.broadcast == nullptr) shared.ports.broadcast = &pushes;
+}
 
   gateway_services shared;
   request_dispatcher public_api;

@@ -11,9 +11,12 @@
 #include "actors/community/room.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/row_key.hpp"
-#include "base/check.hpp"
+#include "actors/feed/event_log.hpp"
+#include "actors/trade/cart.hpp"
+#include "actors/trade/order.hpp"
 #include "base/message_pack.hpp"
 #include "base/trace_context.hpp"
+#include "gateway/api/event_reading.hpp"
 #include "gateway/api/rooms.hpp"
 
 namespace resalehub {
@@ -35,6 +38,7 @@ constexpr std::uint32_t replay_rows = 200;
 constexpr std::size_t replay_messages_max = 1'000;
 /// Maximum size of the messages in one replay: half of a connection's default send queue limit.
 constexpr std::size_t replay_bytes_max = 512 * 1024;
+constexpr std::uint64_t replay_events_max = 500;
 
 /// Returns a random connection name: "live_" and 32 hexadecimal digits. The digits are also the
 /// trace id of the connection's requests.
@@ -71,9 +75,6 @@ std::optional<Id> parse_id_after_prefix(std::string_view prefix, std::string_vie
 
 std::optional<room_id> room_of_channel(std::string_view channel) {
   return parse_id_after_prefix<room_id>("room:", channel);
-}
-std::optional<listing_id> listing_of_channel(std::string_view channel) {
-  return parse_id_after_prefix<listing_id>("listing:", channel);
 }
 
 live_connection::live_connection(loop_state& loop, session_claims claims)
@@ -115,12 +116,16 @@ task<void> live_connection::receive(std::string_view text) {
 }
 
 void live_connection::draining() {
+  for (const auto& [channel, unused] : subscriptions_) set_presence(channel, presence_state::offline);
   send_message({.type = "server.draining", .data = R"({"reconnect_in_ms":1000})"});
 }
 
 void live_connection::closed() {
   const auto self = shared_from_this();
-  for (const auto& [channel, unused] : subscriptions_) loop_.channels.unsubscribe(channel, self);
+  for (const auto& [channel, unused] : subscriptions_) {
+set_presence(channel, presence_state::offline);
+ loop_.channels.unsubscribe(channel, self);
+}
   subscriptions_.clear();
   loop_.channels.remove_connection(self);
   sender_.reset();
@@ -138,7 +143,9 @@ void live_connection::deliver(const encoded_push& push) {
     return;
   }
   if (push.sequence > 0 && push.sequence <= entry.delivered) return;
-  if (push.sequence > entry.delivered + 1) {
+  // The event log only announces its new end. The versions of an entity may skip numbers.
+  if (channel_name_for_clients(push.channel) == own_events_channel) return start_catching_up(push.channel, entry);
+  if (push.sequence > entry.delivered + 1 && push.channel.starts_with("room:")) {
     entry.waiting.push_back(push);
     return start_catching_up(push.channel, entry);
   }
@@ -164,7 +171,8 @@ void live_connection::catch_up(const std::string& channel, std::uint64_t last_se
 }
 
 void live_connection::report_lost_messages(const std::string& channel) {
-  if (subscriptions_.contains(channel))
+  if (channel_name_for_clients(channel) == own_events_channel) catch_up(channel, UINT64_MAX);
+  else if (subscriptions_.contains(channel))
     send_message({.type = "gap", .channel = channel_name_for_clients(channel)});
 }
 
@@ -178,6 +186,10 @@ const live_connection::message_type* live_connection::find_message_type(std::str
       {"resume", &live_connection::handle_resume},
       {"chat.send", &live_connection::handle_chat_send},
       {"chat.read", &live_connection::handle_chat_read},
+      {"chat.edit", &live_connection::handle_chat_change},
+      {"chat.delete", &live_connection::handle_chat_change},
+      {"chat.typing", &live_connection::handle_chat_typing},
+      {"presence.set", &live_connection::handle_presence},
       {"ping", &live_connection::handle_ping},
   };
   for (const auto& type : types)
@@ -262,11 +274,64 @@ task<live_connection::refusal> live_connection::handle_chat_read(const live_enve
   co_return std::nullopt;
 }
 
+task<live_connection::refusal> live_connection::handle_chat_change(const live_envelope& message) {
+  const auto data = parse_payload<message_change_data>(message);
+  if (!data) co_return data.problem();
+  if (data->text.has_value() != (message.type.value == "chat.edit"))
+    co_return invalid_field("/data/text", code::validation_failed, "An edit has a text, and a deletion has none.");
+  const auto channel = message.channel();
+  const auto room = room_of_channel(channel);
+  if (!room) co_return unknown_channel_problem();
+  const auto limit = co_await take_rate_limit_permit(loop_, rate_class::chat, to_text(claims_.user));
+  if (!limit.allowed) co_return rate_limited_problem(limit);
+  room::change_message change{.id = data->message_id, .text = {}, .version = data->version};
+  if (data->text) change.text = data->text->value;
+  auto request = make_entity_request(*room, request_mode::command, packed_as<room::command>(change));
+  const auto response = co_await loop_.entities->send(std::move(request));
+  if (!response) co_return response.problem();
+  send_message({.type = "ack", .ref = message.message_id(), .channel = channel, .data = response->bytes});
+  co_return std::nullopt;
+}
+
+/// The subscription proves that the user is a member, so the room is not asked.
+task<live_connection::refusal> live_connection::handle_chat_typing(const live_envelope& message) {
+  const auto data = parse_payload<typing_data>(message);
+  if (!data) co_return data.problem();
+  const auto channel = message.channel();
+  if (!room_of_channel(channel) || !subscriptions_.contains(channel)) co_return unknown_channel_problem();
+  announce(channel, "chat.typing", to_json(*data));
+  co_return std::nullopt;
+}
+
+task<live_connection::refusal> live_connection::handle_presence(const live_envelope& message) {
+  const auto data = parse_payload<presence_data>(message);
+  if (!data) co_return data.problem();
+  for (const auto& [channel, unused] : subscriptions_)
+    if (room_of_channel(channel) && (!message.ch || channel == message.channel())) set_presence(channel, data->state);
+  co_return std::nullopt;
+}
+
 task<live_connection::refusal> live_connection::handle_ping(const live_envelope& message) {
   const auto data = parse_payload<no_data>(message);
   if (!data) co_return data.problem();
   send_message({.type = "pong", .ref = message.message_id()});
   co_return std::nullopt;
+}
+
+// -- typing and presence --------------------------------------------------------------------------
+
+/// Pushes the JSON object `data` with the user's id to the subscribers of a room on all nodes.
+void live_connection::announce(const std::string& channel, std::string type, std::string_view data) const {
+  auto body = R"({"user_id":")" + to_text(claims_.user) + "\"," + std::string{data.substr(1)};
+  loop_.shared.ports.broadcast->publish({push{.channel = channel, .type = std::move(type), .body = std::move(body)}});
+}
+
+void live_connection::set_presence(const std::string& channel, presence_state state) {
+  const auto found = subscriptions_.find(channel);
+  if (found == subscriptions_.end()) return;
+  const bool is_present = state != presence_state::offline;
+  if (std::exchange(found->second.is_present, is_present) || is_present)
+    announce(channel, "presence.changed", to_json(presence_data{state}));
 }
 
 // -- subscriptions --------------------------------------------------------------------------------
@@ -287,6 +352,7 @@ task<live_connection::refusal> live_connection::resume_subscriptions(
 }
 
 std::string live_connection::internal_channel_name(const std::string& channel) const {
+  if (channel == own_events_channel) return event_log::channel_of(claims_.user);
   return channel == own_channel ? user_channel(claims_.user) : channel;
 }
 
@@ -300,14 +366,14 @@ task<live_connection::refusal> live_connection::subscribe(const std::string& cha
   if (!was_subscribed && subscriptions_.size() >= loop_.shared.options.subscriptions_max)
     co_return too_many_channels_problem();
   refusal why = unknown_channel_problem();
-  const bool is_numbered = room_of_channel(channel).has_value();
-  if (is_numbered || channel == own_channel || listing_of_channel(channel)) {
+  const bool is_stored = room_of_channel(channel) || channel == own_events_channel;
+  if (is_stored || channel == own_channel || snapshot_query(channel)) {
     auto& entry = subscriptions_[key];
     entry.replaying = true;
     ++entry.replays;
     loop_.channels.subscribe(key, shared_from_this());
-    if (is_numbered) why = co_await replay_room_messages(channel, after, ref);
-    else why = co_await confirm_unnumbered_subscription(channel, ref);
+    if (is_stored) why = co_await replay_stored_messages(channel, after, ref);
+    else why = co_await confirm_with_snapshot(channel, ref);
   }
   const bool is_forbidden = why && why->code == code::not_found;
   // A client that was already subscribed keeps its subscription if it asks for an invalid position.
@@ -317,47 +383,60 @@ task<live_connection::refusal> live_connection::subscribe(const std::string& cha
   co_return why;
 }
 
-/// Confirms the subscription to a channel that reports changes. The confirmation of a listing's
-/// channel has its price and stock, so that the client misses no change before the first message.
-task<live_connection::refusal> live_connection::confirm_unnumbered_subscription(
+/// Returns the query for the state of the entity whose changes a channel reports.
+std::optional<request_envelope> live_connection::snapshot_query(std::string_view channel) const {
+  if (const auto id = parse_id_after_prefix<listing_id>("listing:", channel))
+ return make_entity_request(*id, request_mode::query, packed_as<listing::query>(listing::read_live_view{}));
+  if (const auto id = parse_id_after_prefix<order_id>("order:", channel))
+ return make_entity_request(*id, request_mode::query, packed_as<order::query>(order::read{}));
+  if (const auto id = parse_id_after_prefix<cart_id>("cart:", channel))
+ return make_entity_request(*id, request_mode::query, packed_as<cart::query>(cart::read{}));
+  return std::nullopt;
+}
+
+/// Confirms the subscription to a channel that reports changes. The confirmation of an entity's
+/// channel has its state, and only later changes follow.
+task<live_connection::refusal> live_connection::confirm_with_snapshot(
     const std::string& channel, std::string_view ref) {
   std::string data = R"({"head_seq":0})";
-  if (const auto id = listing_of_channel(channel)) {
-    auto response = co_await loop_.entities->send(make_entity_request(
-        *id, request_mode::query, packed_as<listing::query>(listing::read_live_view{})));
+  if (auto query = snapshot_query(channel)) {
+    auto response = co_await loop_.entities->send(*std::move(query));
     if (!response && response.problem().code == code::not_found)
       co_return unknown_channel_problem();
     if (!response) co_return std::move(response).problem();
-    data = R"({"head_seq":0,"snapshot":)" + response->bytes + "}";
+    data = R"({"head_seq":)" + std::to_string(response->version) + R"(,"snapshot":)" + response->bytes + "}";
+    if (const auto entry = subscriptions_.find(channel); entry != subscriptions_.end()) entry->second.delivered = response->version;
   }
   send_message({.type = "subscribed", .ref = ref, .channel = channel, .data = data});
   co_return std::nullopt;
 }
 
-task<live_connection::refusal> live_connection::replay_room_messages(
+task<live_connection::refusal> live_connection::replay_stored_messages(
     const std::string& channel, std::optional<std::int64_t> after, std::string_view ref) {
-  const auto room = *room_of_channel(channel);
-  const auto head = co_await read_last_sequence(room);
+  const auto head = co_await read_head(channel);
   if (!head) {
     if (head.problem().code == code::not_found) co_return unknown_channel_problem();
     co_return head.problem();
   }
-  const auto start = after.value_or(static_cast<std::int64_t>(*head));
-  if (start < 0 || static_cast<std::uint64_t>(start) > *head)
+  auto range = *head;
+  const auto start = after.value_or(static_cast<std::int64_t>(range.head));
+  if (start < 0 || static_cast<std::uint64_t>(start) > range.head)
     co_return problem{
         code::invalid_sequence,
         "This channel has no message with that number yet. Subscribe without after_seq."};
-  const replay_range range{.room = room, .after = static_cast<std::uint64_t>(start), .head = *head};
+  range.after = static_cast<std::uint64_t>(start);
+  if (!after) range.last_changed = 0;
   auto found = co_await read_history(range);
   if (!found) co_return std::move(found).problem();
-  const auto data = R"({"head_seq":)" + std::to_string(*head) + "}";
+  const auto data = R"({"head_seq":)" + std::to_string(range.head) + "}";
   send_message({.type = "subscribed", .ref = ref, .channel = channel, .data = data});
-  send_history(channel, range, *found);
+  send_history(internal_channel_name(channel), range, *found);
   co_return std::nullopt;
 }
 
 void live_connection::unsubscribe(const std::string& channel) {
   const auto key = internal_channel_name(channel);
+  set_presence(key, presence_state::offline);
   loop_.channels.unsubscribe(key, shared_from_this());
   subscriptions_.erase(key);
 }
@@ -386,49 +465,84 @@ task<void> live_connection::read_missed_messages(std::shared_ptr<live_connection
   const auto before = self->subscriptions_.find(channel);
   if (before == self->subscriptions_.end()) co_return;
   const auto replay = before->second.replays;
-  const auto room = room_of_channel(channel);
-  check(room.has_value(), "only the channels of rooms have sequences");
-  replay_range range{.room = *room, .after = before->second.delivered};
-  const auto head = co_await self->read_last_sequence(*room);
-  result<replay_batch> found =
-      problem{code::shard_unavailable, "The chat room cannot be read now."};
-  if (head) {
-    range.head = *head;
-    found = co_await self->read_history(range);
+  const auto delivered = before->second.delivered;
+  auto range = co_await self->read_head(channel);
+  result<replay_batch> found = problem{code::shard_unavailable, "The channel cannot be read now."};
+  if (range) {
+    range->after = delivered;
+    found = co_await self->read_history(*range);
   }
   const auto now = self->subscriptions_.find(channel);
   const bool is_current = now != self->subscriptions_.end() && now->second.replays == replay;
   if (!is_current) co_return;  // the client has unsubscribed, or subscribed again
-  if (found && range.head >= range.after) self->send_history(channel, range, *found);
+  if (found && range->head >= range->after) self->send_history(channel, *range, *found);
   else self->close(service_restart, "service_restart");
   self->finish_replay(channel);
 }
 
-/// Returns the number of the room's last message, or an error if the user is not a member.
-task<result<std::uint64_t>> live_connection::read_last_sequence(room_id room) {
-  auto response = co_await loop_.entities->send(make_entity_request(
-      room, request_mode::query, packed_as<room::query>(room::read_membership{})));
-  if (!response) co_return std::move(response).problem();
-  room::membership_response membership{};
-  if (!unpack(response->bytes, membership))
+/// Returns the range of all messages of a channel, or an error if the user may not read them.
+task<result<live_connection::replay_range>> live_connection::read_head(const std::string& channel) {
+  const auto room = room_of_channel(channel);
+  auto query = room ? make_entity_request(*room, request_mode::query, packed_as<room::query>(room::read_membership{}))
+                    : make_entity_request(event_log_of(claims_.user), request_mode::query, packed_as<event_log::query>(event_log::read_last_seq{}));
+  const auto response = co_await loop_.entities->send(std::move(query));
+  if (!response) co_return response.problem();
+  room::membership_response last{};
+  if (!(room ? unpack(response->bytes, last) : unpack(response->bytes, last.last_seq)))
     co_return problem{code::internal, "The server could not read a response of its own."};
-  co_return membership.last_seq;
+  co_return replay_range{.room = room, .head = last.last_seq, .last_changed = last.last_changed_seq};
+}
+
+task<result<live_connection::replay_batch>> live_connection::read_event_history(replay_range range) {
+  const auto count = std::min(range.head - range.after, replay_events_max);
+  const auto wanted = account_event_range(claims_.user, range.head - count, count);
+  const auto events = co_await read_events(loop_, wanted);
+  if (!events) co_return events.problem();
+  replay_batch out;
+  out.lowest = wanted.after + 1;
+  for (auto one = events->rbegin(); one != events->rend(); ++one) out.newest_first.push_back(event_json(*one));
+  co_return out;
+}
+
+/// Returns the edits and deletions that a client with the messages up to `range.after` may have
+/// missed. Only the last messages can change. Twice as many are read, because further messages may
+/// reach the client before a lost push is noticed.
+task<result<std::vector<room::message>>> live_connection::read_changed_messages(replay_range range) {
+  std::vector<room::message> changed;
+  const auto count = std::min(range.after, 2 * room::changeable_messages_max);
+  if (count == 0 || range.last_changed <= range.after - count) co_return changed;
+  scan page;
+  page.index = room::messages_index(*range.room);
+  page.from = row_key::ascending(range.after - count + 1);
+  page.to = row_key::ascending(range.after + 1);
+  page.limit = static_cast<std::uint32_t>(count);
+  page.slot = range.room->slot;
+  page.deadline = loop_.shared.deadline();
+  const auto rows = co_await loop_.entities->scan_index(std::move(page));
+  if (!rows) co_return rows.problem();
+  for (const auto& row : *rows)
+    if (auto one = from_own_json<room::message>(row.value); one && one->version > 1) changed.push_back(*std::move(one));
+  co_return changed;
 }
 
 /// Reads messages from the newest backwards, up to a limit. So after a long absence the client gets
 /// the newest messages and a link to the others.
 task<result<live_connection::replay_batch>> live_connection::read_history(replay_range range) {
+  if (!range.room) co_return co_await read_event_history(range);
+  auto changed = co_await read_changed_messages(range);
+  if (!changed) co_return changed.problem();
   replay_batch out;
   out.lowest = range.head + 1;
+  out.changed = *std::move(changed);
   std::size_t bytes = 0;
   while (out.lowest > range.after + 1) {
     scan page;
-    page.index = room::messages_index(range.room);
+    page.index = room::messages_index(*range.room);
     page.from = row_key::ascending(range.after + 1);
     page.to = row_key::ascending(out.lowest);
     page.descending = true;
     page.limit = replay_rows;
-    page.slot = range.room.slot;
+    page.slot = range.room->slot;
     page.deadline = loop_.shared.deadline();
     auto rows = co_await loop_.entities->scan_index(std::move(page));
     if (!rows) co_return std::move(rows).problem();
@@ -445,17 +559,25 @@ task<result<live_connection::replay_batch>> live_connection::read_history(replay
 
 void live_connection::send_history(const std::string& channel, const replay_range& range,
                                    const replay_batch& found) {
+  const auto name = channel_name_for_clients(channel);
+  std::size_t bytes = 0;
+  for (const auto& one : found.changed) bytes += one.text.size();
+  if (bytes > replay_bytes_max / 2) {
+    send_message({.type = "gap", .channel = name});
+  } else {
+    for (const auto& one : found.changed)
+      send_message({.type = one.deleted ? "chat.deleted" : "chat.edited", .channel = name, .at = loop_.shared.now(), .data = to_json(one)});
+  }
   if (found.lowest > range.after + 1) {
-    const auto after = std::to_string(range.after);
+    const auto list = range.room ? "/v1/rooms/" + to_text(*range.room) + "/messages?after_seq=" : "/v1/events?after=";
     const auto data = R"({"from":)" + std::to_string(range.after + 1) + R"(,"to":)" +
-                      std::to_string(found.lowest - 1) + R"(,"fetch_url":"/v1/rooms/)" +
-                      to_text(range.room) + "/messages?after_seq=" + after + R"("})";
-    send_message({.type = "gap", .channel = channel, .data = data});
+                      std::to_string(found.lowest - 1) + R"(,"fetch_url":")" + list + std::to_string(range.after) + R"("})";
+    send_message({.type = "gap", .channel = name, .data = data});
   }
   auto sequence = found.lowest;
   for (auto one = found.newest_first.rbegin(); one != found.newest_first.rend(); ++one)
-    send_message({.type = chat_message_type,
-                  .channel = channel,
+    send_message({.type = range.room ? chat_message_type : "event",
+                  .channel = name,
                   .sequence = sequence++,
                   .at = loop_.shared.now(),
                   .data = *one});

@@ -1,8 +1,8 @@
 #pragma once
 /// The connection of one client to the live channel. It answers the client's messages and sends the
-/// messages of the channels to which the client has subscribed. Those of a chat room are numbered:
-/// the client gets each once and in order. The channels "user" and "listing:<id>" report changes;
-/// their messages may be lost when nodes fail, and the client is told so. The WebSocket and these
+/// messages of the channels to which the client has subscribed. Those of a chat room and of "events" are
+/// stored: the client gets each once and in order. The other channels report changes; their messages
+/// may be lost when nodes fail, and the client is told so. The WebSocket and these
 /// channels own the connection. Use it only on its event loop.
 
 #include <map>
@@ -20,8 +20,6 @@ namespace resalehub {
 
 /// Returns the chat room of the channel "room:<id>", or nothing for other channels.
 std::optional<room_id> room_of_channel(std::string_view channel);
-/// Returns the listing of the channel "listing:<id>", or nothing for other channels.
-std::optional<listing_id> listing_of_channel(std::string_view channel);
 
 class live_connection final : public channel_subscriber,
                               public std::enable_shared_from_this<live_connection> {
@@ -56,16 +54,19 @@ class live_connection final : public channel_subscriber,
     bool replaying = false;       ///< true while older messages are read; new ones go to `waiting`
     std::uint64_t replays = 0;    ///< counts replays, so that an outdated one notices and ends
     encoded_pushes waiting;
+    bool is_present = false;  ///< the client has announced its presence in this room
   };
   /// The messages to replay: those with a number above `after`, up to and including `head`.
   struct replay_range {
-    room_id room;
+    std::optional<room_id> room;  ///< empty: the event log of the account
     std::uint64_t after = 0;
     std::uint64_t head = 0;
+    std::uint64_t last_changed = 0;  ///< highest number of an edited or deleted message
   };
   struct replay_batch {
     std::vector<std::string> newest_first;  ///< JSON of the messages
     std::uint64_t lowest = 0;               ///< sequence number of the oldest message read
+    std::vector<room::message> changed;  ///< edited or deleted messages that the client has
   };
 
   // One handler for each type of message.
@@ -75,6 +76,9 @@ class live_connection final : public channel_subscriber,
   task<refusal> handle_resume(const live_envelope& message);
   task<refusal> handle_chat_send(const live_envelope& message);
   task<refusal> handle_chat_read(const live_envelope& message);
+  task<refusal> handle_chat_change(const live_envelope& message);
+  task<refusal> handle_chat_typing(const live_envelope& message);
+  task<refusal> handle_presence(const live_envelope& message);
   task<refusal> handle_ping(const live_envelope& message);
 
   // Subscriptions. A channel has the name that the client uses; `internal_channel_name` returns the
@@ -84,17 +88,24 @@ class live_connection final : public channel_subscriber,
                                      std::string_view ref);
   task<refusal> subscribe(const std::string& channel, std::optional<std::int64_t> after,
                           std::string_view ref);
-  task<refusal> replay_room_messages(const std::string& channel, std::optional<std::int64_t> after,
+  task<refusal> replay_stored_messages(const std::string& channel, std::optional<std::int64_t> after,
                                      std::string_view ref);
-  task<refusal> confirm_unnumbered_subscription(const std::string& channel, std::string_view ref);
+  task<refusal> confirm_with_snapshot(const std::string& channel, std::string_view ref);
+  std::optional<request_envelope> snapshot_query(std::string_view channel) const;
   void unsubscribe(const std::string& channel);
   void count_forbidden_channel(const std::string& channel);
+
+  // Typing and presence, which are not stored.
+  void announce(const std::string& channel, std::string type, std::string_view data) const;
+  void set_presence(const std::string& channel, presence_state state);
 
   // Replaying older messages.
   void start_catching_up(const std::string& channel, subscription& entry);
   static task<void> read_missed_messages(std::shared_ptr<live_connection> self,
                                          std::string channel);
-  task<result<std::uint64_t>> read_last_sequence(room_id room);
+  task<result<replay_range>> read_head(const std::string& channel);
+  task<result<replay_batch>> read_event_history(replay_range range);
+  task<result<std::vector<room::message>>> read_changed_messages(replay_range range);
   task<result<replay_batch>> read_history(replay_range range);
   void send_history(const std::string& channel, const replay_range& range,
                     const replay_batch& found);

@@ -15,6 +15,7 @@ void append_json_member_unless_empty(std::string& out, std::string_view name,
 }  // namespace
 
 std::string_view channel_name_for_clients(std::string_view channel) {
+  if (channel.starts_with("events:")) return own_events_channel;
   return channel.starts_with("user:") ? own_channel : channel;
 }
 
@@ -46,15 +47,13 @@ std::string encode_message(const server_message& message) {
 }
 
 encoded_push encode_push(const push& one, instant now) {
-  // Only chat messages are numbered without gaps. For other pushes, 0 turns off the check for gaps.
-  const bool is_counted = one.type == chat_message_type;
   const auto text = encode_message({.type = one.type,
                                     .channel = channel_name_for_clients(one.channel),
                                     .sequence = one.sequence,
                                     .at = now,
                                     .data = one.body});
   return {.channel = one.channel,
-          .sequence = is_counted ? one.sequence : 0,
+          .sequence = one.sequence,
           .text = std::make_shared<const std::string>(text)};
 }
 

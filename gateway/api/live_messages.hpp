@@ -21,6 +21,8 @@ inline constexpr std::string_view live_subprotocol = "resalehub.v1.json";
 inline constexpr std::string_view chat_message_type = "chat.message";
 /// The name by which every client calls the channel of its own user.
 inline constexpr std::string_view own_channel = "user";
+/// The same for the channel with the event log of its account.
+inline constexpr std::string_view own_events_channel = "events";
 
 /// Returns the name that clients use for a channel to which entities push.
 std::string_view channel_name_for_clients(std::string_view channel);
@@ -56,7 +58,23 @@ struct resume_data {
   std::optional<std::string> session;
   std::map<std::string, std::int64_t> channels;  ///< last message the client has, by channel
 };
+struct message_change_data {
+  resalehub::message_id message_id;
+  std::optional<resalehub::text<1, 4000, text_form::paragraph>> text;
+  std::optional<std::uint64_t> version;
+};
+struct typing_data {
+  bool on;
+};
+enum class presence_state { online, away, offline };
+BOOST_DESCRIBE_ENUM(presence_state, online, away, offline)
+struct presence_data {
+  presence_state state;
+};
 struct no_data {};
+BOOST_DESCRIBE_STRUCT(message_change_data, (), (message_id, text, version))
+BOOST_DESCRIBE_STRUCT(typing_data, (), (on))
+BOOST_DESCRIBE_STRUCT(presence_data, (), (state))
 BOOST_DESCRIBE_STRUCT(hello_data, (), (epoch, client, last))
 BOOST_DESCRIBE_STRUCT(subscribe_data, (), (after_seq))
 BOOST_DESCRIBE_STRUCT(resume_data, (), (session, channels))

@@ -110,6 +110,10 @@ handler_result list_rooms(request_context& context) {
   auto wanted = page_request_of(context);
   if (!wanted) co_return std::move(wanted).problem();
   room_list::read_page query{.after = wanted->after.value_or(""), .limit = wanted->limit};
+  const auto& given = context.query_parameters;
+  query.archived = given.text_value("archived") == "true";
+  if (const auto listing = given.text_value("listing_id"))
+    query.listing = id_from_text<listing_id>(*listing).value_or(listing_id{});
   auto request = context.query<room_list::query>(room_list::derive_id(context.user()), query);
   const auto listed = unpack_answer<room_list::page>(co_await context.send(std::move(request)));
   if (!listed) co_return listed.problem();
@@ -149,6 +153,21 @@ handler_result post_message(request_context& context) {
   auto out = json_response(replayed ? 200 : 201, std::move(response->bytes));
   if (replayed) out.fields.emplace_back("Idempotent-Replayed", "true");
   co_return out;
+}
+
+/// Edits or deletes a message. If-Match and the ETag are the version of the message.
+handler_result change_chat_message(request_context& context) {
+  const auto id = context.path_id<message_id>(1);
+  if (!id) co_return id.problem();
+  room::change_message change{.id = *id, .text = {}, .version = std::exchange(context.expected_version, {})};
+  if (context.row.body != nullptr) change.text = context.body<room::edit_body>().text.value;
+  auto command = packed_as<room::command>(change);
+  co_return co_await send_to_entity(context, room_id::kind, request_mode::command, std::move(command));
+}
+
+template <class Command, bool On>
+handler_result set_room_preference(request_context& context) {
+  return send_to_entity(context, room_id::kind, request_mode::command, packed_as<room::command>(Command{On}));
 }
 
 handler_result mark_room_read(request_context& context) {
@@ -198,7 +217,7 @@ api_resource room_routes() {
           "see it. "
           "Its messages are numbered 1, 2, 3 and so on; the live channel delivers new ones "
           "at once.",
-      .path_parameters = {{"id", "The id of the chat room."}},
+      .path_parameters = {{"id", "The id of the chat room."}, {"message_id", "The id of the message."}},
       .example_values = R"({
         "participants": ["usr_VF413HFM8DKN4HV8VW6KXXS31Z5N3", "usr_VF413HFM8DKN4HV8VW6KXXS31Z5N4"],
         "display_name": "Mara",
@@ -230,7 +249,8 @@ api_resource room_routes() {
            .description =
                "A new room appears within a second. `unread_total` counts the unread messages of "
                "all your rooms.",
-           .parameters = {limit_parameter, cursor_parameter},
+           .parameters = {{.name = "archived", .kind = parameter_kind::choice, .description = "`true` lists the rooms that you have archived.", .choices = "false|true", .default_value = "false"},
+{.name = "listing_id", .description = "Only the rooms about this listing."}, limit_parameter, cursor_parameter},
            .handler = list_rooms,
            .responses = {json_response_spec<room_page>(200, "One page of the list.")}},
           api::query<room::read>(
@@ -256,6 +276,52 @@ api_resource room_routes() {
                           limit_parameter, cursor_parameter},
            .handler = list_messages,
            .responses = {page_response_spec<room::message>()}},
+{.method = patch,
+.pattern = "/v1/rooms/{id}/messages/{message_id}",
+.summary = "Edits one of your chat messages.",
+.description = "This is possible for 15 minutes, for the last 50 messages of a room.",
+.rate = rate_class::chat,
+.body = &json_body<room::edit_body>,
+.handler = change_chat_message,
+.responses = {json_response_spec<room::message>()},
+.problems = {code::invalid_transition}},
+{.method = del,
+.pattern = "/v1/rooms/{id}/messages/{message_id}",
+.summary = "Deletes the text of one of your chat messages.",
+.description = "This is possible for 15 minutes, for the last 50 messages of a room.",
+.rate = rate_class::chat,
+.handler = change_chat_message,
+.responses = {json_response_spec<room::message>()},
+.problems = {code::invalid_transition}},
+{.method = get,
+.pattern = "/v1/messages",
+.summary = "Searches your conversations, the latest one first.",
+.description = "A page can be short or empty although there is a next one.",
+.parameters = {{.name = "q", .description = "A part of the text. Case and accents are ignored."}, limit_parameter, cursor_parameter},
+.handler = search_messages,
+.responses = {page_response_spec<room::message>()}},
+{.method = post,
+.pattern = "/v1/rooms/{id}/mute",
+.summary = "Turns off your notifications about a chat room.",
+.body = &json_body<empty_body>,
+.handler = set_room_preference<room::mute, true>,
+.responses = {json_response_spec<room::view>()}},
+{.method = del,
+.pattern = "/v1/rooms/{id}/mute",
+.summary = "Turns on your notifications about a chat room.",
+.handler = set_room_preference<room::mute, false>,
+.responses = {json_response_spec<room::view>()}},
+{.method = post,
+.pattern = "/v1/rooms/{id}/archive",
+.summary = "Archives a chat room. A new message brings it back, unless it is muted.",
+.body = &json_body<empty_body>,
+.handler = set_room_preference<room::archive, true>,
+.responses = {json_response_spec<room::view>()}},
+{.method = del,
+.pattern = "/v1/rooms/{id}/archive",
+.summary = "Takes a chat room out of your archive.",
+.handler = set_room_preference<room::archive, false>,
+.responses = {json_response_spec<room::view>()}},
           {.method = put,
            .pattern = "/v1/rooms/{id}/read",
            .summary = "Marks the messages of a chat room as read.",

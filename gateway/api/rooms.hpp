@@ -6,11 +6,15 @@
 #include "actors/community/room.hpp"
 #include "actors/runtime/request.hpp"
 #include "gateway/auth/secrets.hpp"
+#include "gateway/routing/request_context.hpp"
 
 namespace resalehub {
 
 /// Returns the request that posts a chat message. The caller must set its deadline and its trace.
 request_envelope make_post_message_request(const secret_key& fingerprint_key, const room_id& room,
                                            const user_id& sender, const room::post_body& body);
+
+/// Handles GET /v1/messages (message_search.cpp).
+handler_result search_messages(request_context& context);
 
 }  // namespace resalehub

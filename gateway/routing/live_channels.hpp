@@ -19,7 +19,7 @@ namespace resalehub {
 /// A push as it is sent to clients.
 struct encoded_push {
   std::string channel;
-  /// Number of the push in its channel, without gaps; 0 for pushes that are not numbered.
+  /// Number of the push in its channel; 0 for pushes that are not numbered.
   std::uint64_t sequence = 0;
   std::shared_ptr<const std::string> text;
 };

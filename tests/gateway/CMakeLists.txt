@@ -12,6 +12,7 @@ resalehub_test(server
 
 resalehub_test(gateway
   api/buying_test.cpp
+  api/chat_test.cpp
   api/live_connection_test.cpp
   api/live_messages_test.cpp
   api/market_test.cpp

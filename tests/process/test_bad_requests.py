@@ -41,7 +41,8 @@ class Prober:
         """Returns the path with the given values, by default well-formed ids that do not exist."""
         path = operation.pattern
         kind = path.split("/")[2] if path.startswith(("/v1/", "/admin/")) else ""
-        given = {"id": f"{PREFIX.get(kind, 'lst')}_{UNKNOWN}", "line_id": "1", "name": "n9",
+        given = {"id": f"{PREFIX.get(kind, 'lst')}_{UNKNOWN}", "line_id": "1",
+                 "message_id": f"msg_{UNKNOWN}", "name": "n9",
                  "provider": "nobody",
                  "token": "forged",
                  "number": "99", "code": "no_such_code"} | (path_variables or {})

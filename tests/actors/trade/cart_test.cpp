@@ -158,7 +158,7 @@ TEST_CASE("the buyer accepts a new price, but only the one that was shown") {
 
 TEST_CASE("the owner's other devices are told about a change of the cart") {
   const auto d = of_two().when(bob, remove_item{1});
-  REQUIRE(d.effects<push>().size() == 1);
+  REQUIRE(d.effects<push>().size() == 2);
   CHECK(d.effects<push>()[0].channel == user_channel(bob));
   CHECK(d.effects<push>()[0].body == R"({"cart_id":")" + to_text(self) + R"("})");
   CHECK(of_two().when(purchase, claim{1, {{bike, 2}}}).effects<push>().empty());

@@ -100,9 +100,10 @@ TEST_CASE_METHOD(sold_order, "the evidence has the conversation as it was", "[or
   const auto room = "/v1/rooms/" +
                     std::string{post(berta, "/v1/rooms", {{"listing_id", listing}})["id"]} +
                     "/messages";
-  post(anna, room, {{"client_msg_id", "1"}, {"text", "No scratches"}});
+  const std::string claim = post(anna, room, {{"client_msg_id", "1"}, {"text", "No scratches"}})["id"];
   const auto evidence = "/v1/disputes/" + open_dispute() + "/evidence";
   post(anna, room, {{"client_msg_id", "2"}, {"text", "Later"}});
+  REQUIRE(api.call("DELETE", room + "/" + claim, {.token = anna.token}).status == 200);
   post(berta, evidence, {{"text", "Three scratches"}});
   const auto listed = get(anna, evidence)["data"];
   REQUIRE(listed.size() == 2);

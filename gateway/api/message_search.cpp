@@ -1,0 +1,69 @@
+// Searches the conversations of one user by reading them. There is no index to keep up to date
+// with each message; instead, a page reads a limited number of rooms and messages.
+
+#include <utf8proc.h>
+
+#include "actors/community/room_list.hpp"
+#include "actors/entity/row_key.hpp"
+#include "base/json.hpp"
+#include "gateway/api/rooms.hpp"
+
+namespace resalehub {
+namespace {
+
+constexpr std::size_t searched_rooms_max = 50;
+constexpr std::uint32_t searched_messages_max = 1'000;
+
+std::string without_case_and_accents(std::string_view text) {
+  constexpr auto how = static_cast<utf8proc_option_t>(UTF8PROC_DECOMPOSE | UTF8PROC_CASEFOLD | UTF8PROC_STRIPMARK);
+  utf8proc_uint8_t* folded = nullptr;
+  const auto size = utf8proc_map(reinterpret_cast<const utf8proc_uint8_t*>(text.data()),
+                                 static_cast<utf8proc_ssize_t>(text.size()), &folded, how);
+  if (size < 0) return {};
+  std::string out{reinterpret_cast<const char*>(folded), static_cast<std::size_t>(size)};
+  std::free(folded);
+  return out;
+}
+
+}  // namespace
+
+/// The cursor is the key of the last message read, followed by the sort key of its room.
+handler_result search_messages(request_context& context) {
+  const auto wanted = page_request_of(context);
+  if (!wanted) co_return wanted.problem();
+  const auto phrase = without_case_and_accents(context.query_parameters.text_value("q").value_or(""));
+  const auto newest = row_key::ascending(UINT64_MAX);
+  const auto cursor = wanted->after.value_or(newest);
+  const auto first_room = cursor.substr(newest.size());
+  // A prefix of the key sorts before it, so the page starts with that room.
+  const room_list::read_page query{.after = first_room.substr(0, first_room.size() - 1), .limit = searched_rooms_max};
+  auto request = context.query<room_list::query>(room_list::derive_id(context.user()), query);
+  const auto rooms = unpack_answer<room_list::page>(co_await context.send(std::move(request)));
+  if (!rooms) co_return rooms.problem();
+  std::vector<std::string> items;
+  auto unread = searched_messages_max;
+  for (const auto& one : rooms->entries) {
+    const auto room_key = room_list::sort_key_of(one);
+    if (rooms->has_more && &one == &rooms->entries.back())
+      co_return list_response(context, items, newest + room_key);
+    scan messages;
+    messages.index = room::messages_index(one.room_id);
+    messages.to = room_key == first_room ? cursor.substr(0, newest.size()) : newest;
+    messages.descending = true;
+    messages.limit = unread;
+    messages.slot = one.room_id.slot;
+    messages.deadline = context.deadline;
+    const auto rows = co_await context.loop.entities->scan_index(std::move(messages));
+    if (!rows) co_return rows.problem();
+    for (const auto& row : *rows) {
+      const auto message = from_own_json<room::message>(row.value);
+      if (message && without_case_and_accents(message->text).find(phrase) != std::string::npos)
+        items.push_back(row.value);
+      if (--unread == 0 || items.size() == wanted->limit)
+        co_return list_response(context, items, row.key + room_key);
+    }
+  }
+  co_return list_response(context, items, {});
+}
+
+}  // namespace resalehub
