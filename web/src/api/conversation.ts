@@ -48,8 +48,8 @@ export function useConversation(id: string) {
   useLive(
     query.data ? `room:${id}` : undefined,
     (message) => {
-      if (message.type === 'chat.message') void add([message.data as unknown as Message]);
-      if (message.type === 'gap') void readMessages(id, { after_seq: lastSeq() }).then(({ data }) => add(data));
+      if (['chat.message', 'chat.edited', 'chat.deleted'].includes(message.type)) void add([message.data as unknown as Message]);
+      if (message.type === 'gap') void query.refetch();
     },
     lastSeq,
   );
@@ -65,6 +65,7 @@ export function useConversation(id: string) {
   const first = messages[0]?.seq ?? 1;
   return {
     query,
+    add,
     hasEarlier: first > 1,
     loadEarlier: async () => add((await readMessages(id, { before_seq: first })).data),
   };

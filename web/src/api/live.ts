@@ -36,6 +36,10 @@ function setReady(ready: boolean) {
 function send(type: string, ch?: string, data: object = {}) {
   socket?.send(JSON.stringify({ v: 1, id: String(++lastId), type, ch, data }));
 }
+/** Sends a message that may be lost: without a connection it is dropped. */
+export function sendLive(type: string, channel: string | undefined, data: object) {
+  if (isReady && channel) send(type, channel, data);
+}
 function sendSubscription(channel: string) {
   const [first] = channels.get(channel) ?? [];
   send('subscribe', channel, first?.lastSeq ? { after_seq: first.lastSeq() } : {});

@@ -1,8 +1,9 @@
 import type { Message } from './types';
 
-/** Returns both lists as one, in order and each message once. */
+/** Returns both lists as one, in order and each message once, in its latest version. */
 export function mergeMessages(known: Message[], added: Message[]): Message[] {
-  const bySeq = new Map([...known, ...added].map((message) => [message.seq, message]));
+  const all = [...known, ...added].sort((one, other) => one.version - other.version);
+  const bySeq = new Map(all.map((message) => [message.seq, message]));
   return [...bySeq.values()].sort((one, other) => one.seq - other.seq);
 }
 

@@ -123,18 +123,18 @@ export function useListing(id: string) {
 }
 
 /** The conversations, the latest first. */
-export const roomsQuery = {
-  queryKey: ['rooms'],
+export const roomsQuery = (filter: { archived?: 'true'; listing_id?: string } = {}) => ({
+  queryKey: ['rooms', filter],
   queryFn: ({ pageParam }: { pageParam: string }): Promise<RoomPage> =>
-    bodyOf(api.GET('/v1/rooms', { params: { query: { limit: 30, cursor: pageParam || undefined } } })),
+    bodyOf(api.GET('/v1/rooms', { params: { query: { ...filter, limit: 30, cursor: pageParam || undefined } } })),
   initialPageParam: '',
   getNextPageParam: (last: RoomPage) => (last.page.has_more ? last.page.next_cursor : undefined),
-};
+});
 
 /** Number of unread messages in all conversations. */
 export function useUnread(): number {
   const me = useMe();
-  return useInfiniteQuery({ ...roomsQuery, enabled: !!me }).data?.pages[0]?.unread_total ?? 0;
+  return useInfiniteQuery({ ...roomsQuery(), enabled: !!me }).data?.pages[0]?.unread_total ?? 0;
 }
 
 const secondReloads = new Map<string, ReturnType<typeof setTimeout>>();

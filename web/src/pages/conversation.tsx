@@ -10,16 +10,23 @@ import { api, bodyOf } from '../api/client';
 import { useConversation, useRoom } from '../api/conversation';
 import { useIsLive } from '../api/live';
 import { discardMessage, postAgain, postMessage, useWaitingMessages, type WaitingMessage } from '../api/outbox';
+import { usePresence } from '../api/presence';
 import { queryClient, useMe } from '../api/queries';
 import type { Message, Room } from '../api/types';
 import { formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
+import { Field, Form } from '../ui/form';
 import { Icon } from '../ui/icons';
 import { LinePicture } from '../ui/line_picture';
 import { Load, Page, PageHeading } from '../ui/page';
+import { ProblemNote } from '../ui/problem';
 import { AllRooms, usePartner, useSubject } from '../ui/rooms';
+
+// The server's limits for edits and deletions.
+const changePeriodMs = 900_000;
+const changeableMessagesMax = 50;
 
 export default function Conversation() {
   const t = useTexts();
@@ -44,7 +51,8 @@ function Chat({ room }: { room: Room }) {
   const partner = usePartner(room);
   const subject = useSubject(room);
   const isLive = useIsLive();
-  const { query, hasEarlier, loadEarlier } = useConversation(room.id);
+  const { query, add, hasEarlier, loadEarlier } = useConversation(room.id);
+  const { isHere, isTyping, reportTyping } = usePresence(query.data && `room:${room.id}`, partner?.id);
   const earlier = useAction(loadEarlier);
   const messages = query.data ?? [];
   const sentIds = new Set(messages.map((message) => message.client_msg_id));
@@ -63,6 +71,7 @@ function Chat({ room }: { room: Room }) {
           <PageHeading>{partner?.display_name}</PageHeading>
           {subject.title && <Link to={subject.address}>{subject.title}</Link>}
         </div>
+        <Options room={room} />
       </header>
       <div className="chat-scroll" role="log" aria-label={t.messages.title} tabIndex={0}>
         <Load query={query}>
@@ -82,6 +91,8 @@ function Chat({ room }: { room: Room }) {
                   message={message}
                   before={messages[index - 1]}
                   isOwn={message.sender_id === me?.id}
+isAmongLast={messages.length - index <= changeableMessagesMax}
+onChanged={(changed) => add([changed])}
                 />
               ))}
               {waiting.map((message) => (
@@ -93,9 +104,28 @@ function Chat({ room }: { room: Room }) {
       </div>
       <p className="chat-state" role="status">
         {!isLive && query.data && t.messages.reconnecting}
+{isLive && partner && (isTyping || isHere) && t.messages[isTyping ? 'typing' : 'here'](partner.display_name ?? '')}
       </p>
-      <Composer onSend={(text) => me && postMessage(me.id, room.id, text)} />
+      <Composer onTyping={reportTyping} onSend={(text) => me && postMessage(me.id, room.id, text)} />
     </section>
+  );
+}
+
+function Options({ room }: { room: Room }) {
+  const t = useTexts();
+  const toggle = useAction(async (option: 'mute' | 'archive') => {
+    const path = `/v1/rooms/{id}/${option}` as const;
+    const params = { path: { id: room.id } };
+    const isOn = option === 'mute' ? room.muted : room.archived;
+    const changed = await bodyOf(isOn ? api.DELETE(path, { params }) : api.POST(path, { params, body: {} }));
+    queryClient.setQueryData(['rooms', room.id], changed);
+  });
+  return (
+    <div className="chat-options">
+      <Button kind="plain" onPress={() => toggle.run('mute')}>{room.muted ? t.messages.unmute : t.messages.mute}</Button>
+      <Button kind="plain" onPress={() => toggle.run('archive')}>{room.archived ? t.messages.unarchive : t.messages.archive}</Button>
+      <ProblemNote error={toggle.error} />
+    </div>
   );
 }
 
@@ -121,8 +151,25 @@ function useReadReceipt(room: Room, messages: Message[], me: string | undefined)
 
 const dayOf = (message: Message | undefined) => message && new Date(message.created_at).toDateString();
 
-function Bubble({ message, before, isOwn }: { message: Message; before?: Message; isOwn: boolean }) {
+interface BubbleProps {
+  message: Message;
+  before?: Message;
+  isOwn: boolean;
+  isAmongLast: boolean;
+  onChanged: (message: Message) => Promise<void>;
+}
+
+function Bubble({ message, before, isOwn, isAmongLast, onChanged }: BubbleProps) {
   const t = useTexts();
+  const [isEditing, setEditing] = useState(false);
+  const isRecent = isAmongLast && Date.now() - Date.parse(message.created_at) < changePeriodMs;
+  const path = '/v1/rooms/{id}/messages/{message_id}';
+  const params = { path: { id: message.room_id, message_id: message.id } };
+  const remove = useAction(async () => onChanged(await bodyOf(api.DELETE(path, { params }))));
+  async function save({ text = '' }: Record<string, string>) {
+    await onChanged(await bodyOf(api.PATCH(path, { params, body: { text } })));
+    setEditing(false);
+  }
   return (
     <>
       {dayOf(message) !== dayOf(before) && (
@@ -132,8 +179,19 @@ function Bubble({ message, before, isOwn }: { message: Message; before?: Message
       )}
       <li className={isOwn ? 'bubble own' : 'bubble'}>
         {isOwn && <span className="hidden">{t.messages.you}: </span>}
-        <p>{message.text}</p>
-        <time dateTime={message.created_at}>{formatDate(message.created_at, { timeStyle: 'short' })}</time>
+        {isEditing ? (
+<Form submit={t.actions.save} onSubmit={save} actions={<Button onPress={() => setEditing(false)}>{t.actions.cancel}</Button>}>
+<Field label={t.messages.newText} name="text" rows={3} defaultValue={message.text} maxLength={4000} isRequired autoFocus />
+</Form>) : (<p>{message.deleted ? <i>{t.messages.deleted}</i> : message.text}</p>)}
+<div className="bubble-foot">
+<time dateTime={message.created_at}>{formatDate(message.created_at, { timeStyle: 'short' })}</time>
+{message.version > 1 && !message.deleted && <span className="bubble-state">{t.messages.edited}</span>}
+{isOwn && isRecent && !message.deleted && !isEditing && (<>
+<Button kind="plain" onPress={() => setEditing(true)}>{t.actions.edit}</Button>
+<Button kind="plain" onPress={() => remove.run()} isPending={remove.isPending}>{t.messages.delete}</Button>
+</>)}
+</div>
+<ProblemNote error={remove.error} />
       </li>
     </>
   );
@@ -163,13 +221,17 @@ function WaitingBubble({ message }: { message: WaitingMessage }) {
   );
 }
 
-function Composer({ onSend }: { onSend: (text: string) => void }) {
+function Composer({ onSend, onTyping }: { onSend: (text: string) => void; onTyping: (on: boolean) => void }) {
   const t = useTexts();
   const [text, setText] = useState('');
+  function change(typed: string) {
+ setText(typed);
+ onTyping(typed !== '');
+}
   function send() {
     if (!text.trim()) return;
     onSend(text.trim());
-    setText('');
+    change('');
   }
   return (
     <form
@@ -183,7 +245,7 @@ function Composer({ onSend }: { onSend: (text: string) => void }) {
         className="field"
         aria-label={t.messages.message}
         value={text}
-        onChange={setText}
+        onChange={change}
         maxLength={4000}
         onKeyDown={(event) => {
           if (event.key !== 'Enter' || event.shiftKey || event.nativeEvent.isComposing) return;

@@ -2,7 +2,7 @@
 import './sell_listing.css';
 
 import { useInfiniteQuery, useQueryClient } from '@tanstack/react-query';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { Link, useNavigate, useParams } from 'react-router-dom';
 
 import { api, bodyOf, keyed } from '../api/client';
@@ -14,6 +14,7 @@ import { Button } from '../ui/button';
 import { Field, Form } from '../ui/form';
 import { Picture, Price } from '../ui/listing';
 import { ListingForm } from '../ui/listing_form';
+import { More } from '../ui/more';
 import { notify } from '../ui/notices';
 import { Load, Loading, Page } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
@@ -153,17 +154,14 @@ function Edit({ listing }: { listing: Listing }) {
 
 function Conversations({ listing }: { listing: Listing }) {
   const t = useTexts();
-  // The API cannot filter conversations by listing, so all pages are loaded.
-  const { hasNextPage, isFetching, isError, fetchNextPage, data } = useInfiniteQuery(roomsQuery);
-  useEffect(() => {
-    if (hasNextPage && !isFetching && !isError) void fetchNextPage();
-  }, [hasNextPage, isFetching, isError, fetchNextPage, data]);
-  const rooms = data?.pages.flatMap((page) => page.data).filter((room) => room.context.listing_id === listing.id);
+  const query = useInfiniteQuery(roomsQuery({ listing_id: listing.id }));
+  const rooms = query.data?.pages.flatMap((page) => page.data);
   if (!rooms?.length) return null;
   return (
     <section aria-labelledby="conversations">
       <h2 id="conversations">{t.messages.title}</h2>
       <RoomList rooms={rooms} />
+      <More query={query} />
     </section>
   );
 }

@@ -60,7 +60,7 @@ function RoomItem({ room }: { room: Room }) {
           <span className="room-subject">{subject.title}</span>
           <span className="room-last">
             {last && last.sender_id === me?.id && `${t.messages.you}: `}
-            {last?.text}
+            {last?.deleted ? t.messages.deleted : last?.text}
           </span>
         </span>
         <span className="room-side">
@@ -76,15 +76,15 @@ function RoomItem({ room }: { room: Room }) {
   );
 }
 
-export function AllRooms() {
+export function AllRooms({ archived = false }) {
   const t = useTexts();
-  const query = useInfiniteQuery(roomsQuery);
+  const query = useInfiniteQuery(roomsQuery(archived ? { archived: 'true' } : {}));
   return (
     <>
       <Load query={{ ...query, data: query.data?.pages.flatMap((page) => page.data) }}>
         {(rooms) =>
           rooms.length === 0 ? (
-            <Message icon="messages" title={t.messages.none} text={t.messages.noneText} />
+            <Message icon="messages" title={archived ? t.messages.noneArchived : t.messages.none} text={archived ? undefined : t.messages.noneText} />
           ) : (
             <RoomList rooms={rooms} />
           )
