@@ -349,8 +349,10 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
   // Show the new price and stock to everybody who is looking at the listing.
   if (made && is_seen_by_everybody(s) &&
       std::any_of(made->events.begin(), made->events.end(), changes_view))
-    made->effects.push_back(
-        push{.channel = listing_channel(s.id), .sequence = s.version + made->events.size(), .type = "listing.updated", .body = {}});
+    made->effects.push_back(push{.channel = listing_channel(s.id),
+                                 .sequence = s.version + made->events.size(),
+                                 .type = "listing.updated",
+                                 .body = {}});
   return made;
 }
 

@@ -80,8 +80,8 @@ void report_to_room_lists(const std::vector<user_id>& members, const state& afte
         room_list::update_room{{.updated_at = updated_at(after),
                                 .unread = reading_position_of(after, member).count_unread(),
                                 .room_version = after.version,
-.listing = after.subject.listing,
-.archived = reading_position_of(after, member).archived}}));
+                                .listing = after.subject.listing,
+                                .archived = reading_position_of(after, member).archived}}));
 }
 
 /// Completes a decision that changes what these members see in their lists of rooms: pushes
@@ -92,7 +92,8 @@ decision<event> with_member_notifications(const state& s, decision<event> d,
   const auto* new_message = std::get_if<posted>(&d.events.front());
   const auto last_seq = new_message ? new_message->seq : s.last_seq;
   const auto returns = [](const reading_position& one) { return one.archived && !one.muted; };
-  const bool leaves_archive = new_message && (returns(s.buyer_position) || returns(s.seller_position));
+  const bool leaves_archive =
+      new_message && (returns(s.buyer_position) || returns(s.seller_position));
   const bool reports_now = leaves_archive || (!is_recent && !s.report_scheduled);
   if (reports_now) {
     d.events.push_back(reported{now});
@@ -180,7 +181,8 @@ decision_result handle(const state& s, const change_message& c, const context& c
   const auto found = std::ranges::find(s.changeable, c.id, &message::id);
   const problem too_late{code::invalid_transition, "this message can no longer be changed"};
   if (found == s.changeable.end()) return too_late;
-  if (ctx.caller != found->sender_id) return problem{code::forbidden, "only its sender can change a message"};
+  if (ctx.caller != found->sender_id)
+    return problem{code::forbidden, "only its sender can change a message"};
   if (found->deleted && !c.text) return decision<event>{.reply = {reply_bytes{to_json(*found)}}};
   if (found->deleted || ctx.now - found->created_at > change_period) return too_late;
   if (c.version && *c.version != found->version) return version_conflict(found->version);
@@ -190,9 +192,13 @@ decision_result handle(const state& s, const change_message& c, const context& c
   ++changed.version;
   const auto json = to_json(changed);
   decision<event> d{.events = {message_changed{changed}},
-      .reply = {reply_bytes{json}},
-      .effects = {store_row{.index = messages_index(s.id), .key = row_key::ascending(changed.seq), .value = json},
-                  push{.channel = channel_name(s.id), .type = changed.deleted ? "chat.deleted" : "chat.edited", .body = json}}};
+                    .reply = {reply_bytes{json}},
+                    .effects = {store_row{.index = messages_index(s.id),
+                                          .key = row_key::ascending(changed.seq),
+                                          .value = json},
+                                push{.channel = channel_name(s.id),
+                                     .type = changed.deleted ? "chat.deleted" : "chat.edited",
+                                     .body = json}}};
   push_change_notice(members_of(s), {.room_id = s.id, .last_seq = s.last_seq}, d.effects);
   return d;
 }
@@ -208,10 +214,14 @@ decision<event> set_preferences(const state& s, const preferences_set& e) {
   return d;
 }
 decision_result handle(const state& s, const mute& c, const context& ctx) {
-  return set_preferences(s, {.member = user_id{ctx.caller}, .muted = c.on, .archived = reading_position_of(s, ctx.caller).archived});
+  return set_preferences(s, {.member = user_id{ctx.caller},
+                             .muted = c.on,
+                             .archived = reading_position_of(s, ctx.caller).archived});
 }
 decision_result handle(const state& s, const archive& c, const context& ctx) {
-  return set_preferences(s, {.member = user_id{ctx.caller}, .muted = reading_position_of(s, ctx.caller).muted, .archived = c.on});
+  return set_preferences(s, {.member = user_id{ctx.caller},
+                             .muted = reading_position_of(s, ctx.caller).muted,
+                             .archived = c.on});
 }
 
 decision_result handle(const state& s, const report& c, const context& ctx) {
@@ -291,7 +301,8 @@ void apply_event(state& s, const posted& e) {
                            .text = {},
                            .created_at = e.at};
   if (s.changeable.size() == changeable_messages_max) s.changeable.erase(s.changeable.begin());
-  std::erase_if(s.changeable, [&](const message& one) { return e.at - one.created_at > change_period; });
+  std::erase_if(s.changeable,
+                [&](const message& one) { return e.at - one.created_at > change_period; });
   s.changeable.push_back(*s.last_message);
   s.last_message->text = e.text;
   for (auto* member : {&s.buyer_position, &s.seller_position})
@@ -342,8 +353,8 @@ std::string view_json(const state& s, const entity_id& viewer) {
                       .last_seq = s.last_seq,
                       .read_seq = position.read_seq,
                       .unread = position.count_unread(),
-.muted = position.muted,
-.archived = position.archived,
+                      .muted = position.muted,
+                      .archived = position.archived,
                       .updated_at = updated_at(s),
                       .version = s.version});
 }
@@ -354,7 +365,8 @@ result<answer> answer_query(const state& s, const read&, const context& ctx) {
   return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
 }
 result<answer> answer_query(const state& s, const read_membership&, const context&) {
-  return answer{.bytes = packed(membership_response{s.last_seq, s.last_changed_seq}), .version = s.version};
+  return answer{.bytes = packed(membership_response{s.last_seq, s.last_changed_seq}),
+                .version = s.version};
 }
 
 }  // namespace

@@ -83,9 +83,10 @@ struct message {
   std::string text;
   instant created_at;
   std::uint64_t version = 1;  ///< grows with each edit and with the deletion
-  bool deleted = false;  ///< the text is empty then
+  bool deleted = false;       ///< the text is empty then
 };
-RESALEHUB_DESCRIBE(message, id, room_id, seq, sender_id, client_msg_id, text, created_at, version, deleted)
+RESALEHUB_DESCRIBE(message, id, room_id, seq, sender_id, client_msg_id, text, created_at, version,
+                   deleted)
 
 /// Consecutive messages that a member has not read.
 struct unread_run {
@@ -116,7 +117,7 @@ struct state {
   room::subject subject;
   std::uint64_t last_seq = 0;
   std::optional<message> last_message;
-  std::vector<message> changeable;  ///< the latest messages, without their texts
+  std::vector<message> changeable;     ///< the latest messages, without their texts
   std::uint64_t last_changed_seq = 0;  ///< highest number of an edited or deleted message
   reading_position buyer_position;
   reading_position seller_position;
@@ -125,8 +126,9 @@ struct state {
   bool report_scheduled = false;  ///< a timer is set to update the members' room lists
   std::uint64_t version = 0;
 };
-RESALEHUB_DESCRIBE(state, id, phase, subject, last_seq, last_message, changeable, last_changed_seq, buyer_position,
-                   seller_position, opened_at, reported_at, report_scheduled, version)
+RESALEHUB_DESCRIBE(state, id, phase, subject, last_seq, last_message, changeable, last_changed_seq,
+                   buyer_position, seller_position, opened_at, reported_at, report_scheduled,
+                   version)
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -151,7 +153,7 @@ struct report {};
 /// Sent by the sender of a message. The reply is the `message` as JSON.
 struct change_message {
   message_id id;
-  std::optional<std::string> text;  ///< empty: delete the message
+  std::optional<std::string> text;            ///< empty: delete the message
   std::optional<std::uint64_t> version = {};  ///< of the message, if it must not have changed
 };
 /// Sent by a member. The reply is the `view`. A muted room causes no notifications.
@@ -203,7 +205,8 @@ struct preferences_set {
   bool muted;
   bool archived;
 };
-using event = std::variant<opened, posted, read_marked, reported, report_scheduled, message_changed, preferences_set>;
+using event = std::variant<opened, posted, read_marked, reported, report_scheduled, message_changed,
+                           preferences_set>;
 RESALEHUB_DESCRIBE(message_changed, message)
 RESALEHUB_DESCRIBE(preferences_set, member, muted, archived)
 RESALEHUB_DESCRIBE(opened, id, subject, at)

@@ -78,7 +78,7 @@ struct read_page {
   std::string after;  ///< position of the last entry of the previous page; empty: the first page
   std::uint64_t limit;
   std::optional<listing_id> listing = {};  ///< only the rooms about this listing
-  std::optional<bool> archived = {};  ///< empty: both archived and other rooms
+  std::optional<bool> archived = {};       ///< empty: both archived and other rooms
 };
 using query = std::variant<read_page>;
 RESALEHUB_DESCRIBE(read_page, after, limit, listing, archived)

@@ -399,13 +399,15 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
       c);
   // Show the change on the owner's other devices.
   if (made && s.phase != phase::absent && !s.is_of_guest &&
-      std::any_of(made->events.begin(), made->events.end(), is_event_visible_to_owner))
-{
+      std::any_of(made->events.begin(), made->events.end(), is_event_visible_to_owner)) {
     made->effects.push_back(push{.channel = user_channel(s.owner),
                                  .type = "cart.updated",
                                  .body = to_json(cart_updated{s.id})});
-made->effects.push_back(push{.channel = "cart:" + to_text(s.id), .sequence = s.version + made->events.size(), .type = "cart.updated", .body = to_json(cart_updated{s.id})});
-}
+    made->effects.push_back(push{.channel = "cart:" + to_text(s.id),
+                                 .sequence = s.version + made->events.size(),
+                                 .type = "cart.updated",
+                                 .body = to_json(cart_updated{s.id})});
+  }
   return made;
 }
 

@@ -542,8 +542,8 @@ earning::order_stage stage_of(const state& s) {
 
 /// Both sides share the channel of the order, so its messages have no `allowed_actions`.
 struct status_notice {
- resalehub::order_id order_id;
- phase status;
+  resalehub::order_id order_id;
+  phase status;
 };
 RESALEHUB_DESCRIBE(status_notice, order_id, status)
 
@@ -573,7 +573,10 @@ void add_effects_of_change(const state& before, const state& s, const context& c
                                                  s.details.terms.hold_ms));
   effects.push_back(update_for(s, s.details.buyer, role::buyer));
   effects.push_back(update_for(s, s.details.seller, role::seller));
-  effects.push_back(push{.channel = "order:" + to_text(s.id), .sequence = s.version, .type = "order.updated", .body = to_json(status_notice{.order_id = s.id, .status = s.phase})});
+  effects.push_back(push{.channel = "order:" + to_text(s.id),
+                         .sequence = s.version,
+                         .type = "order.updated",
+                         .body = to_json(status_notice{.order_id = s.id, .status = s.phase})});
 }
 
 }  // namespace

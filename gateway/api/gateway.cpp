@@ -77,8 +77,8 @@ struct gateway::parts {
         public_api(shared, listener::public_api, api_resources(), try_make_web_response),
         admin(shared, listener::admin, api_resources(), nullptr),
         pushes(shared) {
-if (ports.broadcast == nullptr) shared.ports.broadcast = &pushes;
-}
+    if (ports.broadcast == nullptr) shared.ports.broadcast = &pushes;
+  }
 
   gateway_services shared;
   request_dispatcher public_api;

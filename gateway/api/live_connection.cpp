@@ -116,16 +116,17 @@ task<void> live_connection::receive(std::string_view text) {
 }
 
 void live_connection::draining() {
-  for (const auto& [channel, unused] : subscriptions_) set_presence(channel, presence_state::offline);
+  for (const auto& [channel, unused] : subscriptions_)
+    set_presence(channel, presence_state::offline);
   send_message({.type = "server.draining", .data = R"({"reconnect_in_ms":1000})"});
 }
 
 void live_connection::closed() {
   const auto self = shared_from_this();
   for (const auto& [channel, unused] : subscriptions_) {
-set_presence(channel, presence_state::offline);
- loop_.channels.unsubscribe(channel, self);
-}
+    set_presence(channel, presence_state::offline);
+    loop_.channels.unsubscribe(channel, self);
+  }
   subscriptions_.clear();
   loop_.channels.remove_connection(self);
   sender_.reset();
@@ -144,7 +145,8 @@ void live_connection::deliver(const encoded_push& push) {
   }
   if (push.sequence > 0 && push.sequence <= entry.delivered) return;
   // The event log only announces its new end. The versions of an entity may skip numbers.
-  if (channel_name_for_clients(push.channel) == own_events_channel) return start_catching_up(push.channel, entry);
+  if (channel_name_for_clients(push.channel) == own_events_channel)
+    return start_catching_up(push.channel, entry);
   if (push.sequence > entry.delivered + 1 && push.channel.starts_with("room:")) {
     entry.waiting.push_back(push);
     return start_catching_up(push.channel, entry);
@@ -278,18 +280,22 @@ task<live_connection::refusal> live_connection::handle_chat_change(const live_en
   const auto data = parse_payload<message_change_data>(message);
   if (!data) co_return data.problem();
   if (data->text.has_value() != (message.type.value == "chat.edit"))
-    co_return invalid_field("/data/text", code::validation_failed, "An edit has a text, and a deletion has none.");
+    co_return invalid_field("/data/text", code::validation_failed,
+                            "An edit has a text, and a deletion has none.");
   const auto channel = message.channel();
   const auto room = room_of_channel(channel);
   if (!room) co_return unknown_channel_problem();
-  const auto limit = co_await take_rate_limit_permit(loop_, rate_class::chat, to_text(claims_.user));
+  const auto limit =
+      co_await take_rate_limit_permit(loop_, rate_class::chat, to_text(claims_.user));
   if (!limit.allowed) co_return rate_limited_problem(limit);
   room::change_message change{.id = data->message_id, .text = {}, .version = data->version};
   if (data->text) change.text = data->text->value;
-  auto request = make_entity_request(*room, request_mode::command, packed_as<room::command>(change));
+  auto request =
+      make_entity_request(*room, request_mode::command, packed_as<room::command>(change));
   const auto response = co_await loop_.entities->send(std::move(request));
   if (!response) co_return response.problem();
-  send_message({.type = "ack", .ref = message.message_id(), .channel = channel, .data = response->bytes});
+  send_message(
+      {.type = "ack", .ref = message.message_id(), .channel = channel, .data = response->bytes});
   co_return std::nullopt;
 }
 
@@ -298,7 +304,8 @@ task<live_connection::refusal> live_connection::handle_chat_typing(const live_en
   const auto data = parse_payload<typing_data>(message);
   if (!data) co_return data.problem();
   const auto channel = message.channel();
-  if (!room_of_channel(channel) || !subscriptions_.contains(channel)) co_return unknown_channel_problem();
+  if (!room_of_channel(channel) || !subscriptions_.contains(channel))
+    co_return unknown_channel_problem();
   announce(channel, "chat.typing", to_json(*data));
   co_return std::nullopt;
 }
@@ -307,7 +314,8 @@ task<live_connection::refusal> live_connection::handle_presence(const live_envel
   const auto data = parse_payload<presence_data>(message);
   if (!data) co_return data.problem();
   for (const auto& [channel, unused] : subscriptions_)
-    if (room_of_channel(channel) && (!message.ch || channel == message.channel())) set_presence(channel, data->state);
+    if (room_of_channel(channel) && (!message.ch || channel == message.channel()))
+      set_presence(channel, data->state);
   co_return std::nullopt;
 }
 
@@ -321,9 +329,11 @@ task<live_connection::refusal> live_connection::handle_ping(const live_envelope&
 // -- typing and presence --------------------------------------------------------------------------
 
 /// Pushes the JSON object `data` with the user's id to the subscribers of a room on all nodes.
-void live_connection::announce(const std::string& channel, std::string type, std::string_view data) const {
+void live_connection::announce(const std::string& channel, std::string type,
+                               std::string_view data) const {
   auto body = R"({"user_id":")" + to_text(claims_.user) + "\"," + std::string{data.substr(1)};
-  loop_.shared.ports.broadcast->publish({push{.channel = channel, .type = std::move(type), .body = std::move(body)}});
+  loop_.shared.ports.broadcast->publish(
+      {push{.channel = channel, .type = std::move(type), .body = std::move(body)}});
 }
 
 void live_connection::set_presence(const std::string& channel, presence_state state) {
@@ -386,26 +396,29 @@ task<live_connection::refusal> live_connection::subscribe(const std::string& cha
 /// Returns the query for the state of the entity whose changes a channel reports.
 std::optional<request_envelope> live_connection::snapshot_query(std::string_view channel) const {
   if (const auto id = parse_id_after_prefix<listing_id>("listing:", channel))
- return make_entity_request(*id, request_mode::query, packed_as<listing::query>(listing::read_live_view{}));
+    return make_entity_request(*id, request_mode::query,
+                               packed_as<listing::query>(listing::read_live_view{}));
   if (const auto id = parse_id_after_prefix<order_id>("order:", channel))
- return make_entity_request(*id, request_mode::query, packed_as<order::query>(order::read{}));
+    return make_entity_request(*id, request_mode::query, packed_as<order::query>(order::read{}));
   if (const auto id = parse_id_after_prefix<cart_id>("cart:", channel))
- return make_entity_request(*id, request_mode::query, packed_as<cart::query>(cart::read{}));
+    return make_entity_request(*id, request_mode::query, packed_as<cart::query>(cart::read{}));
   return std::nullopt;
 }
 
 /// Confirms the subscription to a channel that reports changes. The confirmation of an entity's
 /// channel has its state, and only later changes follow.
-task<live_connection::refusal> live_connection::confirm_with_snapshot(
-    const std::string& channel, std::string_view ref) {
+task<live_connection::refusal> live_connection::confirm_with_snapshot(const std::string& channel,
+                                                                      std::string_view ref) {
   std::string data = R"({"head_seq":0})";
   if (auto query = snapshot_query(channel)) {
     auto response = co_await loop_.entities->send(*std::move(query));
     if (!response && response.problem().code == code::not_found)
       co_return unknown_channel_problem();
     if (!response) co_return std::move(response).problem();
-    data = R"({"head_seq":)" + std::to_string(response->version) + R"(,"snapshot":)" + response->bytes + "}";
-    if (const auto entry = subscriptions_.find(channel); entry != subscriptions_.end()) entry->second.delivered = response->version;
+    data = R"({"head_seq":)" + std::to_string(response->version) + R"(,"snapshot":)" +
+           response->bytes + "}";
+    if (const auto entry = subscriptions_.find(channel); entry != subscriptions_.end())
+      entry->second.delivered = response->version;
   }
   send_message({.type = "subscribed", .ref = ref, .channel = channel, .data = data});
   co_return std::nullopt;
@@ -483,31 +496,38 @@ task<void> live_connection::read_missed_messages(std::shared_ptr<live_connection
 /// Returns the range of all messages of a channel, or an error if the user may not read them.
 task<result<live_connection::replay_range>> live_connection::read_head(const std::string& channel) {
   const auto room = room_of_channel(channel);
-  auto query = room ? make_entity_request(*room, request_mode::query, packed_as<room::query>(room::read_membership{}))
-                    : make_entity_request(event_log_of(claims_.user), request_mode::query, packed_as<event_log::query>(event_log::read_last_seq{}));
+  auto query = room ? make_entity_request(*room, request_mode::query,
+                                          packed_as<room::query>(room::read_membership{}))
+                    : make_entity_request(event_log_of(claims_.user), request_mode::query,
+                                          packed_as<event_log::query>(event_log::read_last_seq{}));
   const auto response = co_await loop_.entities->send(std::move(query));
   if (!response) co_return response.problem();
   room::membership_response last{};
   if (!(room ? unpack(response->bytes, last) : unpack(response->bytes, last.last_seq)))
     co_return problem{code::internal, "The server could not read a response of its own."};
-  co_return replay_range{.room = room, .head = last.last_seq, .last_changed = last.last_changed_seq};
+  co_return replay_range{.room = room,
+                         .head = last.last_seq,
+                         .last_changed = last.last_changed_seq};
 }
 
-task<result<live_connection::replay_batch>> live_connection::read_event_history(replay_range range) {
+task<result<live_connection::replay_batch>> live_connection::read_event_history(
+    replay_range range) {
   const auto count = std::min(range.head - range.after, replay_events_max);
   const auto wanted = account_event_range(claims_.user, range.head - count, count);
   const auto events = co_await read_events(loop_, wanted);
   if (!events) co_return events.problem();
   replay_batch out;
   out.lowest = wanted.after + 1;
-  for (auto one = events->rbegin(); one != events->rend(); ++one) out.newest_first.push_back(event_json(*one));
+  for (auto one = events->rbegin(); one != events->rend(); ++one)
+    out.newest_first.push_back(event_json(*one));
   co_return out;
 }
 
 /// Returns the edits and deletions that a client with the messages up to `range.after` may have
 /// missed. Only the last messages can change. Twice as many are read, because further messages may
 /// reach the client before a lost push is noticed.
-task<result<std::vector<room::message>>> live_connection::read_changed_messages(replay_range range) {
+task<result<std::vector<room::message>>> live_connection::read_changed_messages(
+    replay_range range) {
   std::vector<room::message> changed;
   const auto count = std::min(range.after, 2 * room::changeable_messages_max);
   if (count == 0 || range.last_changed <= range.after - count) co_return changed;
@@ -521,7 +541,8 @@ task<result<std::vector<room::message>>> live_connection::read_changed_messages(
   const auto rows = co_await loop_.entities->scan_index(std::move(page));
   if (!rows) co_return rows.problem();
   for (const auto& row : *rows)
-    if (auto one = from_own_json<room::message>(row.value); one && one->version > 1) changed.push_back(*std::move(one));
+    if (auto one = from_own_json<room::message>(row.value); one && one->version > 1)
+      changed.push_back(*std::move(one));
   co_return changed;
 }
 
@@ -566,12 +587,17 @@ void live_connection::send_history(const std::string& channel, const replay_rang
     send_message({.type = "gap", .channel = name});
   } else {
     for (const auto& one : found.changed)
-      send_message({.type = one.deleted ? "chat.deleted" : "chat.edited", .channel = name, .at = loop_.shared.now(), .data = to_json(one)});
+      send_message({.type = one.deleted ? "chat.deleted" : "chat.edited",
+                    .channel = name,
+                    .at = loop_.shared.now(),
+                    .data = to_json(one)});
   }
   if (found.lowest > range.after + 1) {
-    const auto list = range.room ? "/v1/rooms/" + to_text(*range.room) + "/messages?after_seq=" : "/v1/events?after=";
+    const auto list = range.room ? "/v1/rooms/" + to_text(*range.room) + "/messages?after_seq="
+                                 : "/v1/events?after=";
     const auto data = R"({"from":)" + std::to_string(range.after + 1) + R"(,"to":)" +
-                      std::to_string(found.lowest - 1) + R"(,"fetch_url":")" + list + std::to_string(range.after) + R"("})";
+                      std::to_string(found.lowest - 1) + R"(,"fetch_url":")" + list +
+                      std::to_string(range.after) + R"("})";
     send_message({.type = "gap", .channel = name, .data = data});
   }
   auto sequence = found.lowest;

@@ -1,8 +1,8 @@
 #pragma once
 /// The connection of one client to the live channel. It answers the client's messages and sends the
-/// messages of the channels to which the client has subscribed. Those of a chat room and of "events" are
-/// stored: the client gets each once and in order. The other channels report changes; their messages
-/// may be lost when nodes fail, and the client is told so. The WebSocket and these
+/// messages of the channels to which the client has subscribed. Those of a chat room and of
+/// "events" are stored: the client gets each once and in order. The other channels report changes;
+/// their messages may be lost when nodes fail, and the client is told so. The WebSocket and these
 /// channels own the connection. Use it only on its event loop.
 
 #include <map>
@@ -66,7 +66,7 @@ class live_connection final : public channel_subscriber,
   struct replay_batch {
     std::vector<std::string> newest_first;  ///< JSON of the messages
     std::uint64_t lowest = 0;               ///< sequence number of the oldest message read
-    std::vector<room::message> changed;  ///< edited or deleted messages that the client has
+    std::vector<room::message> changed;     ///< edited or deleted messages that the client has
   };
 
   // One handler for each type of message.
@@ -88,8 +88,8 @@ class live_connection final : public channel_subscriber,
                                      std::string_view ref);
   task<refusal> subscribe(const std::string& channel, std::optional<std::int64_t> after,
                           std::string_view ref);
-  task<refusal> replay_stored_messages(const std::string& channel, std::optional<std::int64_t> after,
-                                     std::string_view ref);
+  task<refusal> replay_stored_messages(const std::string& channel,
+                                       std::optional<std::int64_t> after, std::string_view ref);
   task<refusal> confirm_with_snapshot(const std::string& channel, std::string_view ref);
   std::optional<request_envelope> snapshot_query(std::string_view channel) const;
   void unsubscribe(const std::string& channel);

@@ -100,7 +100,8 @@ task<void> catch_up_subscriptions_once(loop_state& loop) {
     room::membership_response room{};
     if (responses[i] && unpack(responses[i]->bytes, room))
       // A lost edit leaves no gap in the numbers, so read every room that has edits.
-      connection->catch_up(position.channel, room.last_changed_seq > 0 ? UINT64_MAX : room.last_seq);
+      connection->catch_up(position.channel,
+                           room.last_changed_seq > 0 ? UINT64_MAX : room.last_seq);
     else if (!responses[i] && responses[i].problem().retryable())
       // The room cannot be reached. Assume a new message: if it cannot be read either, the
       // connection is closed, and the client resumes later.
@@ -217,7 +218,9 @@ api_resource live_channel_routes() {
                "the messages after `after_seq`, then new ones as they are posted. To continue "
                "after an interruption, connect with a new ticket and send `resume` with the "
                "last `seq` that you have of each channel. The channel `user` reports changes of "
-               "your chat rooms, orders and cart; `listing:<id>`, `order:<id>` and `cart:<id>` those of one entity. `events` has the events of your account, numbered like chat messages.",
+               "your chat rooms, orders and cart; `listing:<id>`, `order:<id>` and `cart:<id>` "
+               "those of one entity. `events` has the events of your account, numbered like chat "
+               "messages.",
            .caller = access::anonymous,
            .parameters = {{.name = "ticket",
                            .kind = parameter_kind::opaque,

@@ -15,7 +15,8 @@ constexpr std::size_t searched_rooms_max = 50;
 constexpr std::uint32_t searched_messages_max = 1'000;
 
 std::string without_case_and_accents(std::string_view text) {
-  constexpr auto how = static_cast<utf8proc_option_t>(UTF8PROC_DECOMPOSE | UTF8PROC_CASEFOLD | UTF8PROC_STRIPMARK);
+  constexpr auto how =
+      static_cast<utf8proc_option_t>(UTF8PROC_DECOMPOSE | UTF8PROC_CASEFOLD | UTF8PROC_STRIPMARK);
   utf8proc_uint8_t* folded = nullptr;
   const auto size = utf8proc_map(reinterpret_cast<const utf8proc_uint8_t*>(text.data()),
                                  static_cast<utf8proc_ssize_t>(text.size()), &folded, how);
@@ -31,12 +32,14 @@ std::string without_case_and_accents(std::string_view text) {
 handler_result search_messages(request_context& context) {
   const auto wanted = page_request_of(context);
   if (!wanted) co_return wanted.problem();
-  const auto phrase = without_case_and_accents(context.query_parameters.text_value("q").value_or(""));
+  const auto phrase =
+      without_case_and_accents(context.query_parameters.text_value("q").value_or(""));
   const auto newest = row_key::ascending(UINT64_MAX);
   const auto cursor = wanted->after.value_or(newest);
   const auto first_room = cursor.substr(newest.size());
   // A prefix of the key sorts before it, so the page starts with that room.
-  const room_list::read_page query{.after = first_room.substr(0, first_room.size() - 1), .limit = searched_rooms_max};
+  const room_list::read_page query{.after = first_room.substr(0, first_room.size() - 1),
+                                   .limit = searched_rooms_max};
   auto request = context.query<room_list::query>(room_list::derive_id(context.user()), query);
   const auto rooms = unpack_answer<room_list::page>(co_await context.send(std::move(request)));
   if (!rooms) co_return rooms.problem();

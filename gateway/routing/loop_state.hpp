@@ -32,7 +32,7 @@ struct gateway_ports {
   node_status& node;
   cluster_admin* cluster = nullptr;  ///< null: the node has no admin listener
   std::uint32_t partitions = 1;      ///< number of partitions of the cluster
-  push_sink* broadcast = nullptr;  ///< reaches the clients of all nodes; null: only of this one
+  push_sink* broadcast = nullptr;    ///< reaches the clients of all nodes; null: only of this one
 };
 
 struct gateway_services {

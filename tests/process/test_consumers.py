@@ -2,8 +2,6 @@
 kills, a consumer that is down for ten minutes, and 4,000 purchases."""
 
 import collections
-import http.client
-import json
 import os
 import random
 import statistics
@@ -13,8 +11,8 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from harness.client import Client
 from harness.cluster import Cluster
+from harness.cluster_client import ClusterClient
 from harness.node import ROOT
 from harness.story import Market, euros
 from harness.waiting import TIMEOUT_FACTOR, wait_until
@@ -110,27 +108,6 @@ def test_the_category_table_is_the_same_however_it_is_fed(market, buyer, tmp_pat
 
 
 # -- failures --------------------------------------------------------------------------------------
-
-
-class ClusterClient:
-    """Repeats each request at random nodes until one gives a final response."""
-
-    def __init__(self, addresses, token=None):
-        self.clients = [Client(address) for address in addresses]
-        self.fields = {"Content-Type": "application/json"}
-        if token:
-            self.fields["Authorization"] = f"Bearer {token}"
-
-    def call(self, method, path, body=None):
-        def attempt():
-            try:
-                response = random.choice(self.clients).exchange(
-                    method, path, body and json.dumps(body).encode(), self.fields)
-            except (OSError, http.client.HTTPException):
-                return None
-            return response.status < 500 and response
-
-        return wait_until(attempt, f"{method} {path} is answered", 60)
 
 
 def test_competing_members_get_every_event_in_order_through_kills(figure):

@@ -135,9 +135,9 @@ TEST_CASE("the view of a room contains the last message and the viewer's unread 
             R"(","order_id":null},"last_message":{"id":")" + to_text(nth<message_id>(2)) +
             R"(","room_id":")" + to_text(self) + R"(","seq":2,"sender_id":")" + to_text(ann) +
             R"(","client_msg_id":"c","text":"Hello","created_at":"2026-01-01T12:00:00.000Z",)"
-R"("version":1,"deleted":false},)"
+            R"("version":1,"deleted":false},)"
             R"("last_seq":2,"read_seq":1,"unread":1,"muted":false,"archived":false,)"
-R"("updated_at":"2026-01-01T12:00:00.000Z",)"
+            R"("updated_at":"2026-01-01T12:00:00.000Z",)"
             R"("version":4})");
   CHECK(quiet().view_for(ann).find(R"("last_message":null,"last_seq":0)") != std::string::npos);
 }
@@ -175,7 +175,10 @@ TEST_CASE("a room reports at once after a quiet time, then once in an interval")
   REQUIRE(reports_of(question).size() == 2);
   CHECK(question.effects<send>()[1].to == room_list::derive_id(ann));
   CHECK((reports_of(question)[1] ==
-         room_list::update_room{{.updated_at = noon, .unread = 1, .room_version = 3, .listing = bob_has_opened.subject.listing}}));
+         room_list::update_room{{.updated_at = noon,
+                                 .unread = 1,
+                                 .room_version = 3,
+                                 .listing = bob_has_opened.subject.listing}}));
 
   room.after(bob, post{"c1", "Hello"}).at(noon + milliseconds{1'000});
   const auto more = room.when(bob, post{"c2", "Are you there?"});
@@ -227,8 +230,9 @@ TEST_CASE("any accepted sequence numbers a room's messages without gaps") {
 }
 
 TEST_CASE("golden bytes of room events decode") {
-  check_golden<event>("room", {bob_has_opened, message_of(bob, 1), read_marked{bob, 1},
-                               reported{noon}, report_scheduled{}, message_changed{}, preferences_set{bob, true, false}});
+  check_golden<event>("room",
+                      {bob_has_opened, message_of(bob, 1), read_marked{bob, 1}, reported{noon},
+                       report_scheduled{}, message_changed{}, preferences_set{bob, true, false}});
 }
 
 }  // namespace resalehub::room

@@ -8,16 +8,21 @@ struct conversation : chat_fixture {
 
   received_response call(const account& who, const std::string& method, const std::string& path,
                          const json& body = json::value_t::discarded) {
-    auto response = api.call(method, path, {.token = who.token, .key = api.fresh_key(), .body = body});
+    auto response =
+        api.call(method, path, {.token = who.token, .key = api.fresh_key(), .body = body});
     api.run_ready_work();
     return response;
   }
-  json list(const account& who, const std::string& path) { return call(who, "GET", path).body.at("data"); }
+  json list(const account& who, const std::string& path) {
+    return call(who, "GET", path).body.at("data");
+  }
   /// Posts a message of Bob and returns its path.
   std::string write(const std::string& text) {
-    return room_path + "/messages/" + post(bob, api.fresh_key(), text).body["id"].get<std::string>();
+    return room_path + "/messages/" +
+           post(bob, api.fresh_key(), text).body["id"].get<std::string>();
   }
-  live_client watch(const account& who, const std::string& name, const json& data = json::object()) {
+  live_client watch(const account& who, const std::string& name,
+                    const json& data = json::object()) {
     auto live = connect(who);
     api.send(live, message("subscribe", name, data));
     return live;
@@ -44,7 +49,8 @@ TEST_CASE_METHOD(conversation, "only its sender edits or deletes a message", "[c
   CHECK(call(anna, "DELETE", path).code() == "forbidden");
   CHECK(call(bob, "PATCH", path, new_text).fields.at("ETag") == "\"v2\"");
   CHECK(call(anna, "GET", room_path).body["last_message"]["text"] == "new");
-  CHECK(api.call("DELETE", path, {.token = bob.token, .fields = {{"if-match", "\"v1\""}}}).code() == "version_conflict");
+  CHECK(api.call("DELETE", path, {.token = bob.token, .fields = {{"if-match", "\"v1\""}}}).code() ==
+        "version_conflict");
   const auto deleted = call(bob, "DELETE", path).body;
   CHECK(deleted["text"] == "");
   CHECK(call(bob, "DELETE", path).body == deleted);
@@ -116,7 +122,8 @@ TEST_CASE_METHOD(conversation, "a search finds current texts in one's own rooms"
   write("große");
   std::vector<std::string> found;
   for (json cursor = ""; !cursor.is_null();) {
-    const auto page = call(anna, "GET", "/v1/messages?q=grosse&limit=1&cursor=" + cursor.get<std::string>()).body;
+    const auto page =
+        call(anna, "GET", "/v1/messages?q=grosse&limit=1&cursor=" + cursor.get<std::string>()).body;
     for (const auto& one : page.at("data")) found.push_back(one["text"]);
     cursor = page["page"]["next_cursor"];
   }
@@ -130,13 +137,15 @@ TEST_CASE_METHOD(conversation, "the channel of one's events resumes and has no g
   lose_pushes([&] { write("two"); });
   json received;
   for (const auto& one : live.take_messages())
-    if (one["type"] == "event" && one["ch"] == "events" && one["seq"] == one["data"]["seq"]) received.push_back(one["data"]);
+    if (one["type"] == "event" && one["ch"] == "events" && one["seq"] == one["data"]["seq"])
+      received.push_back(one["data"]);
   CHECK(received == list(anna, "/v1/events?after=2"));
   auto stranger = watch(bob, "events:" + anna.id);
   CHECK(types(stranger) == "error ");
 }
 
-TEST_CASE_METHOD(conversation, "the channels of carts and orders follow their snapshots", "[chat]") {
+TEST_CASE_METHOD(conversation, "the channels of carts and orders follow their snapshots",
+                 "[chat]") {
   const auto eve = api.sign_up("eve");
   const auto check_channel = [&](const std::string& name, const std::function<void()>& change) {
     auto live = watch(bob, name);
@@ -153,7 +162,9 @@ TEST_CASE_METHOD(conversation, "the channels of carts and orders follow their sn
   const std::string cart = call(bob, "POST", "/v1/carts").body["id"];
   check_channel("cart:" + cart, [&] { call(bob, "POST", "/v1/carts/" + cart + "/items", item); });
   const std::string checkout = call(bob, "POST", "/v1/checkouts", item).body["id"];
-  const std::string order = call(bob, "POST", "/v1/checkouts/" + checkout + "/complete", {{"payment_method", "pm_card_visa"}}).body["order_ids"][0];
+  const std::string order = call(bob, "POST", "/v1/checkouts/" + checkout + "/complete",
+                                 {{"payment_method", "pm_card_visa"}})
+                                .body["order_ids"][0];
   check_channel("order:" + order, [&] { call(anna, "POST", "/v1/orders/" + order + "/accept"); });
 }
 

@@ -100,7 +100,8 @@ TEST_CASE_METHOD(sold_order, "the evidence has the conversation as it was", "[or
   const auto room = "/v1/rooms/" +
                     std::string{post(berta, "/v1/rooms", {{"listing_id", listing}})["id"]} +
                     "/messages";
-  const std::string claim = post(anna, room, {{"client_msg_id", "1"}, {"text", "No scratches"}})["id"];
+  const std::string claim =
+      post(anna, room, {{"client_msg_id", "1"}, {"text", "No scratches"}})["id"];
   const auto evidence = "/v1/disputes/" + open_dispute() + "/evidence";
   post(anna, room, {{"client_msg_id", "2"}, {"text", "Later"}});
   REQUIRE(api.call("DELETE", room + "/" + claim, {.token = anna.token}).status == 200);

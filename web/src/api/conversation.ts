@@ -48,7 +48,8 @@ export function useConversation(id: string) {
   useLive(
     query.data ? `room:${id}` : undefined,
     (message) => {
-      if (['chat.message', 'chat.edited', 'chat.deleted'].includes(message.type)) void add([message.data as unknown as Message]);
+      if (['chat.message', 'chat.edited', 'chat.deleted'].includes(message.type))
+        void add([message.data as unknown as Message]);
       if (message.type === 'gap') void query.refetch();
     },
     lastSeq,

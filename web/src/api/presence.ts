@@ -16,7 +16,8 @@ function useExpiringFlag(intervalMs: number) {
   return [setAt > 0, (on: boolean) => set(on ? Date.now() : 0)] as const;
 }
 
-const announce = (channel?: string) => sendLive('presence.set', channel, { state: document.hidden ? 'away' : 'online' });
+const announce = (channel?: string) =>
+  sendLive('presence.set', channel, { state: document.hidden ? 'away' : 'online' });
 
 export function usePresence(channel: string | undefined, partner: string | undefined) {
   const [isHere, setHere] = useExpiringFlag(presenceIntervalMs);

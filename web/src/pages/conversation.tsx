@@ -91,8 +91,8 @@ function Chat({ room }: { room: Room }) {
                   message={message}
                   before={messages[index - 1]}
                   isOwn={message.sender_id === me?.id}
-isAmongLast={messages.length - index <= changeableMessagesMax}
-onChanged={(changed) => add([changed])}
+                  isAmongLast={messages.length - index <= changeableMessagesMax}
+                  onChanged={(changed) => add([changed])}
                 />
               ))}
               {waiting.map((message) => (
@@ -104,7 +104,10 @@ onChanged={(changed) => add([changed])}
       </div>
       <p className="chat-state" role="status">
         {!isLive && query.data && t.messages.reconnecting}
-{isLive && partner && (isTyping || isHere) && t.messages[isTyping ? 'typing' : 'here'](partner.display_name ?? '')}
+        {isLive &&
+          partner &&
+          (isTyping || isHere) &&
+          t.messages[isTyping ? 'typing' : 'here'](partner.display_name ?? '')}
       </p>
       <Composer onTyping={reportTyping} onSend={(text) => me && postMessage(me.id, room.id, text)} />
     </section>
@@ -122,8 +125,12 @@ function Options({ room }: { room: Room }) {
   });
   return (
     <div className="chat-options">
-      <Button kind="plain" onPress={() => toggle.run('mute')}>{room.muted ? t.messages.unmute : t.messages.mute}</Button>
-      <Button kind="plain" onPress={() => toggle.run('archive')}>{room.archived ? t.messages.unarchive : t.messages.archive}</Button>
+      <Button kind="plain" onPress={() => toggle.run('mute')}>
+        {room.muted ? t.messages.unmute : t.messages.mute}
+      </Button>
+      <Button kind="plain" onPress={() => toggle.run('archive')}>
+        {room.archived ? t.messages.unarchive : t.messages.archive}
+      </Button>
       <ProblemNote error={toggle.error} />
     </div>
   );
@@ -180,18 +187,39 @@ function Bubble({ message, before, isOwn, isAmongLast, onChanged }: BubbleProps)
       <li className={isOwn ? 'bubble own' : 'bubble'}>
         {isOwn && <span className="hidden">{t.messages.you}: </span>}
         {isEditing ? (
-<Form submit={t.actions.save} onSubmit={save} actions={<Button onPress={() => setEditing(false)}>{t.actions.cancel}</Button>}>
-<Field label={t.messages.newText} name="text" rows={3} defaultValue={message.text} maxLength={4000} isRequired autoFocus />
-</Form>) : (<p>{message.deleted ? <i>{t.messages.deleted}</i> : message.text}</p>)}
-<div className="bubble-foot">
-<time dateTime={message.created_at}>{formatDate(message.created_at, { timeStyle: 'short' })}</time>
-{message.version > 1 && !message.deleted && <span className="bubble-state">{t.messages.edited}</span>}
-{isOwn && isRecent && !message.deleted && !isEditing && (<>
-<Button kind="plain" onPress={() => setEditing(true)}>{t.actions.edit}</Button>
-<Button kind="plain" onPress={() => remove.run()} isPending={remove.isPending}>{t.messages.delete}</Button>
-</>)}
-</div>
-<ProblemNote error={remove.error} />
+          <Form
+            submit={t.actions.save}
+            onSubmit={save}
+            actions={<Button onPress={() => setEditing(false)}>{t.actions.cancel}</Button>}
+          >
+            <Field
+              label={t.messages.newText}
+              name="text"
+              rows={3}
+              defaultValue={message.text}
+              maxLength={4000}
+              isRequired
+              autoFocus
+            />
+          </Form>
+        ) : (
+          <p>{message.deleted ? <i>{t.messages.deleted}</i> : message.text}</p>
+        )}
+        <div className="bubble-foot">
+          <time dateTime={message.created_at}>{formatDate(message.created_at, { timeStyle: 'short' })}</time>
+          {message.version > 1 && !message.deleted && <span className="bubble-state">{t.messages.edited}</span>}
+          {isOwn && isRecent && !message.deleted && !isEditing && (
+            <>
+              <Button kind="plain" onPress={() => setEditing(true)}>
+                {t.actions.edit}
+              </Button>
+              <Button kind="plain" onPress={() => remove.run()} isPending={remove.isPending}>
+                {t.messages.delete}
+              </Button>
+            </>
+          )}
+        </div>
+        <ProblemNote error={remove.error} />
       </li>
     </>
   );
@@ -225,9 +253,9 @@ function Composer({ onSend, onTyping }: { onSend: (text: string) => void; onTypi
   const t = useTexts();
   const [text, setText] = useState('');
   function change(typed: string) {
- setText(typed);
- onTyping(typed !== '');
-}
+    setText(typed);
+    onTyping(typed !== '');
+  }
   function send() {
     if (!text.trim()) return;
     onSend(text.trim());

@@ -23,7 +23,12 @@ export default function Messages() {
   return (
     <Page title={t.messages.title} width="narrow">
       <div className="message-search">
-        <Form key={phrase} submit={t.messages.search} isSecondary onSubmit={async ({ q }) => setAddress(q ? { q } : {})}>
+        <Form
+          key={phrase}
+          submit={t.messages.search}
+          isSecondary
+          onSubmit={async ({ q }) => setAddress(q ? { q } : {})}
+        >
           <Field label={t.messages.searchLabel} name="q" type="search" defaultValue={phrase} maxLength={60} />
         </Form>
       </div>

@@ -84,7 +84,11 @@ export function AllRooms({ archived = false }) {
       <Load query={{ ...query, data: query.data?.pages.flatMap((page) => page.data) }}>
         {(rooms) =>
           rooms.length === 0 ? (
-            <Message icon="messages" title={archived ? t.messages.noneArchived : t.messages.none} text={archived ? undefined : t.messages.noneText} />
+            <Message
+              icon="messages"
+              title={archived ? t.messages.noneArchived : t.messages.none}
+              text={archived ? undefined : t.messages.noneText}
+            />
           ) : (
             <RoomList rooms={rooms} />
           )

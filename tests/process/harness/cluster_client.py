@@ -1,0 +1,29 @@
+"""An HTTP client for a cluster whose nodes fail."""
+
+import http.client
+import json
+import random
+
+from harness.client import Client
+from harness.waiting import wait_until
+
+
+class ClusterClient:
+    """Repeats each request at random nodes until one gives a final response."""
+
+    def __init__(self, addresses, token=None):
+        self.clients = [Client(address) for address in addresses]
+        self.fields = {"Content-Type": "application/json"}
+        if token:
+            self.fields["Authorization"] = f"Bearer {token}"
+
+    def call(self, method, path, body=None):
+        def attempt():
+            try:
+                response = random.choice(self.clients).exchange(
+                    method, path, body and json.dumps(body).encode(), self.fields)
+            except (OSError, http.client.HTTPException):
+                return None
+            return response.status < 500 and response
+
+        return wait_until(attempt, f"{method} {path} is answered", 60)
