@@ -101,7 +101,7 @@ constexpr auto table = make_state_machine<phase>({
     {phase::return_shipped, action<fully_refunded>, role::system, phase::refunded},
 
     {phase::disputed, action<end_dispute>, role::saga, phase::received},
-    {phase::disputed, action<demand_refund>, role::saga, phase::refunded},
+    {phase::disputed, action<demand_refund>, role::saga, phase::received},
     {phase::disputed, action<demand_return>, role::saga, phase::returning},
     {phase::disputed, action<demand_replacement>, role::saga, phase::accepted},
 });
@@ -455,8 +455,6 @@ refusal handle(draft& d, const end_dispute& c) {
 refusal handle(draft& d, const demand_refund&) {
   refund_amount(d, disputed_amount(d.s), "dispute");
   mark_refunded(d, d.s.disputed_items, false);
-  if (unrefunded_items(d.s).empty()) return d.advance(milestone::refunded);
-  d.action = action<end_dispute>;  // the order goes on with the items that were not disputed
   return d.advance(milestone::dispute_ended);
 }
 refusal handle(draft& d, const demand_return&) {
@@ -696,7 +694,7 @@ constexpr auto types = make_event_types<event_data>(
         {"order.refund_requested", "The buyer is to get money back."},
         {"order.refunded", "An order has ended with a full refund."},
         {"order.disputed", "An order waits for the outcome of a dispute."},
-        {"order.dispute_ended", "An order goes on after a dispute."},
+        {"order.dispute_ended", "The dispute about an order has ended."},
         {"order.return_requested", "The buyer asked to return items."},
         {"order.return_rejected", "The seller rejected a return."},
         {"order.return_approved", "The buyer may send items back."},

@@ -202,6 +202,7 @@ TEST_CASE("a dispute does not refund what a chargeback has returned", "[order]")
   CHECK(refunded_by(one.when(quarrel, end_dispute{3500 - 800})) == 0);
   CHECK(refunded_by(one.when(quarrel, end_dispute{3500 - 1200})) == 200);
   CHECK(refunded_by(one.when(quarrel, demand_refund{})) == 2500);
+  CHECK(one.when(quarrel, demand_refund{}).state().phase == phase::refunded);
 }
 
 TEST_CASE("an order is completed after its return has expired punctually", "[order]") {
