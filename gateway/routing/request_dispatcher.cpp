@@ -101,14 +101,17 @@ std::optional<problem> parse_json_body(request_context& context) {
   return std::nullopt;
 }
 
-/// Returns true if a browser sends the request for a page that this listener has not served on the
-/// loopback address. Any other name in Host may belong to an attacker (DNS rebinding).
+/// Returns true if a browser may have sent the request for a page that this listener has not served.
+/// An attacker can make a name of their own resolve to the loopback address (DNS rebinding), and a
+/// GET of that page has no Origin. So Host must be `localhost` or an IP address.
 bool is_from_foreign_page(const http_request& request) {
-  if (request.header_count("origin") == 0) return false;
   const auto host = request.field("host").value_or("");
-  const auto name = host.substr(0, host.rfind(':'));
-  const bool is_loopback = name == "localhost" || name == "127.0.0.1" || name == "[::1]";
-  return !is_loopback || request.field("origin") != "http://" + std::string{host};
+  const auto name = host.substr(0, host.find(':'));
+  const bool is_address =
+      name.starts_with('[') || name.find_first_not_of("0123456789.") == std::string_view::npos;
+  if (!is_address && name != "localhost") return true;
+  return request.header_count("origin") > 0 &&
+         request.field("origin") != "http://" + std::string{host};
 }
 
 // -- headers of the response ----------------------------------------------------------------------
@@ -263,7 +266,7 @@ std::optional<problem> request_dispatcher::check_admin_token(const http_request&
   if (token.empty()) {
     if (!is_from_foreign_page(request)) return std::nullopt;
     return problem{code::origin_not_allowed,
-                   "Pages of this origin may not use the admin listener."};
+                   "Without admin.token, use localhost or an IP address, and no page of another origin."};
   }
   const auto matched = matcher_.match(request.method, request.path);
   if (matched && matched->row != nullptr && matched->row->is_static_page) return std::nullopt;

@@ -130,6 +130,16 @@ TEST_CASE_METHOD(sold_order, "a dispute and a chargeback pay the buyer once", "[
   CHECK(paid["charged_back"]["amount"] == (verdict == "won" ? 0 : 2000));
 }
 
+TEST_CASE_METHOD(sold_order, "a name that resolves to loopback cannot read events", "[orders]") {
+  const auto read_at = [&](const char* host) {
+    return api.admin("GET", "/admin/events", {.fields = {{"host", host}}}).status;
+  };
+  for (const auto* host : {"evil.example:9090", "127.0.0.1.evil.example"})
+    CHECK(read_at(host) == 403);
+  for (const auto* host : {"localhost:9090", "127.0.0.2:9090", "[::1]"})
+    CHECK(read_at(host) == 200);
+}
+
 TEST_CASE_METHOD(sold_order, "a page of another site cannot act as the operator", "[orders]") {
   const auto cancel_from = [&](const char* origin, const char* host) {
     return api
