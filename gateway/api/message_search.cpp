@@ -13,6 +13,9 @@ namespace {
 
 constexpr std::size_t searched_rooms_max = 50;
 constexpr std::uint32_t searched_messages_max = 1'000;
+constexpr std::size_t searched_bytes_max = 1 << 20;
+/// A message can have 16 kB, and the rows of a scan delay Raft's heartbeats between two nodes.
+constexpr std::uint32_t search_scan_rows = 100;
 
 std::string without_case_and_accents(std::string_view text) {
   constexpr auto how =
@@ -24,6 +27,11 @@ std::string without_case_and_accents(std::string_view text) {
   std::string out{reinterpret_cast<const char*>(folded), static_cast<std::size_t>(size)};
   std::free(folded);
   return out;
+}
+
+bool has_phrase(const listed_row& row, const std::string& phrase) {
+  const auto message = from_own_json<room::message>(row.value);
+  return message && without_case_and_accents(message->text).find(phrase) != std::string::npos;
 }
 
 }  // namespace
@@ -44,7 +52,8 @@ handler_result search_messages(request_context& context) {
   const auto rooms = unpack_answer<room_list::page>(co_await context.send(std::move(request)));
   if (!rooms) co_return rooms.problem();
   std::vector<std::string> items;
-  auto unread = searched_messages_max;
+  std::size_t messages_read = 0;
+  std::size_t bytes_read = 0;
   for (const auto& one : rooms->entries) {
     const auto room_key = room_list::sort_key_of(one);
     if (rooms->has_more && &one == &rooms->entries.back())
@@ -53,17 +62,22 @@ handler_result search_messages(request_context& context) {
     messages.index = room::messages_index(one.room_id);
     messages.to = room_key == first_room ? cursor.substr(0, newest.size()) : newest;
     messages.descending = true;
-    messages.limit = unread;
+    messages.limit = search_scan_rows;
     messages.slot = one.room_id.slot;
     messages.deadline = context.deadline;
-    const auto rows = co_await context.loop.entities->scan_index(std::move(messages));
-    if (!rows) co_return rows.problem();
-    for (const auto& row : *rows) {
-      const auto message = from_own_json<room::message>(row.value);
-      if (message && without_case_and_accents(message->text).find(phrase) != std::string::npos)
-        items.push_back(row.value);
-      if (--unread == 0 || items.size() == wanted->limit)
-        co_return list_response(context, items, row.key + room_key);
+    for (bool has_more = true; has_more;) {
+      auto next = messages;
+      const auto rows = co_await context.loop.entities->scan_index(std::move(next));
+      if (!rows) co_return rows.problem();
+      has_more = rows->size() == search_scan_rows;
+      for (const auto& row : *rows) {
+        if (has_phrase(row, phrase)) items.push_back(row.value);
+        bytes_read += row.value.size();
+        if (++messages_read == searched_messages_max || bytes_read >= searched_bytes_max ||
+            items.size() == wanted->limit)
+          co_return list_response(context, items, row.key + room_key);
+        messages.to = row.key;
+      }
     }
   }
   co_return list_response(context, items, {});

@@ -131,6 +131,17 @@ TEST_CASE_METHOD(conversation, "a search finds current texts in one's own rooms"
   CHECK(list(api.sign_up("eve"), "/v1/messages?q=grosse").empty());
 }
 
+TEST_CASE_METHOD(conversation, "a page of a search reads at most a megabyte", "[chat]") {
+  write("needle");
+  std::string long_text;
+  while (long_text.size() < 9'000) long_text += "€";
+  for (int i = 0; i < 120; ++i) write(long_text);
+  const auto first = call(anna, "GET", "/v1/messages?q=needle").body;
+  REQUIRE(first.at("data").empty());
+  const std::string cursor = first["page"]["next_cursor"];
+  CHECK(list(anna, "/v1/messages?q=needle&cursor=" + cursor).size() == 1);
+}
+
 TEST_CASE_METHOD(conversation, "the channel of one's events resumes and has no gaps", "[chat]") {
   auto live = watch(anna, "events", {{"after_seq", 2}});
   write("one");
