@@ -39,6 +39,7 @@ constexpr notification_rule rules[] = {
     {"order.cancelled", audience::counterparty, "orders", "/orders/{id}"},
     {"order.refund_requested", audience::seller, "updates", "/orders/{id}"},
     {"order.refunded", audience::seller, "payments", "/orders/{id}"},
+    {"order.chargeback_opened", audience::seller, "payments", "/orders/{id}"},
     {"order.return_requested", audience::seller, "orders", "/orders/{id}"},
     {"order.return_rejected", audience::counterparty, "orders", "/orders/{id}"},
     {"order.return_approved", audience::counterparty, "orders", "/orders/{id}"},

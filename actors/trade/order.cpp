@@ -233,6 +233,7 @@ void apply_event(state& s, const items_refunded& e) {
 }
 void apply_event(state& s, const refund_requested& e) { s.history.push_back(e.entry); }
 void apply_event(state& s, const payment_reported& e) { s.reported = e.report; }
+void apply_event(state& s, const chargeback_opened&) { s.reported.is_chargeback_open = true; }
 
 }  // namespace
 
@@ -469,6 +470,7 @@ refusal handle(draft& d, const demand_replacement&) {
 
 refusal handle(draft& d, const report_payment& c) {
   if (c.version <= d.s.reported.version) return {};
+  if (c.is_chargeback_open && !d.s.reported.is_chargeback_open) d.add(chargeback_opened{});
   d.add(payment_reported{c});
   if (d.s.phase == phase::disputed)
     d.made.effects.push_back(
@@ -695,6 +697,7 @@ constexpr auto types = make_event_types<event_data>(
         {"order.refunded", "An order has ended with a full refund."},
         {"order.disputed", "An order waits for the outcome of a dispute."},
         {"order.dispute_ended", "The dispute about an order has ended."},
+        {"order.chargeback_opened", "The buyer's bank disputes the payment of an order."},
         {"order.return_requested", "The buyer asked to return items."},
         {"order.return_rejected", "The seller rejected a return."},
         {"order.return_approved", "The buyer may send items back."},
@@ -710,16 +713,21 @@ constexpr auto shipment_types = make_event_types<shipment_data>(
     example_values);
 
 void add_feed_events(const state& s, const event& e, feed_writer& feed) {
-  if (!is_one_of<placed, advanced, fully_refunded, reminded, refund_requested>(e)) return;
+  if (!is_one_of<placed, advanced, fully_refunded, reminded, refund_requested, chargeback_opened>(e)) return;
   const auto& entry = s.history.back();
   const auto name = "order." + std::string{name_of(entry.type)};
   const std::vector accounts{s.details.buyer, s.details.seller};
-  const event_data data{.buyer_id = s.details.buyer,
+  event_data data{.buyer_id = s.details.buyer,
                         .seller_id = s.details.seller,
                         .title = s.details.lines.front().item.title,
                         .amount = entry.amount.value_or(s.details.total),
                         .by = entry.by,
                         .deadline_at = s.deadline};
+  if (is_one_of<chargeback_opened>(e)) {  // it has no entry in the history
+    data.amount = s.details.total;
+    data.by = role::buyer;
+    return feed.add(types["order.chargeback_opened"], data, accounts);
+  }
   if (entry.type == milestone::shipped || entry.type == milestone::return_shipped) {
     const auto& sent = entry.type == milestone::shipped ? *s.shipment : *s.latest_return->shipment;
     feed.add(event_name<shipment_data>{name},

@@ -274,7 +274,7 @@ TEST_CASE("golden bytes of order events decode", "[order]") {
        fully_refunded{noon}, reminded{entry}, shipment_recorded{box}, wrong_code_entered{"000000"},
        return_changed{{{{1, 2}}, "Too small", "Used", box}}, dispute_linked{nth<dispute_id>(1)},
        items_refunded{{{1, 2}}, true}, refund_requested{entry},
-       payment_reported{{1, 2, 3, 4, true, {nth<refund_id>(1)}}}, pickup_code_renewed{"123456"}});
+       payment_reported{{1, 2, 3, 4, true, {nth<refund_id>(1)}}}, pickup_code_renewed{"123456"}, chargeback_opened{}});
 }
 
 }  // namespace resalehub::order

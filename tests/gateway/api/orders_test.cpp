@@ -130,6 +130,17 @@ TEST_CASE_METHOD(sold_order, "a dispute and a chargeback pay the buyer once", "[
   CHECK(paid["charged_back"]["amount"] == (verdict == "won" ? 0 : 2000));
 }
 
+TEST_CASE_METHOD(sold_order, "the seller is notified once of a chargeback", "[orders]") {
+  const std::string payment = current()["payment_id"];
+  const std::string charge = get(berta, "/v1/payments/" + payment)["provider_ref"];
+  for (const auto* status : {"needs_response", "under_review", "won"})
+    api.admin("POST", "/sandbox/payments/" + charge + "/chargeback", {.body = {{"status", status}}});
+  const auto inbox = get(anna, "/v1/notifications")["data"];
+  CHECK(inbox.at(0)["type"] == "order.chargeback_opened");
+  CHECK(inbox.at(0)["link"] == "/orders/" + id);
+  CHECK(inbox.at(1)["type"] == "order.placed");
+}
+
 TEST_CASE_METHOD(sold_order, "a name that resolves to loopback cannot read events", "[orders]") {
   const auto read_at = [&](const char* host) {
     return api.admin("GET", "/admin/events", {.fields = {{"host", host}}}).status;
