@@ -713,16 +713,18 @@ constexpr auto shipment_types = make_event_types<shipment_data>(
     example_values);
 
 void add_feed_events(const state& s, const event& e, feed_writer& feed) {
-  if (!is_one_of<placed, advanced, fully_refunded, reminded, refund_requested, chargeback_opened>(e)) return;
+  if (!is_one_of<placed, advanced, fully_refunded, reminded, refund_requested, chargeback_opened>(
+          e))
+    return;
   const auto& entry = s.history.back();
   const auto name = "order." + std::string{name_of(entry.type)};
   const std::vector accounts{s.details.buyer, s.details.seller};
   event_data data{.buyer_id = s.details.buyer,
-                        .seller_id = s.details.seller,
-                        .title = s.details.lines.front().item.title,
-                        .amount = entry.amount.value_or(s.details.total),
-                        .by = entry.by,
-                        .deadline_at = s.deadline};
+                  .seller_id = s.details.seller,
+                  .title = s.details.lines.front().item.title,
+                  .amount = entry.amount.value_or(s.details.total),
+                  .by = entry.by,
+                  .deadline_at = s.deadline};
   if (is_one_of<chargeback_opened>(e)) {  // it has no entry in the history
     data.amount = s.details.total;
     data.by = role::buyer;

@@ -340,9 +340,10 @@ struct payment_reported {
   report_payment report;
 };
 struct chargeback_opened {};
-using event = std::variant<placed, advanced, fully_refunded, reminded, shipment_recorded,
-                           wrong_code_entered, return_changed, dispute_linked, items_refunded,
-                           refund_requested, payment_reported, pickup_code_renewed, chargeback_opened>;
+using event =
+    std::variant<placed, advanced, fully_refunded, reminded, shipment_recorded, wrong_code_entered,
+                 return_changed, dispute_linked, items_refunded, refund_requested, payment_reported,
+                 pickup_code_renewed, chargeback_opened>;
 RESALEHUB_DESCRIBE(placed, id, checkout, details, pickup_code)
 RESALEHUB_DESCRIBE(advanced, action, to, entry)
 RESALEHUB_DESCRIBE(fully_refunded, at)

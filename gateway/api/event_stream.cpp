@@ -53,7 +53,7 @@ class event_stream final : public body_stream,
   void deliver(const encoded_push&) override { wake(); }
   void close_unauthenticated(std::string_view) override { end(); }
   const session_claims& claims() const override { return session_; }
-  std::vector<channel_position> channel_positions() const override { return {{channel_, after_}}; }
+  std::vector<std::string> subscribed_channels() const override { return {channel_}; }
   void catch_up(const std::string&, std::uint64_t) override { wake(); }
   void report_lost_messages(const std::string&) override { wake(); }
 

@@ -159,23 +159,26 @@ void live_connection::close_unauthenticated(std::string_view reason) {
   close(unauthenticated, reason);
 }
 
-std::vector<channel_position> live_connection::channel_positions() const {
-  std::vector<channel_position> out;
-  for (const auto& [channel, entry] : subscriptions_)
-    if (!entry.replaying) out.push_back({channel, entry.delivered});
+std::vector<std::string> live_connection::subscribed_channels() const {
+  std::vector<std::string> out;
+  for (const auto& [channel, entry] : subscriptions_) out.push_back(channel);
   return out;
 }
 
 void live_connection::catch_up(const std::string& channel, std::uint64_t last_sequence) {
   const auto found = subscriptions_.find(channel);
-  if (found == subscriptions_.end() || found->second.replaying) return;
-  if (last_sequence > found->second.delivered) start_catching_up(channel, found->second);
+  if (found == subscriptions_.end()) return;
+  auto& entry = found->second;
+  if (entry.replaying) entry.catch_up_to = std::max(entry.catch_up_to, last_sequence);
+  else if (last_sequence > entry.delivered) start_catching_up(channel, entry);
 }
 
 void live_connection::report_lost_messages(const std::string& channel) {
-  if (channel_name_for_clients(channel) == own_events_channel) catch_up(channel, UINT64_MAX);
-  else if (subscriptions_.contains(channel))
-    send_message({.type = "gap", .channel = channel_name_for_clients(channel)});
+  const auto name = channel_name_for_clients(channel);
+  if (name == own_events_channel) return catch_up(channel, UINT64_MAX);
+  // As a push, the notice waits for a snapshot that is being read and may be older than the loss.
+  const auto notice = encode_message({.type = "gap", .channel = name});
+  deliver({.channel = channel, .text = std::make_shared<const std::string>(notice)});
 }
 
 // -- the types of messages ------------------------------------------------------------------------
@@ -617,7 +620,9 @@ void live_connection::finish_replay(const std::string& channel) {
   const auto found = subscriptions_.find(channel);
   if (found == subscriptions_.end()) return;
   found->second.replaying = false;
+  const auto catch_up_to = std::exchange(found->second.catch_up_to, 0);
   for (const auto& push : std::exchange(found->second.waiting, {})) deliver(push);
+  catch_up(channel, catch_up_to);
 }
 
 // -- sending and closing --------------------------------------------------------------------------

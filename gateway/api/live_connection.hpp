@@ -36,7 +36,7 @@ class live_connection final : public channel_subscriber,
   void deliver(const encoded_push& push) override;
   void close_unauthenticated(std::string_view reason) override;
   const session_claims& claims() const override { return claims_; }
-  std::vector<channel_position> channel_positions() const override;
+  std::vector<std::string> subscribed_channels() const override;
   void catch_up(const std::string& channel, std::uint64_t last_sequence) override;
   void report_lost_messages(const std::string& channel) override;
 
@@ -54,7 +54,8 @@ class live_connection final : public channel_subscriber,
     bool replaying = false;       ///< true while older messages are read; new ones go to `waiting`
     std::uint64_t replays = 0;    ///< counts replays, so that an outdated one notices and ends
     encoded_pushes waiting;
-    bool is_present = false;  ///< the client has announced its presence in this room
+    std::uint64_t catch_up_to = 0;  ///< pushes up to this number were lost during the replay
+    bool is_present = false;        ///< the client has announced its presence in this room
   };
   /// The messages to replay: those with a number above `after`, up to and including `head`.
   struct replay_range {

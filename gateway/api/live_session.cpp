@@ -73,17 +73,17 @@ namespace {
 /// A subscription to a chat room, whose messages are numbered.
 struct room_subscription {
   live_channels::subscriber connection;
-  channel_position position;
+  std::string channel;
 };
 
 task<void> catch_up_subscriptions_once(loop_state& loop) {
   std::vector<room_subscription> subscriptions;
   std::vector<request_envelope> requests;
   for (const auto& connection : loop.channels.connections())
-    for (auto& position : connection->channel_positions()) {
-      const auto room = room_of_channel(position.channel);
+    for (auto& channel : connection->subscribed_channels()) {
+      const auto room = room_of_channel(channel);
       if (!room) {
-        connection->report_lost_messages(position.channel);
+        connection->report_lost_messages(channel);
         continue;
       }
       request_envelope request;
@@ -92,20 +92,19 @@ task<void> catch_up_subscriptions_once(loop_state& loop) {
       request.mode = request_mode::query;
       request.body = packed_as<room::query>(room::read_membership{});
       requests.push_back(std::move(request));
-      subscriptions.push_back({connection, std::move(position)});
+      subscriptions.push_back({connection, std::move(channel)});
     }
   const auto responses = co_await send_in_batches(loop, std::move(requests));
   for (std::size_t i = 0; i < subscriptions.size(); ++i) {
-    const auto& [connection, position] = subscriptions[i];
+    const auto& [connection, channel] = subscriptions[i];
     room::membership_response room{};
     if (responses[i] && unpack(responses[i]->bytes, room))
       // A lost edit leaves no gap in the numbers, so read every room that has edits.
-      connection->catch_up(position.channel,
-                           room.last_changed_seq > 0 ? UINT64_MAX : room.last_seq);
+      connection->catch_up(channel, room.last_changed_seq > 0 ? UINT64_MAX : room.last_seq);
     else if (!responses[i] && responses[i].problem().retryable())
       // The room cannot be reached. Assume a new message: if it cannot be read either, the
       // connection is closed, and the client resumes later.
-      connection->catch_up(position.channel, position.delivered + 1);
+      connection->catch_up(channel, UINT64_MAX);
   }
 }
 

@@ -25,11 +25,6 @@ struct encoded_push {
 };
 using encoded_pushes = std::vector<encoded_push>;
 
-struct channel_position {
-  std::string channel;
-  std::uint64_t delivered = 0;  ///< number of the last message that was sent to the client
-};
-
 /// The functions of a live connection that live_channels and its callers use.
 class channel_subscriber {
  public:
@@ -38,9 +33,7 @@ class channel_subscriber {
   /// Closes the connection because its session or access token has ended.
   virtual void close_unauthenticated(std::string_view reason) = 0;
   virtual const session_claims& claims() const = 0;
-  /// Returns the position of each subscribed channel. Leaves out channels whose missed messages are
-  /// still being sent.
-  virtual std::vector<channel_position> channel_positions() const = 0;
+  virtual std::vector<std::string> subscribed_channels() const = 0;
   /// Sends the client the messages of the channel that it has missed, up to `last_sequence`.
   virtual void catch_up(const std::string& channel, std::uint64_t last_sequence) = 0;
   /// Tells the client that messages of a channel without numbers may have been lost.

@@ -101,9 +101,9 @@ std::optional<problem> parse_json_body(request_context& context) {
   return std::nullopt;
 }
 
-/// Returns true if a browser may have sent the request for a page that this listener has not served.
-/// An attacker can make a name of their own resolve to the loopback address (DNS rebinding), and a
-/// GET of that page has no Origin. So Host must be `localhost` or an IP address.
+/// Returns true if a browser may have sent the request for a page that this listener has not
+/// served. An attacker can make a name of their own resolve to the loopback address (DNS
+/// rebinding), and a GET of that page has no Origin. So Host must be `localhost` or an IP address.
 bool is_from_foreign_page(const http_request& request) {
   const auto host = request.field("host").value_or("");
   const auto name = host.substr(0, host.find(':'));
@@ -265,8 +265,9 @@ std::optional<problem> request_dispatcher::check_admin_token(const http_request&
   if (listener_ != listener::admin) return std::nullopt;
   if (token.empty()) {
     if (!is_from_foreign_page(request)) return std::nullopt;
-    return problem{code::origin_not_allowed,
-                   "Without admin.token, use localhost or an IP address, and no page of another origin."};
+    return problem{
+        code::origin_not_allowed,
+        "Without admin.token, use localhost or an IP address, and no page of another origin."};
   }
   const auto matched = matcher_.match(request.method, request.path);
   if (matched && matched->row != nullptr && matched->row->is_static_page) return std::nullopt;

@@ -269,12 +269,12 @@ TEST_CASE("golden bytes of order events decode", "[order]") {
   const history_entry entry{milestone::refund_requested, role::seller, noon, nth<refund_id>(1),
                             cents(5)};
   check_golden<event>(
-      "order",
-      {placed{self, purchase, sold(), "123456"}, advanced{"ship", phase::shipped, entry},
-       fully_refunded{noon}, reminded{entry}, shipment_recorded{box}, wrong_code_entered{"000000"},
-       return_changed{{{{1, 2}}, "Too small", "Used", box}}, dispute_linked{nth<dispute_id>(1)},
-       items_refunded{{{1, 2}}, true}, refund_requested{entry},
-       payment_reported{{1, 2, 3, 4, true, {nth<refund_id>(1)}}}, pickup_code_renewed{"123456"}, chargeback_opened{}});
+      "order", {placed{self, purchase, sold(), "123456"}, advanced{"ship", phase::shipped, entry},
+                fully_refunded{noon}, reminded{entry}, shipment_recorded{box},
+                wrong_code_entered{"000000"}, return_changed{{{{1, 2}}, "Too small", "Used", box}},
+                dispute_linked{nth<dispute_id>(1)}, items_refunded{{{1, 2}}, true},
+                refund_requested{entry}, payment_reported{{1, 2, 3, 4, true, {nth<refund_id>(1)}}},
+                pickup_code_renewed{"123456"}, chargeback_opened{}});
 }
 
 }  // namespace resalehub::order

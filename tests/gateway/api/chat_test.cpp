@@ -142,6 +142,14 @@ TEST_CASE_METHOD(conversation, "a page of a search reads at most a megabyte", "[
   CHECK(list(anna, "/v1/messages?q=needle&cursor=" + cursor).size() == 1);
 }
 
+TEST_CASE_METHOD(conversation, "a push that is lost during a replay is made up for", "[chat]") {
+  write("one");
+  api.market.before_rows = [&] { lose_pushes([&] { write("two"); }); };
+  auto live = watch(anna, "room:" + room, {{"after_seq", 0}});
+  api.run_ready_work();
+  CHECK(types(live) == "subscribed chat.message chat.message ");
+}
+
 TEST_CASE_METHOD(conversation, "the channel of one's events resumes and has no gaps", "[chat]") {
   auto live = watch(anna, "events", {{"after_seq", 2}});
   write("one");

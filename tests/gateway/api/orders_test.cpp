@@ -134,7 +134,8 @@ TEST_CASE_METHOD(sold_order, "the seller is notified once of a chargeback", "[or
   const std::string payment = current()["payment_id"];
   const std::string charge = get(berta, "/v1/payments/" + payment)["provider_ref"];
   for (const auto* status : {"needs_response", "under_review", "won"})
-    api.admin("POST", "/sandbox/payments/" + charge + "/chargeback", {.body = {{"status", status}}});
+    api.admin("POST", "/sandbox/payments/" + charge + "/chargeback",
+              {.body = {{"status", status}}});
   const auto inbox = get(anna, "/v1/notifications")["data"];
   CHECK(inbox.at(0)["type"] == "order.chargeback_opened");
   CHECK(inbox.at(0)["link"] == "/orders/" + id);
