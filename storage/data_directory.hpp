@@ -24,7 +24,7 @@ namespace resalehub {
 /// The format that this version writes, and the only one that it reads. Format 1 erased rows with
 /// range tombstones, which reads now ignore (see reading_options() in rocks_options.hpp).
 /// Format 2 stored indexes and the state of checkouts differently.
-inline constexpr std::uint32_t data_format = 3;
+inline constexpr std::uint32_t data_format = 4;
 
 struct directory_identity {
   std::string cluster;  ///< cluster id: 32 random hex digits
