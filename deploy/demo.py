@@ -1,4 +1,4 @@
-"""Fills a node with people, listings, questions, conversations and orders.
+"""Fills a node with people, listings, questions, conversations, offers, a coupon and orders.
 
     demo.py URL                    a running node, by the address of its public listener
     demo.py PROGRAM [OPTION...]    starts `PROGRAM serve OPTION...`, fills it, and runs until it ends
@@ -29,6 +29,8 @@ from harness.waiting import wait_until  # noqa: E402
 
 PASSWORD = "a bicycle for two"
 CONNECTIONS = 8
+COUPON = {"code": "SPRING10", "percent_off": 10}
+DONE = (200, 201, 409)  # 409: an interrupted run has taken this step
 # Options of the demo's own node: all its people come from one address.
 OPTIONS = {"log.requests": "false", "limits.signup_per_min": 1000, "limits.login_per_min": 1000,
            "limits.rooms_per_h": 1000, "limits.messages_per_min": 1000,
@@ -56,10 +58,21 @@ def money(text):
             "currency": currency or "EUR"}
 
 
+def shipping_options(row):
+    """Everything can be picked up. What is not bulky and has a price in euros is also sent."""
+    currency = money(row["price"])["currency"]
+    prices = {"pickup": f"0 {currency}"}
+    is_bulky = row["category"].startswith(("furniture", "bikes")) and row["category"] != "bikes.parts"
+    if currency == "EUR" and not is_bulky:
+        prices = {"standard": "4.90", "express": "9.90"} | prices
+    return [{"method": method, "price": money(price)} for method, price in prices.items()]
+
+
 class Shop:
     def __init__(self, address):
         self.address = address
         self.tokens = {}
+        self.addresses = {}
         self.listings = {}  # by title
         self.threads = threading.local()  # each thread has a connection of its own
 
@@ -93,21 +106,46 @@ class Shop:
 
     def add_address(self, name, address):
         self.send(name, "PUT", "/v1/me/addresses/home", address)
+        self.addresses[name] = address
 
     def sell(self, row):
         body = {name: row[name] for name in ("title", "category", "condition")} | {
             "description": row["description"].replace("\\n", "\n"),
-            "price": money(row["price"]), "quantity": int(row["quantity"])}
+            "price": money(row["price"]), "quantity": int(row["quantity"]),
+            "shipping_options": shipping_options(row)}
         listing = self.post(row["seller"], "/v1/listings", body, key=row["title"])
         self.listings[row["title"]] = listing["id"], row["seller"]
-        self.post(row["seller"], f"/v1/listings/{listing['id']}/publish", statuses=(200, 409))
+        self.post(row["seller"], f"/v1/listings/{listing['id']}/publish", statuses=DONE)
 
-    def buy(self, buyer, listing, quantity=1):
-        body = {"listing_id": self.listings[listing][0], "quantity": quantity}
+    def buy(self, buyer, listing, quantity=1, status="paid"):
+        """Places an order and takes it to this status. A buyer without an address picks it up."""
+        listing_id, seller = self.listings[listing]
         key = f"{buyer} buys {listing}"
-        checkout = self.post(buyer, "/v1/checkouts", body, key=key)
-        self.post(buyer, f"/v1/checkouts/{checkout['id']}/complete",
-                  {"payment_method": "pm_card_visa"}, key=key)
+        checkout = self.post(buyer, "/v1/checkouts",
+                             {"listing_id": listing_id, "quantity": quantity}, key=key)
+        path = f"/v1/checkouts/{checkout['id']}"
+        if buyer in self.addresses:
+            delivery = {"address": self.addresses[buyer]}
+        else:
+            seller_id = checkout["shipments"][0]["seller_id"]
+            delivery = {"shipments": [{"seller_id": seller_id, "method": "pickup"}]}
+        self.send(buyer, "PATCH", path, delivery, statuses=DONE)
+        paid = self.post(buyer, f"{path}/complete", {"payment_method": "pm_card_visa"}, key=key)
+        order = f"/v1/orders/{paid['order_ids'][0]}"
+        if status == "cancelled":
+            self.post(buyer, f"{order}/cancel", {}, statuses=DONE)
+        if status in ("shipped", "received", "return_requested"):
+            parcel = {"carrier": "DHL", "tracking_number": "00340434161094042557"}
+            self.post(seller, f"{order}/ship", parcel, statuses=DONE)
+        if status in ("received", "return_requested"):
+            self.post(buyer, f"{order}/confirm-receipt", statuses=DONE)
+        if status == "return_requested":
+            self.post(buyer, f"{order}/request-return", {"reason": "Too small for me, sorry."},
+                      statuses=DONE)
+
+    def offer(self, buyer, listing, amount):
+        self.post(buyer, f"/v1/listings/{self.listings[listing][0]}/offers",
+                  {"amount": money(amount)}, key=f"{buyer} bargains for {listing}")
 
     def add_to_cart(self, buyer, listing, quantity=1):
         cart = self.post(buyer, "/v1/carts", {})
@@ -162,6 +200,8 @@ def fill(address):
                              {row["seller"] for row in listings}))
             list(threads.map(shop.sell, listings))
             for_all(shop.ask, people["questions"])
+            for_all(shop.offer, people["offers"])
+        shop.post("aino", "/v1/me/seller/coupons", COUPON, statuses=DONE)
         for order in people["orders"]:
             shop.buy(**order)
         for line in people["carts"]:
@@ -172,8 +212,9 @@ def fill(address):
     print(f"""
 The shop is full: http://{address}
   mara@demo.example   buys: has a cart, orders and unread messages
-  aino@demo.example   sells: has listings, sales and questions to answer
+  aino@demo.example   sells: has listings, sales, a balance, and offers and questions to answer
   password            {PASSWORD}
+  coupon              {COUPON["code"]}, for Aino's listings
 """, flush=True)
 
 

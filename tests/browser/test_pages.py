@@ -14,7 +14,6 @@ import demo
 import pytest
 from conftest import ROOT, open_context
 from harness.client import Client
-from harness.story import euros
 from harness.story import CARD, bicycle, euros
 from playwright.sync_api import expect
 
@@ -83,15 +82,9 @@ def open_dispute(buyer, seller):
     return dispute
 
 
-def add_bargains(seller, buyer, listing_id):
-    """Adds shipping options, an offer, and a coupon in the buyer's cart."""
-    path = f"/v1/listings/{listing_id}"
-    options = [{"method": "standard", "price": euros(590)}, {"method": "pickup", "price": euros(0)}]
-    seller.patch(path, {"shipping_options": options}).expect(200)
-    buyer.post_with_key(f"{path}/offers", {"amount": euros(3000)}).expect(201)
-    seller.post("/v1/me/seller/coupons", {"code": "SPRING10", "percent_off": 10}).expect(201)
+def add_coupon(buyer):
     cart = buyer.post("/v1/carts", {}).expect(200, 201)
-    buyer.post(f"/v1/carts/{cart['id']}/coupons/SPRING10", {}).expect(200)
+    buyer.post(f"/v1/carts/{cart['id']}/coupons/{demo.COUPON['code']}", {}).expect(200)
 
 
 @pytest.fixture(scope="module")
@@ -107,7 +100,7 @@ def ids(node):
     rooms = mara.get("/v1/rooms").expect(200)["data"]
     orders = mara.get("/v1/orders?role=buyer").expect(200)["data"]
     body = {"listing_id": listings["Tent for two, 2.1 kg, pitched 30 times"], "quantity": 1}
-    add_bargains(aino, mara, body["listing_id"])
+    add_coupon(mara)
     return {
         "aino": aino_id,
         "endpoint": endpoint,
