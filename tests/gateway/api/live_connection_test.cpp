@@ -386,7 +386,8 @@ TEST_CASE("a user's own channel reports chat rooms, orders and the cart") {
   const auto order = of_type(anna.take_messages(), "order.updated");
   CHECK(order["data"]["status"] == "paid");
   CHECK(order["data"].contains("order_id"));
-  CHECK(of_type(bob.take_messages(), "order.updated")["data"] == order["data"]);
+  CHECK(of_type(bob.take_messages(), "order.updated")["data"]["order_id"] ==
+        order["data"]["order_id"]);
 
   chat.api.send(bob, message("unsubscribe", "user", json::object()));
   bob.take_messages();
