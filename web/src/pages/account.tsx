@@ -9,10 +9,10 @@ import { api, bodyOf } from '../api/client';
 import { disablePush } from '../api/push';
 import { useMe } from '../api/queries';
 import { endSession } from '../api/session';
-import { formatDate } from '../texts/format';
+import { countryName, formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
-import { addressesQuery, AddressForm, countryName } from '../ui/address_form';
+import { addressesQuery, AddressForm } from '../ui/address_form';
 import { Avatar } from '../ui/avatar';
 import { Button } from '../ui/button';
 import { Field, Form } from '../ui/form';
@@ -33,13 +33,17 @@ export default function Account() {
         </div>
         <SignOut />
       </header>
-      <p>
-        <Link to={`/people/${me.id}`}>{t.account.profile}</Link> ·{' '}
-        <Link to="/notifications/settings">{t.notifications.settings}</Link>
-      </p>
-      <p>
-        <Link to="/account/events">{t.events.title}</Link>
-      </p>
+      <div className="toolbar">
+        <Link className="button secondary" to={`/people/${me.id}`}>
+          {t.account.profile}
+        </Link>
+        <Link className="button secondary" to="/notifications/settings">
+          {t.notifications.settings}
+        </Link>
+        <Link className="button secondary" to="/account/events">
+          {t.events.title}
+        </Link>
+      </div>
       <Name name={me.display_name} />
       <Addresses />
       <Password />

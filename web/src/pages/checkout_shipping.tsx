@@ -6,9 +6,9 @@ import { Radio, RadioGroup } from 'react-aria-components/RadioGroup';
 
 import { api, bodyOf } from '../api/client';
 import type { Address, Checkout, CheckoutUpdate } from '../api/types';
-import { formatMoney } from '../texts/format';
+import { countryName, formatMoney } from '../texts/format';
 import { useTexts } from '../texts/language';
-import { addressesQuery, AddressForm, countryName } from '../ui/address_form';
+import { addressesQuery, AddressForm } from '../ui/address_form';
 import { Button } from '../ui/button';
 import { Load, Loading } from '../ui/page';
 import { ProblemNote } from '../ui/problem';

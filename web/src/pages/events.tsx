@@ -8,7 +8,7 @@ import { formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { Icon } from '../ui/icons';
 import { More } from '../ui/more';
-import { Load, Message, Page } from '../ui/page';
+import { BackLink, Load, Message, Page } from '../ui/page';
 
 export default function Events() {
   const t = useTexts();
@@ -22,7 +22,7 @@ export default function Events() {
     refetchInterval: 3_000,
   });
   return (
-    <Page title={t.events.title} width="medium">
+    <Page title={t.events.title} width="medium" above={<BackLink to="/account" name={t.nav.account} />}>
       <p className="quiet">
         {t.events.introduction} <a href="/v1/event-types">{t.events.types}</a>
       </p>

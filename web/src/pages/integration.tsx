@@ -5,11 +5,11 @@ import { Link } from 'react-router-dom';
 
 import { api, bodyOf, keyed } from '../api/client';
 import { useTexts } from '../texts/language';
-import { Load, Page } from '../ui/page';
+import { BackLink, Load, Page } from '../ui/page';
 import { EndpointForm, Secret, Status } from '../ui/webhook';
 
 export default function Integration() {
-  const t = useTexts().webhooks;
+  const { webhooks: t, nav } = useTexts();
   const [secret, setSecret] = useState<string | null>();
   const query = useQuery({
     queryKey: ['webhook endpoints'],
@@ -18,7 +18,7 @@ export default function Integration() {
     staleTime: 0,
   });
   return (
-    <Page title={t.title} width="medium">
+    <Page title={t.title} width="medium" above={<BackLink to="/sell" name={nav.sell} />}>
       <div className="webhooks">
         <p>
           {t.introduction} <Link to="/account/events">{t.eventLog}</Link>

@@ -9,7 +9,7 @@ import type { NotificationPreferences } from '../api/types';
 import { useTexts } from '../texts/language';
 import { Field, Form } from '../ui/form';
 import { notify } from '../ui/notices';
-import { Load, Page } from '../ui/page';
+import { BackLink, Load, Page } from '../ui/page';
 import { PushSwitch } from '../ui/push';
 
 const path = '/v1/me/notification-preferences';
@@ -20,7 +20,7 @@ export default function NotificationSettings() {
   // The form starts from what it gets first, so it must not get a cached response.
   const query = useQuery({ queryKey: [path], queryFn: () => bodyOf(api.GET(path)), gcTime: 0 });
   return (
-    <Page title={t.notifications.settings} width="narrow">
+    <Page title={t.notifications.settings} width="narrow" above={<BackLink to="/account" name={t.nav.account} />}>
       <PushSwitch />
       <Load query={query}>{(saved) => <Preferences saved={saved} />}</Load>
     </Page>

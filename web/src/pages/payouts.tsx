@@ -14,7 +14,7 @@ import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { Icon } from '../ui/icons';
 import { More } from '../ui/more';
-import { Load, Loading, Page } from '../ui/page';
+import { BackLink, Load, Loading, Page } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
 
 type Schemas = components['schemas'];
@@ -38,7 +38,7 @@ export default function Payouts() {
   const [address] = useSearchParams();
   const showsEarnings = address.get('list') === 'earnings';
   return (
-    <Page title={t.payouts.title} width="medium">
+    <Page title={t.payouts.title} width="medium" above={<BackLink to="/sell" name={t.nav.sell} />}>
       <Balance />
       {address.get('onboarding') === 'sandbox' ? <SandboxOnboarding /> : <PayoutAccount />}
       <nav className="tabs" aria-label={t.payouts.title}>

@@ -37,11 +37,8 @@ export default function Sell() {
           <Icon name="sell" />
           {t.sell.new}
         </Link>
-        <Link className="button" to="/sell/payouts">
+        <Link className="button secondary" to="/sell/payouts">
           {t.payouts.title}
-        </Link>
-        <Link className="button secondary" to="/sell/integration">
-          {t.webhooks.title}
         </Link>
         {isSeller && (
           <>
@@ -53,6 +50,9 @@ export default function Sell() {
             </Link>
           </>
         )}
+        <Link className="button secondary" to="/sell/integration">
+          {t.webhooks.title}
+        </Link>
       </div>
       <nav aria-label={t.sell.status}>
         <ul className="chips">

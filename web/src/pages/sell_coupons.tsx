@@ -14,7 +14,7 @@ import { Field, Form } from '../ui/form';
 import { moneyIn } from '../ui/money_field';
 import { More } from '../ui/more';
 import { notify } from '../ui/notices';
-import { Load, Page } from '../ui/page';
+import { BackLink, Load, Page } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
 import { Select } from '../ui/select';
 
@@ -29,7 +29,7 @@ export default function SellCoupons() {
     getNextPageParam: (last) => (last.page.has_more ? last.page.next_cursor : undefined),
   });
   return (
-    <Page title={t.coupons.title} width="narrow">
+    <Page title={t.coupons.title} width="narrow" above={<BackLink to="/sell" name={t.nav.sell} />}>
       <p className="quiet">{t.coupons.text}</p>
       <Load query={{ ...query, data: query.data?.pages.flatMap((page) => page.data) }}>
         {(coupons) => (

@@ -6,7 +6,7 @@ import { reloadAccountData, vacationQuery } from '../api/queries';
 import { endOfDay, formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { Field, Form } from '../ui/form';
-import { Load, Page } from '../ui/page';
+import { BackLink, Load, Page } from '../ui/page';
 
 export default function SellVacation() {
   const t = useTexts();
@@ -22,7 +22,7 @@ export default function SellVacation() {
     for (const key of ['my listings', 'listings']) reloadAccountData(key);
   }
   return (
-    <Page title={t.vacation.title} width="narrow">
+    <Page title={t.vacation.title} width="narrow" above={<BackLink to="/sell" name={t.nav.sell} />}>
       <Load query={query}>
         {({ vacation_until }) => (
           <Form submit={isAway ? t.vacation.end : t.vacation.start} onSubmit={toggle}>

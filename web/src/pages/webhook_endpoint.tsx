@@ -14,7 +14,7 @@ import { Field, Form } from '../ui/form';
 import { Icon } from '../ui/icons';
 import { More } from '../ui/more';
 import { notify } from '../ui/notices';
-import { Load, Page } from '../ui/page';
+import { BackLink, Load, Page } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
 import { EndpointForm, Secret, Status } from '../ui/webhook';
 
@@ -38,7 +38,7 @@ export default function Endpoint() {
     refetchInterval: ({ state }) => state.data && refetchInterval,
   });
   return (
-    <Page title={t.endpoint} width="medium" above={<Link to="/sell/integration">{t.title}</Link>}>
+    <Page title={t.endpoint} width="medium" above={<BackLink to="/sell/integration" name={t.title} />}>
       <Load query={query}>
         {(endpoint) => (
           <div className="webhooks" key={id}>

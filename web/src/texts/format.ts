@@ -57,3 +57,6 @@ export function formatCountdown(ms: number): string {
   const seconds = Math.max(0, Math.ceil(ms / 1000));
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
+
+export const countryName = (code: string) =>
+  new Intl.DisplayNames(currentLanguage(), { type: 'region' }).of(code) ?? code;

@@ -4,7 +4,8 @@ import { useState } from 'react';
 import { api, bodyOf } from '../api/client';
 import type { Address } from '../api/types';
 import { countries } from '../market';
-import { currentLanguage, useTexts } from '../texts/language';
+import { countryName } from '../texts/format';
+import { useTexts } from '../texts/language';
 import { Button } from './button';
 import { Field, Form } from './form';
 import { Select } from './select';
@@ -13,9 +14,6 @@ export const addressesQuery = {
   queryKey: ['addresses'],
   queryFn: async () => (await bodyOf(api.GET('/v1/me/addresses'))).data,
 };
-
-export const countryName = (code: string) =>
-  new Intl.DisplayNames(currentLanguage(), { type: 'region' }).of(code) ?? code;
 
 export function AddressForm({ address, onDone }: { address?: Address; onDone: (saved?: Address) => Promise<void> }) {
   const t = useTexts();

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 
 import type { Order } from '../api/types';
-import { formatDate, formatMoney, type Money } from '../texts/format';
+import { countryName, formatDate, formatMoney, type Money } from '../texts/format';
 import { useTexts } from '../texts/language';
 
 export const formatMoment = (time: string) => formatDate(time, { dateStyle: 'medium', timeStyle: 'short' });
@@ -38,6 +38,6 @@ export function OrderAddress({ order }: { order: Order }) {
   const t = useTexts();
   const to = order.fulfilment.address;
   if (!to) return null;
-  const lines = [to.name, to.line1, to.line2, `${to.postal_code} ${to.city}`, to.country, to.phone];
+  const lines = [to.name, to.line1, to.line2, `${to.postal_code} ${to.city}`, countryName(to.country), to.phone];
   return <Fact name={t.orders.address}>{lines.map((line, index) => line && <div key={index}>{line}</div>)}</Fact>;
 }

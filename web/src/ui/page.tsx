@@ -33,6 +33,16 @@ export function Page({ title, heading, ownHeading, above, width = 'wide', childr
   );
 }
 
+/** A link to the page that this one belongs to, for `above`. */
+export function BackLink({ to, name }: { to: string; name: string }) {
+  return (
+    <Link className="back-link" to={to}>
+      <Icon name="back" />
+      {name}
+    </Link>
+  );
+}
+
 let isFirstPage = true;
 
 /** The heading gets the focus when the page changes, so that screen readers read it and Tab starts there. */
