@@ -214,7 +214,7 @@ The shop is full: http://{address}
   mara@demo.example   buys: has a cart, orders and unread messages
   aino@demo.example   sells: has listings, sales, a balance, and offers and questions to answer
   password            {PASSWORD}
-  coupon              {COUPON["code"]}, for Aino's listings
+  coupon              {COUPON["code"]}, for Aino's items in a cart
 """, flush=True)
 
 
