@@ -32,7 +32,10 @@ class bargain_workload final : public client_workload {
 
   void check() override {
     if (!checkouts_.empty())
-      check_eventually("bargains", 3 * delivery_limit_ns, [this] { return find_problem(); });
+      check_eventually("bargains", 3 * delivery_limit_ns, [this] {
+        advance_clocks(std::chrono::minutes{1});
+        return find_problem();
+      });
   }
 
  private:

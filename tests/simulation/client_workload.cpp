@@ -126,6 +126,11 @@ std::vector<listed_row> client_workload::rows_of(machine_number machine, const s
   return {};
 }
 
+void client_workload::advance_clocks(milliseconds by) {
+  for (machine_number number = 1; number <= cluster_.machines(); ++number)
+    cluster_.at(number).clock->jump(by);
+}
+
 void client_workload::check_eventually(const std::string& invariant, virtual_ns limit,
                                        const std::function<std::string()>& find_problem) {
   const auto end = cluster_.time().now() + limit;

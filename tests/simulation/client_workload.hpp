@@ -74,6 +74,9 @@ class client_workload : public workload {
   /// `limit`, the invariant is violated.
   void check_eventually(const std::string& invariant, virtual_ns limit,
                         const std::function<std::string()>& find_problem);
+  /// Reaches timers that were set while a clock was far ahead. The clocks stay wrong, so a workload
+  /// that calls this belongs at the end of `workload_rows`.
+  void advance_clocks(milliseconds by);
   void report_violation(const std::string& invariant, const std::string& sentence);
 
   simulated_cluster& cluster_;

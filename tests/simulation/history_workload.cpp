@@ -58,9 +58,7 @@ class history_workload final : public client_workload {
 
   void check() override {
     check_eventually("histories", 6 * delivery_limit_ns, [this] {
-      // A clock that was ahead has set timers far in the future.
-      for (machine_number number = 1; number <= cluster_.machines(); ++number)
-        cluster_.at(number).clock->jump(std::chrono::minutes{5});
+      advance_clocks(std::chrono::minutes{5});
       cluster_.run_for(3 * second_ns);
       return audit();
     });

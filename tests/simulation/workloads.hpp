@@ -42,7 +42,6 @@ inline constexpr std::array workload_rows{
     workload_row{"rooms", make_room_workload},
     workload_row{"lists", make_list_workload},
     workload_row{"bicycle", make_bicycle_workload},
-    workload_row{"bargains", make_bargain_workload},
     workload_row{"purchases", make_purchase_workload},
     workload_row{"money", make_money_workload},
     workload_row{"feed", make_feed_workload},
@@ -50,7 +49,9 @@ inline constexpr std::array workload_rows{
     workload_row{"notifications", make_notification_workload},
     workload_row{"takeovers", make_takeover_workload},
     workload_row{"webhooks", make_webhook_workload},
-    workload_row{"histories", make_history_workload},  // last: its check moves the clocks
+    // These come last, because their checks advance the clocks.
+    workload_row{"bargains", make_bargain_workload},
+    workload_row{"histories", make_history_workload},
 };
 
 }  // namespace resalehub::simulation
