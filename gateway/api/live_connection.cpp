@@ -316,9 +316,10 @@ task<live_connection::refusal> live_connection::handle_chat_typing(const live_en
 task<live_connection::refusal> live_connection::handle_presence(const live_envelope& message) {
   const auto data = parse_payload<presence_data>(message);
   if (!data) co_return data.problem();
-  for (const auto& [channel, unused] : subscriptions_)
-    if (room_of_channel(channel) && (!message.ch || channel == message.channel()))
-      set_presence(channel, data->state);
+  const auto channel = message.channel();
+  if (!room_of_channel(channel) || !subscriptions_.contains(channel))
+    co_return unknown_channel_problem();
+  set_presence(channel, data->state);
   co_return std::nullopt;
 }
 

@@ -99,6 +99,17 @@ TEST_CASE_METHOD(conversation, "members announce typing and presence without a c
   CHECK(api.market.decided == decided);
 }
 
+TEST_CASE_METHOD(conversation, "presence without a room is refused", "[chat]") {
+  auto reader = watch(anna, channel);
+  auto writer = watch(bob, channel);
+  auto everywhere = message("presence.set", channel, {{"state", "online"}});
+  everywhere.erase("ch");
+  api.send(writer, everywhere);
+  api.run_ready_work();
+  CHECK(types(writer) == "subscribed error ");
+  CHECK(types(reader) == "subscribed ");
+}
+
 TEST_CASE_METHOD(conversation, "a message notifies and ends archiving, unless muted", "[chat]") {
   const bool muted = GENERATE(false, true);
   post(anna, "1", "hello");  // the next report to the lists would have to wait
