@@ -193,8 +193,12 @@ void notify(draft& d, const feed_event& cause, const notice& news) {
 }
 
 result<done> handle(draft& d, const receive_events& c) {
-  for (const auto& one : c.events)
+  for (const auto& one : c.events) {
     if (const auto news = notice_of(one, owner_of(d.ctx))) notify(d, one, *news);
+    // Any device may belong to somebody who knew the old password.
+    if (one.type == "user.password_changed")
+      while (!d.s.devices.empty()) d.record(device_removed{d.s.devices.back().id});
+  }
   return done{};
 }
 

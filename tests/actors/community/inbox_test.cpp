@@ -164,6 +164,16 @@ TEST_CASE("the SMS of a day and the devices of a person are limited", "[notifica
   CHECK(box.state().devices.size() == devices_max);
 }
 
+TEST_CASE("a password change is the last push to every device", "[notifications]") {
+  auto box = with().after(ann, add_device{browser});
+  box.after(ann, add_device{{.endpoint = "https://push.example/2"}});
+  const auto change = news("user.password_changed");
+  CHECK(sent(box.when(log, change)).size() == 3);
+  box.after(ann, set_preferences{{.channels = channel_table{{"account", {}}}}});
+  CHECK(box.after(log, change).state().devices.empty());
+  CHECK(sent(box.when(log, news("order.placed"))).size() == 1);
+}
+
 TEST_CASE("the read position never moves back or beyond the last notification", "[notifications]") {
   auto box = with().after(log, news("order.placed", 3)).after(ann, mark_read{2});
   box.when(ann, mark_read{1}).then();
