@@ -4,6 +4,7 @@
 #include "actors/entity/channels.hpp"
 #include "actors/entity/row_key.hpp"
 #include "tests/support/every_entity.hpp"
+#include "tests/support/transitions.hpp"
 
 namespace resalehub::room {
 
@@ -51,6 +52,20 @@ std::vector<room_list::update_room> reports_of(const command_outcome<state, even
 }
 
 }  // namespace
+
+TEST_CASE("a room takes every transition of its table and no other") {
+  const auto commands = [](const state&) -> std::vector<tried_command<command>> {
+    return {{role::buyer, bob, open{about_bike}},
+            {role::seller, ann, open{about_order}},
+            {role::member, bob, post{"c", "Hello"}},
+            {role::member, ann, mark_read{1}},
+            {role::member, bob, change_message{nth<message_id>(1), "Hi"}},
+            {role::member, ann, mute{true}},
+            {role::member, ann, archive{true}},
+            {role::system, self, report{}}};
+  };
+  check_transitions<given_room>({absent(), of_two()}, commands);
+}
 
 TEST_CASE("an invalid chat room is refused") {
   SECTION("the seller's own listing") {

@@ -1,6 +1,7 @@
 #include "actors/feed/consumer.hpp"
 
 #include "tests/support/every_entity.hpp"
+#include "tests/support/transitions.hpp"
 
 namespace resalehub::consumer {
 
@@ -41,6 +42,19 @@ acknowledge failing(std::uint64_t lease, const failure& failed = fourth) {
 }
 
 }  // namespace
+
+TEST_CASE("a consumer takes every transition of its table and no other", "[feed]") {
+  const auto commands = [](const state&) -> std::vector<tried_command<command>> {
+    return {{role::owner, {}, define{settings, 2}},
+            {role::member, {}, take_lease{{{0, 0, 5}}}},
+            {role::member, {}, acknowledge{1}},
+            {role::owner, {}, replay{feed_ends}},
+            {role::owner, {}, redrive{}},
+            {role::owner, {}, discard_dead_letters{}},
+            {role::owner, {}, remove{}}};
+  };
+  check_transitions<given_consumer>({given_consumer{derive_id("test")}, after_events()}, commands);
+}
 
 TEST_CASE("users cannot reach a consumer", "[feed]") {
   after_events().when(nth<user_id>(1), remove{}).refused(code::not_found);

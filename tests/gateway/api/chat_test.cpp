@@ -122,6 +122,7 @@ TEST_CASE_METHOD(conversation, "a message notifies and ends archiving, unless mu
   write("hello");
   CHECK(list(anna, "/v1/rooms").empty() == muted);
   CHECK(list(anna, "/v1/events?types=room.unread").empty() == muted);
+  CHECK((list(anna, "/v1/notifications").dump().find("room.unread") == std::string::npos) == muted);
 }
 
 TEST_CASE_METHOD(conversation, "a search finds current texts in one's own rooms", "[chat]") {
