@@ -156,7 +156,7 @@ void flow::take_report(const psp::report& report, const step& cause) {
   const bool has_pending_refund =
       std::any_of(report.refunds.begin(), report.refunds.end(),
                   [](const auto& one) { return one.status == psp::refund_status::pending; });
-  if (is_authorizing(current_) || has_pending_refund)
+  if (is_authorizing(current_) || has_pending_refund || has_open_chargeback(current_))
     repeat_later({.kind = step_kind::look_up, .repeats = cause.repeats});
 }
 

@@ -6,6 +6,7 @@
 #include <deque>
 
 #include "actors/money/payment.hpp"
+#include "actors/money/payment_books.hpp"
 #include "actors/money/payout.hpp"
 #include "actors/money/payout_account.hpp"
 #include "actors/ports/sandbox_payment.hpp"
@@ -289,6 +290,10 @@ class history_workload final : public client_workload {
           response_of(1, step(id, {}, payment::retry_refund{one.id}));
           return false;
         }
+      if (payment::has_open_chargeback(s))  // it is polled, so it stays busy
+        return std::none_of(s.refunds.begin(), s.refunds.end(), [](const auto& one) {
+          return one.phase == payment::refund_phase::submitted;
+        });
     } else if (order_id::has_same_kind(id)) {
       const auto s = state_in<order::state>(entity);
       const auto sale = order::sale_of(s);

@@ -158,6 +158,20 @@ TEST_CASE("a buyer is not paid by both a chargeback and a refund", "[payment]") 
   g.after({}, lost).when({}, with_chargeback(chargeback_status::under_review, 1000)).then();
 }
 
+TEST_CASE("a chargeback is polled until it ends", "[payment]") {
+  const auto open = with_chargeback(chargeback_status::needs_response, 1000);
+  command poll;
+  REQUIRE(unpack(paid().when({}, open).effects<set_timer>().at(0).command, poll));
+  const auto g = paid().after({}, open).after(lamp_order, refund_of(1000));
+  CHECK(calls_of(g.when(self, poll)) == "look_up");
+  const receive_answer still_open{packed(std::get<step>(poll)), packed(open)};
+  CHECK(g.when(self, still_open).effects<set_timer>().at(0).at == noon + psp::backoff(1));
+  const auto won = with_chargeback(chargeback_status::won, 1000);
+  const auto d = g.when(self, answer_to(step_kind::look_up, won));
+  CHECK(calls_of(d) == "refund 1000");
+  CHECK(d.effects<set_timer>().empty());
+}
+
 TEST_CASE("any reports keep the books of a payment right, and take every refund transition",
           "[payment]") {
   std::set<std::pair<refund_phase, refund_phase>> moves;
