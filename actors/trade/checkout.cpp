@@ -244,6 +244,9 @@ decision_result handle(const state& s, const reserve& c, const context& ctx) {
   return std::move(d).take_decision();
 }
 
+/// Keeps a checkout from being used to try out stolen cards.
+constexpr std::int64_t payment_attempts_max = 10;
+
 decision_result handle(const state& s, const complete& c, const context& ctx) {
   if (is_request_in_progress(s, ctx.request)) return decision<event>{.reply = reply_later};
   if (auto refused = check_not_ended(s, ctx)) return *refused;
@@ -255,6 +258,8 @@ decision_result handle(const state& s, const complete& c, const context& ctx) {
   if (auto refused = psp::check_payment_method(method); refused && c.payment_method)
     return *refused;
   if (auto to = table.next(s.phase, c, role::buyer); !to) return to.problem();
+  if (s.attempt >= payment_attempts_max)
+    return problem{code::limit_exceeded, "this checkout cannot have more payment attempts"}.with("max", payment_attempts_max);
   if (lacks_address(s.purchase))
     return invalid_field("/address", code::validation_failed,
                          "set the address of the checkout first");

@@ -227,7 +227,7 @@ api_resource checkout_routes() {
            .body = &json_body<checkout::complete_body>,
            .handler = complete_checkout,
            .responses = {json_response_spec<checkout::view>()},
-           .problems = {code::payment_declined, code::payment_action_required, code::provider_error,
+           .problems = {code::payment_declined, code::limit_exceeded, code::payment_action_required, code::provider_error,
                         code::insufficient_stock, code::price_changed, code::reservation_expired,
                         code::checkout_completed, code::invalid_transition, code::forbidden,
                         code::coupon_unavailable},

@@ -118,7 +118,7 @@ api_resource payment_routes() {
            .body = &json_body<payment_body>,
            .handler = create_payment,
            .responses = {json_response_spec<payment::view>(201)},
-           .problems = {code::not_found, code::payment_declined, code::insufficient_stock,
+           .problems = {code::not_found, code::payment_declined, code::limit_exceeded, code::insufficient_stock,
                         code::price_changed, code::reservation_expired, code::checkout_completed,
                         code::invalid_transition, code::forbidden}},
           api::query<payment::read>(

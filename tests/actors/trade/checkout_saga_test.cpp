@@ -203,6 +203,16 @@ TEST_CASE("a declined payment keeps the reservation for another payment method")
   CHECK(steps_of(again) == steps{{.kind = step_kind::claim_cart, .attempt = 2}});
 }
 
+TEST_CASE("a checkout allows ten payment attempts") {
+  const complete again{"pm_card_visa", reservation_ms};
+  std::vector<event> history{begun(), reserving_for(), line_held{1}, line_held{2}, reserved{}};
+  for (int attempt = 0; attempt < 10; ++attempt) {
+    with(history).when(bob, again).then_a<payment_started>();
+    history.insert(history.end(), {payment_started{second, "pm_card_visa"}, payment_refused{}});
+  }
+  with(history).when(bob, again).refused(code::limit_exceeded);
+}
+
 TEST_CASE("a payment that needs authentication keeps the reservation") {
   paying()
       .when(charge, needs_action)
