@@ -40,6 +40,8 @@ constexpr auto table = make_state_machine<phase>({
     {phase::accepted, action<cancel>, role::seller, phase::cancelled},
     {phase::accepted, action<cancel>, role::staff, phase::cancelled},
     {phase::accepted, action<expire>, role::system, phase::cancelled},
+    // Replaces a cancellation if the seller owes a replacement for only some of the items.
+    {phase::accepted, action<advanced>, role::system, phase::received},
     {phase::accepted, action<refund>, role::seller, phase::accepted},
     {phase::accepted, action<refund>, role::staff, phase::accepted},
     {phase::accepted, action<fully_refunded>, role::system, phase::refunded},
@@ -121,7 +123,9 @@ std::optional<instant> first_time_of(const state& s, milestone type) {
 }
 
 bool awaits_seller(const state& s) { return s.phase == phase::paid || s.phase == phase::accepted; }
+bool awaits_replacement(const state& s) { return awaits_seller(s) && !s.disputes.empty(); }
 bool was_sent(const state& s) { return s.shipment || first_time_of(s, milestone::received); }
+std::int64_t disputed_amount(const state& s) { return refundable(s) - s.undisputed_amount; }
 
 /// Returns the actions of the table whose further conditions hold.
 std::vector<std::string> allowed_actions(const state& s, role who) {
@@ -230,6 +234,11 @@ void apply_event(state& s, const dispute_linked& e) {
 }
 void apply_event(state& s, const items_refunded& e) {
   for (const auto& [number, quantity] : e.items) s.refunded_items[number] += quantity;
+  if (!awaits_replacement(s)) return;
+  // Refunded items need no replacement, and a refund of other items does not pay for one.
+  for (const auto& [number, quantity] : e.items) s.disputed_items[number] -= quantity;
+  std::erase_if(s.disputed_items, [](const auto& one) { return one.second <= 0; });
+  s.undisputed_amount = std::min(s.undisputed_amount, refundable(s) - refund_for_items(s, s.disputed_items));
 }
 void apply_event(state& s, const refund_requested& e) { s.history.push_back(e.entry); }
 void apply_event(state& s, const payment_reported& e) { s.reported = e.report; }
@@ -298,6 +307,11 @@ void refund_items(draft& d, const quantities& items, bool restock, const char* r
   mark_refunded(d, items, restock);
 }
 
+void refund_disputed_items(draft& d) {
+  refund_amount(d, disputed_amount(d.s), "dispute");
+  mark_refunded(d, d.s.disputed_items, false);
+}
+
 // -- decide: delivery -----------------------------------------------------------------------------
 
 std::string make_pickup_code(const context& ctx) {
@@ -333,6 +347,11 @@ refusal handle(draft& d, const hand_over& c) {
 }
 
 refusal handle(draft& d, const cancel&) {
+  if (awaits_replacement(d.s) && d.s.disputed_items != unrefunded_items(d.s)) {
+    d.add(advanced{.action = std::string{d.action}, .to = table.next_phase(d.s.phase, action<advanced>, role::system).value(), .entry = d.entry(milestone::dispute_ended)});
+    refund_disputed_items(d);
+    return {};
+  }
   d.advance(milestone::cancelled);
   refund_items(d, unrefunded_items(d.s), !was_sent(d.s), "cancelled");
   return {};
@@ -409,8 +428,6 @@ refusal handle(draft& d, const refund& c) {
 
 // -- decide: disputes and chargebacks -------------------------------------------------------------
 
-std::int64_t disputed_amount(const state& s) { return refundable(s) - s.undisputed_amount; }
-
 dispute::report_order report_for_dispute(const state& s) {
   return {.version = s.reported.version,
           .is_chargeback_open = s.reported.is_chargeback_open,
@@ -454,8 +471,7 @@ refusal handle(draft& d, const end_dispute& c) {
   return {};
 }
 refusal handle(draft& d, const demand_refund&) {
-  refund_amount(d, disputed_amount(d.s), "dispute");
-  mark_refunded(d, d.s.disputed_items, false);
+  refund_disputed_items(d);
   return d.advance(milestone::dispute_ended);
 }
 refusal handle(draft& d, const demand_return&) {

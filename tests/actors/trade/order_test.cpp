@@ -125,7 +125,7 @@ TEST_CASE("an order takes every transition of its table and no other", "[order]"
     return all;
   };
   check_transitions<given_order>({absent(), to_pick_up(), to_pick_up().after(ann, accept{})},
-                                 with_chargeback, {"disputed refund", "refunded receive_return"});
+                                 with_chargeback, {"disputed refund", "received cancel", "refunded receive_return"});
 }
 
 TEST_CASE("the seller is reminded, and an order that is not shipped is cancelled", "[order]") {
@@ -233,6 +233,21 @@ TEST_CASE("a dispute about a return concerns only the returned items", "[order]"
   CHECK((one.when(quarrel, demand_return{}).state().latest_return->items == quantities{{1, 1}}));
   one.after(charge, report_payment{.version = 1, .charged_back = 300});
   CHECK(refunded_by(one.when(quarrel, demand_refund{})) == 33);
+}
+
+TEST_CASE("a replacement that is not sent refunds only the disputed items", "[order]") {
+  auto one = received().after(bob, request_return{{"Broken", one_cup}});
+  one.after(ann, reject_return{{"Used"}}).after(bob, complaint);
+  one.after(one.state().disputes.back(), demand_replacement{});
+  const auto d = one.when(self, expire{*one.state().deadline});
+  CHECK(refunded_by(d) == 333);
+  CHECK(restocked_by(d) == 0);
+  CHECK(d.state().phase == phase::received);
+  one.after(ann, refund{{.lines = std::vector<chosen_line>{{"2", 1}}}});
+  CHECK(refunded_by(one.when(ann, cancel{})) == 333);
+  one.after(ann, refund{{.lines = one_cup}});
+  CHECK(refunded_by(one.when(ann, cancel{})) == 0);
+  one.after(ann, cancel{}).when(ann, cancel{}).then();
 }
 
 TEST_CASE("no sequence of commands refunds or restocks more than was sold", "[order]") {
