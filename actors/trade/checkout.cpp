@@ -259,7 +259,8 @@ decision_result handle(const state& s, const complete& c, const context& ctx) {
     return *refused;
   if (auto to = table.next(s.phase, c, role::buyer); !to) return to.problem();
   if (s.attempt >= payment_attempts_max)
-    return problem{code::limit_exceeded, "this checkout cannot have more payment attempts"}.with("max", payment_attempts_max);
+    return problem{code::limit_exceeded, "this checkout cannot have more payment attempts"}.with(
+        "max", payment_attempts_max);
   if (lacks_address(s.purchase))
     return invalid_field("/address", code::validation_failed,
                          "set the address of the checkout first");

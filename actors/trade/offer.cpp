@@ -5,6 +5,7 @@
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "base/json.hpp"
+#include "base/variant.hpp"
 
 namespace resalehub::offer {
 
@@ -246,15 +247,10 @@ decision_result handle(const state& s, const convert& c, const context& ctx) {
   return end_offer(s, *to, role::buyer);
 }
 
-template <class... Command>
-bool is_any_of(const command& c) {
-  return (std::holds_alternative<Command>(c) || ...);
-}
-
 bool may_send(const command& c, role who) {
-  if (is_any_of<make>(c)) return true;
-  if (is_any_of<counter, accept, reject, withdraw>(c)) return is_party(who);
-  return who == (is_any_of<expire, receive_answer>(c) ? role::system : role::saga);
+  if (is_one_of<make>(c)) return true;
+  if (is_one_of<counter, accept, reject, withdraw>(c)) return is_party(who);
+  return who == (is_one_of<expire, receive_answer>(c) ? role::system : role::saga);
 }
 
 }  // namespace

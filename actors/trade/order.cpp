@@ -12,6 +12,7 @@
 #include "actors/trade/dispute.hpp"
 #include "actors/trade/order_amounts.hpp"
 #include "base/json.hpp"
+#include "base/variant.hpp"
 
 namespace resalehub::order {
 
@@ -238,7 +239,8 @@ void apply_event(state& s, const items_refunded& e) {
   // Refunded items need no replacement, and a refund of other items does not pay for one.
   for (const auto& [number, quantity] : e.items) s.disputed_items[number] -= quantity;
   std::erase_if(s.disputed_items, [](const auto& one) { return one.second <= 0; });
-  s.undisputed_amount = std::min(s.undisputed_amount, refundable(s) - refund_for_items(s, s.disputed_items));
+  s.undisputed_amount =
+      std::min(s.undisputed_amount, refundable(s) - refund_for_items(s, s.disputed_items));
 }
 void apply_event(state& s, const refund_requested& e) { s.history.push_back(e.entry); }
 void apply_event(state& s, const payment_reported& e) { s.reported = e.report; }
@@ -348,7 +350,9 @@ refusal handle(draft& d, const hand_over& c) {
 
 refusal handle(draft& d, const cancel&) {
   if (awaits_replacement(d.s) && d.s.disputed_items != unrefunded_items(d.s)) {
-    d.add(advanced{.action = std::string{d.action}, .to = table.next_phase(d.s.phase, action<advanced>, role::system).value(), .entry = d.entry(milestone::dispute_ended)});
+    d.add(advanced{.action = std::string{d.action},
+                   .to = table.next_phase(d.s.phase, action<advanced>, role::system).value(),
+                   .entry = d.entry(milestone::dispute_ended)});
     refund_disputed_items(d);
     return {};
   }
@@ -513,10 +517,6 @@ refusal handle(draft& d, const expire& c) {
 
 // -- decide: before and after every command -------------------------------------------------------
 
-template <class... Alternatives, class Variant>
-bool is_one_of(const Variant& value) {
-  return (std::holds_alternative<Alternatives>(value) || ...);
-}
 bool is_dispute_outcome(const command& c) {
   return is_one_of<end_dispute, demand_refund, demand_return, demand_replacement>(c);
 }

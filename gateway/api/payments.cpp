@@ -118,9 +118,9 @@ api_resource payment_routes() {
            .body = &json_body<payment_body>,
            .handler = create_payment,
            .responses = {json_response_spec<payment::view>(201)},
-           .problems = {code::not_found, code::payment_declined, code::limit_exceeded, code::insufficient_stock,
-                        code::price_changed, code::reservation_expired, code::checkout_completed,
-                        code::invalid_transition, code::forbidden}},
+           .problems = {code::not_found, code::payment_declined, code::limit_exceeded,
+                        code::insufficient_stock, code::price_changed, code::reservation_expired,
+                        code::checkout_completed, code::invalid_transition, code::forbidden}},
           api::query<payment::read>(
               {.method = get,
                .pattern = "/v1/payments/{id}",

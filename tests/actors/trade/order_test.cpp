@@ -125,7 +125,8 @@ TEST_CASE("an order takes every transition of its table and no other", "[order]"
     return all;
   };
   check_transitions<given_order>({absent(), to_pick_up(), to_pick_up().after(ann, accept{})},
-                                 with_chargeback, {"disputed refund", "received cancel", "refunded receive_return"});
+                                 with_chargeback,
+                                 {"disputed refund", "received cancel", "refunded receive_return"});
 }
 
 TEST_CASE("the seller is reminded, and an order that is not shipped is cancelled", "[order]") {
