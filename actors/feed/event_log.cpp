@@ -46,7 +46,7 @@ void forward_events(const state& s, const std::vector<feed_event>& events, decis
       if (matches_event_type(types, one.type)) wanted.events.push_back(one);
     if (wanted.events.empty()) continue;
     d.effects.push_back(
-        send_to<subscriber_command>(subscriber, std::move(wanted), to_text(subscriber)));
+        send_to<subscriber_command>(subscriber, wanted, to_text(subscriber)));
     ++deliveries;
   }
   if (deliveries > 0 || !s.waiting.empty()) d.events.push_back(forwarded{deliveries});
@@ -59,7 +59,7 @@ void forward_to_inbox(const user_id& account, const std::vector<feed_event>& eve
   for (const auto& one : events)
     if (find_notification_rule(one.type) != nullptr) wanted.events.push_back(one);
   if (wanted.events.empty()) return;
-  d.effects.push_back(send_to<subscriber_command>(messaging::inbox_of(account), std::move(wanted)));
+  d.effects.push_back(send_to<subscriber_command>(messaging::inbox_of(account), wanted));
 }
 
 result<decision<event>> handle(const state& s, const append_events& c, const context& ctx) {

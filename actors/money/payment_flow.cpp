@@ -109,7 +109,7 @@ void flow::send_step(const step& which) {
     auto report = make_order_reports(current_).at(which.number);
     report.version = current_.version;
     decision_.effects.emplace_back(send_to<std::variant<order::report_payment>>(
-        *current_.details.shares[which.number].order, std::move(report), packed(which)));
+        *current_.details.shares[which.number].order, report, packed(which)));
   }
   if (const auto request = request_for(which))
     decision_.effects.emplace_back(call_port{.port = std::string{psp::port},
@@ -322,7 +322,7 @@ void flow::report_to_checkout() {
   if (current_.phase == phase::captured) report.outcome = outcome::captured;
   const auto to = before_.phase == phase::absent ? checkout_id{ctx_.caller} : current_.checkout;
   decision_.effects.emplace_back(
-      send_to<std::variant<checkout::report_payment>>(to, std::move(report)));
+      send_to<std::variant<checkout::report_payment>>(to, report));
 }
 
 void flow::reply_to_confirm() {

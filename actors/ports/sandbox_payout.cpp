@@ -18,7 +18,7 @@ send command_for_call(const std::string& key, const std::string& request) {
         else return derive_id(one.id);
       },
       wanted.request);
-  return send_to<command>(bank, std::move(wanted));
+  return send_to<command>(bank, wanted);
 }
 
 // -- decide ---------------------------------------------------------------------------------------

@@ -220,7 +220,7 @@ void node_actors::on_join_request(std::string name, std::string request,
   request_envelope command;
   command.to = controller_id();
   command.id = context_.ports.entropy->random_request_id();
-  command.body = packed_as<controller::command>(std::move(*join));
+  command.body = packed_as<controller::command>(*join);
   command.deadline = context_.ports.clock->steady_now() + join_deadline;
   command.sink = std::make_shared<join_response_sink>(context_.options, std::move(reply));
   send(std::move(command));

@@ -74,7 +74,7 @@ handler_result add_item(request_context& context) {
                          .quantity = body.quantity.value};
   for (std::size_t i = 0; others && i < others->size(); ++i)
     command.others.push_back({contents->lines[i].item.listing_id, std::move((*others)[i])});
-  auto request = context.command<cart::command>(*id, std::move(command));
+  auto request = context.command<cart::command>(*id, command);
   auto response = co_await context.send(std::move(request));
   co_return to_http_response(replayed_response_or_problem(std::move(response), quote));
 }

@@ -35,7 +35,7 @@ handler_result create_payment(request_context& context) {
       .payment_method = body.payment_method.value,
       .reservation_ms = milliseconds{context.services().options.reservation_ms},
       .needs_payment = true};
-  auto request = context.command<checkout::command>(*paid, std::move(complete));
+  auto request = context.command<checkout::command>(*paid, complete);
   const auto completion = co_await context.send(std::move(request));
   const auto id = payment_of_completion(completion);
   if (!id) co_return id.problem();

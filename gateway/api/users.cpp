@@ -9,7 +9,7 @@ namespace {
 
 handler_result edit_profile(request_context& context) {
   user::edit command{context.body<user::edit_body>()};
-  auto request = context.command<user::command>(context.user(), std::move(command));
+  auto request = context.command<user::command>(context.user(), command);
   auto response = co_await context.send(std::move(request));
   forget_name_on_all_loops(context.services(), context.user());
   co_return to_http_response(std::move(response));
@@ -32,7 +32,7 @@ handler_result change_password(request_context& context) {
   user::change_password command{.checked_hash = account->password_hash,
                                 .password_hash = *std::move(hash),
                                 .session = context.caller->session};
-  auto request = context.command<user::command>(context.user(), std::move(command));
+  auto request = context.command<user::command>(context.user(), command);
   const auto ended = unpack_answer<user::ended_sessions>(co_await context.send(std::move(request)));
   if (!ended) co_return ended.problem();
   for (const auto session : ended->sessions)
@@ -58,7 +58,7 @@ handler_result save_address(request_context& context) {
   auto id = address_id_of(context);
   if (!id) co_return std::move(id).problem();
   user::save_address command{*std::move(id), context.body<user::address_body>().address};
-  auto request = context.command<user::command>(context.user(), std::move(command));
+  auto request = context.command<user::command>(context.user(), command);
   co_return to_http_response(co_await context.send(std::move(request)));
 }
 
@@ -66,7 +66,7 @@ handler_result remove_address(request_context& context) {
   auto id = address_id_of(context);
   if (!id) co_return std::move(id).problem();
   user::remove_address command{*std::move(id)};
-  auto request = context.command<user::command>(context.user(), std::move(command));
+  auto request = context.command<user::command>(context.user(), command);
   const auto response = co_await context.send(std::move(request));
   if (!response) co_return response.problem();
   co_return json_response(204, {});
