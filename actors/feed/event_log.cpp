@@ -45,8 +45,7 @@ void forward_events(const state& s, const std::vector<feed_event>& events, decis
     for (const auto& one : events)
       if (matches_event_type(types, one.type)) wanted.events.push_back(one);
     if (wanted.events.empty()) continue;
-    d.effects.push_back(
-        send_to<subscriber_command>(subscriber, wanted, to_text(subscriber)));
+    d.effects.push_back(send_to<subscriber_command>(subscriber, wanted, to_text(subscriber)));
     ++deliveries;
   }
   if (deliveries > 0 || !s.waiting.empty()) d.events.push_back(forwarded{deliveries});

@@ -321,8 +321,7 @@ void flow::report_to_checkout() {
   if (current_.phase == phase::authorized) report.outcome = outcome::authorized;
   if (current_.phase == phase::captured) report.outcome = outcome::captured;
   const auto to = before_.phase == phase::absent ? checkout_id{ctx_.caller} : current_.checkout;
-  decision_.effects.emplace_back(
-      send_to<std::variant<checkout::report_payment>>(to, report));
+  decision_.effects.emplace_back(send_to<std::variant<checkout::report_payment>>(to, report));
 }
 
 void flow::reply_to_confirm() {

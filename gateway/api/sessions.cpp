@@ -213,8 +213,7 @@ handler_result sign_up(request_context& context) {
                         .password_hash = *std::move(hash),
                         .client = client_info_of_request(context),
                         .merge = merge_at_sign_in(context, body.guest_token)};
-  auto request =
-      context.command<user::command>(user::id_for_signup(context.key, address), command);
+  auto request = context.command<user::command>(user::id_for_signup(context.key, address), command);
   // Two people who sign up are both anonymous and may have chosen the same key.
   request.id = derive_request_id("signup", context.key, address);
   auto response = co_await context.send(std::move(request));
