@@ -2391,101 +2391,6 @@ export interface components {
                 detail: string;
             }[];
         };
-        _anonymous_namespace__cookie_session_view: {
-            user: components["schemas"]["user_view"];
-            csrf_token: string;
-            expires_in: number;
-        };
-        _anonymous_namespace__device_list: {
-            data: components["schemas"]["inbox_device_view"][];
-            application_server_key: string;
-        };
-        _anonymous_namespace__guest_view: {
-            access_token: string;
-            token_type: string;
-            expires_in: number;
-        };
-        _anonymous_namespace__health_view: {
-            status: string;
-        };
-        _anonymous_namespace__itemized_payout: {
-            id: string;
-            seller_id: string;
-            amount: components["schemas"]["money"];
-            /** Format: date-time */
-            created_at: string;
-            currency: string;
-            /** @enum {string} */
-            status: "absent" | "pending" | "processing" | "paid" | "failed" | "cancelled" | "returned";
-            arrival_date: string | null;
-            failure: string | null;
-            carried_to: string | null;
-            version: number;
-            allowed_actions: string[];
-            items: components["schemas"]["balance_payout_item"][];
-        };
-        _anonymous_namespace__key_set_view: {
-            keys: components["schemas"]["_anonymous_namespace__key_view"][];
-        };
-        _anonymous_namespace__key_view: {
-            kty: string;
-            crv: string;
-            use: string;
-            alg: string;
-            kid: string;
-            x: string;
-        };
-        _anonymous_namespace__notification_page: {
-            data: components["schemas"]["_anonymous_namespace__notification_view"][];
-            page: components["schemas"]["page_position"];
-            unread: number;
-        };
-        _anonymous_namespace__notification_view: {
-            id: string;
-            seq: number;
-            type: string;
-            subject: string;
-            text: string;
-            link: string;
-            data: unknown;
-            channels: ("inbox" | "email" | "sms" | "push")[];
-            /** Format: date-time */
-            created_at: string;
-            seen_at: string | null;
-        };
-        _anonymous_namespace__notifications_read_body_request: {
-            up_to: number;
-        };
-        _anonymous_namespace__onboarding_body_request: {
-            country?: string | null;
-        };
-        _anonymous_namespace__order_group_view: {
-            id: string;
-            checkout_id: string;
-            orders: components["schemas"]["order_view"][];
-            total: components["schemas"]["money"];
-        };
-        _anonymous_namespace__payment_body_request: {
-            /** Format: password */
-            checkout_id: string;
-            payment_method: string;
-        };
-        _anonymous_namespace__room_page: {
-            data: components["schemas"]["room_view"][];
-            page: components["schemas"]["page_position"];
-            unread_total: number;
-        };
-        _anonymous_namespace__session_view: {
-            user: components["schemas"]["user_view"];
-            access_token: string;
-            refresh_token: string;
-            token_type: string;
-            expires_in: number;
-        };
-        _anonymous_namespace__ticket_view: {
-            ticket: string;
-            expires_in: number;
-        };
         balance_currency_view: {
             pending: components["schemas"]["money"];
             frozen: components["schemas"]["money"];
@@ -2596,6 +2501,11 @@ export interface components {
             version: number;
             allowed_actions: string[];
         };
+        cookie_session_view: {
+            user: components["schemas"]["user_view"];
+            csrf_token: string;
+            expires_in: number;
+        };
         coupon_create_body_request: {
             code: string;
             percent_off?: number | null;
@@ -2622,6 +2532,10 @@ export interface components {
             created_at: string;
             version: number;
             allowed_actions: string[];
+        };
+        device_list: {
+            data: components["schemas"]["inbox_device_view"][];
+            application_server_key: string;
         };
         dispute_acceptance_body_request: {
             number: number;
@@ -2729,6 +2643,14 @@ export interface components {
             entity: components["schemas"]["event_source"];
             data: unknown;
         };
+        guest_view: {
+            access_token: string;
+            token_type: string;
+            expires_in: number;
+        };
+        health_view: {
+            status: string;
+        };
         inbox_device_view: {
             id: string;
             endpoint: string;
@@ -2767,6 +2689,33 @@ export interface components {
         };
         inbox_unread_view: {
             unread: number;
+        };
+        itemized_payout: {
+            id: string;
+            seller_id: string;
+            amount: components["schemas"]["money"];
+            /** Format: date-time */
+            created_at: string;
+            currency: string;
+            /** @enum {string} */
+            status: "absent" | "pending" | "processing" | "paid" | "failed" | "cancelled" | "returned";
+            arrival_date: string | null;
+            failure: string | null;
+            carried_to: string | null;
+            version: number;
+            allowed_actions: string[];
+            items: components["schemas"]["balance_payout_item"][];
+        };
+        key_set_view: {
+            keys: components["schemas"]["key_view"][];
+        };
+        key_view: {
+            kty: string;
+            crv: string;
+            use: string;
+            alg: string;
+            kid: string;
+            x: string;
         };
         line_view: {
             id: string;
@@ -2835,6 +2784,27 @@ export interface components {
             amount: number;
             currency: string;
         };
+        notification_page: {
+            data: components["schemas"]["notification_view"][];
+            page: components["schemas"]["page_position"];
+            unread: number;
+        };
+        notification_view: {
+            id: string;
+            seq: number;
+            type: string;
+            subject: string;
+            text: string;
+            link: string;
+            data: unknown;
+            channels: ("inbox" | "email" | "sms" | "push")[];
+            /** Format: date-time */
+            created_at: string;
+            seen_at: string | null;
+        };
+        notifications_read_body_request: {
+            up_to: number;
+        };
         offer_counter_body_request: {
             amount: components["schemas"]["price"];
         };
@@ -2870,6 +2840,9 @@ export interface components {
             version: number;
             allowed_actions: string[];
         };
+        onboarding_body_request: {
+            country?: string | null;
+        };
         order_chosen_line_request: {
             line_id: string;
             quantity: number;
@@ -2881,6 +2854,12 @@ export interface components {
             shipment: components["schemas"]["order_parcel"] | null;
             pickup_code: string | null;
             pickup_tries_left: number | null;
+        };
+        order_group_view: {
+            id: string;
+            checkout_id: string;
+            orders: components["schemas"]["order_view"][];
+            total: components["schemas"]["money"];
         };
         order_hand_over_body_request: {
             code: string;
@@ -2986,6 +2965,11 @@ export interface components {
             url?: string | null;
             types?: string[] | null;
             description?: (string | null) | null;
+        };
+        payment_body_request: {
+            /** Format: password */
+            checkout_id: string;
+            payment_method: string;
         };
         payment_chargeback_view: {
             provider_ref: string;
@@ -3123,6 +3107,11 @@ export interface components {
             listing_id?: string | null;
             order_id?: string | null;
         };
+        room_page: {
+            data: components["schemas"]["room_view"][];
+            page: components["schemas"]["page_position"];
+            unread_total: number;
+        };
         room_post_body_request: {
             client_msg_id: string;
             text: string;
@@ -3160,6 +3149,13 @@ export interface components {
             behaviour: "pays" | "delays" | "times_out" | "refuses" | "fails" | "returns" | "restricted" | "rejected";
             movements: components["schemas"]["sandbox_bank_movement"][];
         };
+        session_view: {
+            user: components["schemas"]["user_view"];
+            access_token: string;
+            refresh_token: string;
+            token_type: string;
+            expires_in: number;
+        };
         shipping_option: {
             /** @enum {string} */
             method: "standard" | "express" | "pickup";
@@ -3169,6 +3165,10 @@ export interface components {
             /** @enum {string} */
             method: "standard" | "express" | "pickup";
             price: components["schemas"]["price"];
+        };
+        ticket_view: {
+            ticket: string;
+            expires_in: number;
         };
         user_address: {
             name: string;
@@ -3381,7 +3381,7 @@ export interface operations {
                      *       ]
                      *     }
                      */
-                    "application/json": components["schemas"]["_anonymous_namespace__key_set_view"];
+                    "application/json": components["schemas"]["key_set_view"];
                 };
             };
             /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
@@ -3532,7 +3532,7 @@ export interface operations {
                      *       "status": "ok"
                      *     }
                      */
-                    "application/json": components["schemas"]["_anonymous_namespace__health_view"];
+                    "application/json": components["schemas"]["health_view"];
                 };
             };
             /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
@@ -3989,7 +3989,7 @@ export interface operations {
                      *       "status": "ready"
                      *     }
                      */
-                    "application/json": components["schemas"]["_anonymous_namespace__health_view"];
+                    "application/json": components["schemas"]["health_view"];
                 };
             };
             /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
@@ -4303,7 +4303,7 @@ export interface operations {
                      *       "expires_in": 2592000
                      *     }
                      */
-                    "application/json": components["schemas"]["_anonymous_namespace__guest_view"];
+                    "application/json": components["schemas"]["guest_view"];
                 };
             };
             /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
@@ -4527,7 +4527,7 @@ export interface operations {
                      *       "expires_in": 300
                      *     }
                      */
-                    "application/json": components["schemas"]["_anonymous_namespace__session_view"] | components["schemas"]["_anonymous_namespace__cookie_session_view"];
+                    "application/json": components["schemas"]["session_view"] | components["schemas"]["cookie_session_view"];
                 };
             };
             /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
@@ -4975,7 +4975,7 @@ export interface operations {
                      *       "expires_in": 300
                      *     }
                      */
-                    "application/json": components["schemas"]["_anonymous_namespace__session_view"] | components["schemas"]["_anonymous_namespace__cookie_session_view"];
+                    "application/json": components["schemas"]["session_view"] | components["schemas"]["cookie_session_view"];
                 };
             };
             /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
@@ -5585,7 +5585,7 @@ export interface operations {
                      *       "expires_in": 300
                      *     }
                      */
-                    "application/json": components["schemas"]["_anonymous_namespace__session_view"] | components["schemas"]["_anonymous_namespace__cookie_session_view"];
+                    "application/json": components["schemas"]["session_view"] | components["schemas"]["cookie_session_view"];
                 };
             };
             /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, idempotency_key_required, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
@@ -10432,7 +10432,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
-            /** @description validation_failed, unknown_field, out_of_range, idempotency_key_reused */
+            /** @description validation_failed, unknown_field, out_of_range, limit_exceeded, idempotency_key_reused */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -11181,7 +11181,7 @@ export interface operations {
                      *       "application_server_key": "BP4z9KsN6nGRTbVYI_c7VJSPQTBtkgcy27mlmlMoZIIgDll6e3vCYLocInmYWAmS6TlzAC8wEqKK6PBru3jl7A8"
                      *     }
                      */
-                    "application/json": components["schemas"]["_anonymous_namespace__device_list"];
+                    "application/json": components["schemas"]["device_list"];
                 };
             };
             /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
@@ -22085,7 +22085,7 @@ export interface operations {
                  *       "country": "DE"
                  *     }
                  */
-                "application/json": components["schemas"]["_anonymous_namespace__onboarding_body_request"];
+                "application/json": components["schemas"]["onboarding_body_request"];
             };
         };
         responses: {
@@ -23352,7 +23352,7 @@ export interface operations {
                      *       "unread": 1
                      *     }
                      */
-                    "application/json": components["schemas"]["_anonymous_namespace__notification_page"];
+                    "application/json": components["schemas"]["notification_page"];
                 };
             };
             /** @description unknown_parameter, invalid_parameter, invalid_cursor, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
@@ -23515,7 +23515,7 @@ export interface operations {
                  *       "up_to": 1
                  *     }
                  */
-                "application/json": components["schemas"]["_anonymous_namespace__notifications_read_body_request"];
+                "application/json": components["schemas"]["notifications_read_body_request"];
             };
         };
         responses: {
@@ -25577,7 +25577,7 @@ export interface operations {
                      *       }
                      *     }
                      */
-                    "application/json": components["schemas"]["_anonymous_namespace__order_group_view"];
+                    "application/json": components["schemas"]["order_group_view"];
                 };
             };
             /** @description unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
@@ -30764,7 +30764,7 @@ export interface operations {
                  *       "payment_method": "pm_card_visa"
                  *     }
                  */
-                "application/json": components["schemas"]["_anonymous_namespace__payment_body_request"];
+                "application/json": components["schemas"]["payment_body_request"];
             };
         };
         responses: {
@@ -30943,7 +30943,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["problem"];
                 };
             };
-            /** @description validation_failed, unknown_field, out_of_range, idempotency_key_reused */
+            /** @description validation_failed, unknown_field, out_of_range, limit_exceeded, idempotency_key_reused */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -31824,7 +31824,7 @@ export interface operations {
                      *       ]
                      *     }
                      */
-                    "application/json": components["schemas"]["_anonymous_namespace__itemized_payout"];
+                    "application/json": components["schemas"]["itemized_payout"];
                 };
             };
             /** @description The version in If-None-Match is the current one. */
@@ -32948,7 +32948,7 @@ export interface operations {
                      *       "unread_total": 1
                      *     }
                      */
-                    "application/json": components["schemas"]["_anonymous_namespace__room_page"];
+                    "application/json": components["schemas"]["room_page"];
                 };
             };
             /** @description unknown_parameter, invalid_parameter, invalid_cursor, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
@@ -39838,7 +39838,7 @@ export interface operations {
                      *       "expires_in": 30
                      *     }
                      */
-                    "application/json": components["schemas"]["_anonymous_namespace__ticket_view"];
+                    "application/json": components["schemas"]["ticket_view"];
                 };
             };
             /** @description malformed_json, duplicate_key, json_too_deep, unknown_parameter, malformed_request, ambiguous_framing, malformed_chunk, trailers_not_allowed, missing_host, unexpected_body */
