@@ -448,6 +448,9 @@ struct options {
   option<std::string> stripe_api_secret{
       all, "stripe.api_secret", "",
       "Secret or restricted API key of Stripe, or the absolute path of a file that contains it."};
+  option<std::string> stripe_publishable_key{
+      all, "stripe.publishable_key", "",
+      "Publishable key of Stripe. With it, the checkout page loads Stripe's card form."};
   option<std::string> stripe_webhook_secret{
       all, "stripe.webhook_secret", "",
       "Signing secret of the endpoint for events of your Stripe account, or the absolute path of "

@@ -18,11 +18,20 @@ constexpr std::string_view listing_path = "/listings/";
 constexpr std::size_t description_bytes_max = 200;
 constexpr std::uint32_t sitemap_listings_max = 1000;
 
-// The pages load nothing from other servers, and no other site can show them in a frame. React sets
-// styles through the DOM, which this policy allows.
-constexpr std::string_view security_policy =
-    "default-src 'self'; img-src 'self' data: blob:; connect-src 'self'; "
-    "object-src 'none'; base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
+/// No other site can show the pages in a frame, and they load nothing from other servers except the
+/// card form (https://docs.stripe.com/security/guide). All pages allow it, because the browser
+/// reaches the checkout without a new document. React sets styles through the DOM, which is
+/// allowed.
+std::string security_policy(bool has_card_form) {
+  const std::string sources =
+      has_card_form
+          ? "connect-src 'self' https://api.stripe.com; "
+            "script-src 'self' https://js.stripe.com https://*.js.stripe.com; "
+            "frame-src https://js.stripe.com https://*.js.stripe.com https://hooks.stripe.com; "
+          : "connect-src 'self'; ";
+  return "default-src 'self'; img-src 'self' data: blob:; " + sources +
+         "object-src 'none'; base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
+}
 
 /// Returns the address of this web site as the client sees it, such as "https://shop.example".
 std::string site_base_url(const http_request& request) {
@@ -61,15 +70,19 @@ struct page_head {
 };
 
 /// Returns index.html with this head. The browser then renders the page that the address names.
-http_response page_response(const http_request& request, int status,
+http_response page_response(const loop_state& loop, const http_request& request, int status,
                             const std::optional<page_head>& head) {
+  const auto& stripe_key = loop.shared.options.stripe_publishable_key;
   const auto* index = find_web_file("/index.html");
   check(index != nullptr, "the web build has an index.html");
   http_response out{.status = status, .content_type = "text/html; charset=utf-8", .route = "pages"};
   out.fields = {{"Cache-Control", "no-cache"},
-                {"Content-Security-Policy", std::string{security_policy}},
+                {"Content-Security-Policy", security_policy(!stripe_key.empty())},
                 {"Referrer-Policy", "strict-origin-when-cross-origin"}};
   out.body = index->content;
+  if (!stripe_key.empty())
+    out.body.insert(out.body.find("</head>"),
+                    "<meta name=\"stripe-key\" content=\"" + escape_html(stripe_key) + "\">");
   if (!head) return out;
   const auto title_begin = out.body.find("<title>");
   const auto title_end = out.body.find("</title>");
@@ -103,7 +116,7 @@ std::string category_picture_path(std::string_view category) {
 task<http_response> listing_page_response(loop_state& loop, const http_request& request) {
   const auto id =
       id_from_text<listing_id>(std::string_view{request.path}.substr(listing_path.size()));
-  if (!id) co_return page_response(request, 404, std::nullopt);
+  if (!id) co_return page_response(loop, request, 404, std::nullopt);
   request_envelope query;
   query.to = *id;
   query.mode = request_mode::query;
@@ -112,16 +125,16 @@ task<http_response> listing_page_response(loop_state& loop, const http_request& 
   const auto found = co_await loop.entities->send(std::move(query));
   if (!found) {
     const bool is_missing = found.problem().code == code::not_found;
-    co_return page_response(request, is_missing ? 404 : 200, std::nullopt);
+    co_return page_response(loop, request, is_missing ? 404 : 200, std::nullopt);
   }
   const auto shown = from_own_json<listing::view>(found->bytes);
-  if (!shown) co_return page_response(request, 200, std::nullopt);
+  if (!shown) co_return page_response(loop, request, 200, std::nullopt);
   const auto& details = shown->details;
   page_head head{
       .title = details.title.value + " · " + to_text(details.price.value),
       .description = std::string{utf8_prefix(details.description.value, description_bytes_max)},
       .picture_path = category_picture_path(details.category.value)};
-  co_return page_response(request, 200, head);
+  co_return page_response(loop, request, 200, head);
 }
 
 /// Lists the newest listings for search engines, which read this file again and again.
@@ -173,12 +186,13 @@ bool wants_html_page(const http_request& request) {
 task<std::optional<http_response>> try_make_web_response(loop_state& loop,
                                                          const http_request& request) {
   const std::string_view path = request.path;
-  if (path == "/" || path == "/index.html") co_return page_response(request, 200, std::nullopt);
+  if (path == "/" || path == "/index.html")
+    co_return page_response(loop, request, 200, std::nullopt);
   if (path == "/robots.txt") co_return robots_response(request);
   if (path == "/sitemap.xml") co_return co_await sitemap_response(loop, request);
   if (path.starts_with(listing_path)) co_return co_await listing_page_response(loop, request);
   if (const auto* file = find_web_file(path)) co_return file_response(request, *file);
-  if (wants_html_page(request)) co_return page_response(request, 200, std::nullopt);
+  if (wants_html_page(request)) co_return page_response(loop, request, 200, std::nullopt);
   co_return std::nullopt;
 }
 

@@ -45,8 +45,9 @@ psp::webhook read_event(const api_object& event, bool is_live) {
 
 result<std::optional<account_settings>> load_settings(const options& set) {
   if (*set.payments_provider != "stripe") {
-    if (set.stripe_api_secret->empty()) return std::optional<account_settings>{};
-    return problem{code::validation_failed, "stripe.api_secret needs payments.provider=stripe"};
+    if (set.stripe_api_secret->empty() && set.stripe_publishable_key->empty())
+      return std::optional<account_settings>{};
+    return problem{code::validation_failed, "a key of Stripe needs payments.provider=stripe"};
   }
   const auto key =
       load_key(set.stripe_api_secret, {"sk_live_", "sk_test_", "rk_live_", "rk_test_"});
@@ -54,6 +55,11 @@ result<std::optional<account_settings>> load_settings(const options& set) {
   const auto connected = load_key(set.stripe_connect_webhook_secret, {"whsec_"});
   for (const auto* one : {&key, &own, &connected})
     if (!*one) return one->problem();
+  const bool is_live = key->substr(2).starts_with("_live_");
+  // Every visitor gets this key, so a secret one must not pass.
+  const std::string prefix = is_live ? "pk_live_" : "pk_test_";
+  if (!set.stripe_publishable_key->empty() && !set.stripe_publishable_key->starts_with(prefix))
+    return problem{code::validation_failed, "stripe.publishable_key must start with " + prefix};
   auto site_url = *set.messaging_site_url;
   if (site_url.ends_with('/')) site_url.pop_back();
   if (site_url.empty())
@@ -61,7 +67,7 @@ result<std::optional<account_settings>> load_settings(const options& set) {
                    "Stripe needs messaging.site_url, to send buyers and sellers back to the shop"};
   return std::optional{account_settings{.api_url = *set.stripe_url,
                                         .api_key = *key,
-                                        .is_live = key->substr(2).starts_with("_live_"),
+                                        .is_live = is_live,
                                         .webhook_secret = *own,
                                         .connect_webhook_secret = *connected,
                                         .site_url = site_url,

@@ -59,6 +59,7 @@ struct gateway_options {
   /// Bearer token that the admin listener requires. If it is empty, no token is required.
   std::string admin_token;
   std::int64_t live_errors_max;  ///< invalid messages after which a live connection is closed
+  std::string stripe_publishable_key = {};  ///< empty if the shop has no card form
 };
 
 }  // namespace resalehub

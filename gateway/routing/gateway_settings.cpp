@@ -104,7 +104,8 @@ gateway_options gateway_options_of(const options& set) {
       .heartbeat_ms = set.limits_websocket_heartbeat_ms->count(),
       .log_requests = *set.log_requests,
       .admin_token = *set.admin_token,
-      .live_errors_max = *set.limits_websocket_errors};
+      .live_errors_max = *set.limits_websocket_errors,
+      .stripe_publishable_key = *set.stripe_publishable_key};
 }
 
 }  // namespace resalehub

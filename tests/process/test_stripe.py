@@ -37,7 +37,7 @@ def stripe():
 def node(stripe, tmp_path_factory):
     folder = tmp_path_factory.mktemp("stripe")
     run_documented_commands("Steps", folder, STRIPE=stripe.url, STRIPE_KEY=API_KEY,
-                            SHOP="https://shop.example")
+                            PUBLISHABLE_KEY="pk_live_shop", SHOP="https://shop.example")
     with Node({"config": folder / "stripe.toml", "stripe.url": stripe.url, "cluster.partitions": 2,
                "stripe.timeout_ms": 400 * TIMEOUT_FACTOR, "log.level": "debug",
                "payouts.interval_ms": 7_776_000_000}) as running:

@@ -20,6 +20,7 @@ import { Icon } from '../ui/icons';
 import { LinePicture } from '../ui/line_picture';
 import { Load, Loading, Message, Page } from '../ui/page';
 import { ProblemNote, problemText } from '../ui/problem';
+import { type Card, CardForm, stripeKey } from './checkout_card';
 import { SecondStep } from './checkout_second_step';
 import { Totals } from '../ui/totals';
 import { Shipping, shippingMutation } from './checkout_shipping';
@@ -212,14 +213,23 @@ interface PaymentProps {
   onPay: (method: string) => void;
 }
 
-function Payment({ checkout, isPending, error, onPay }: PaymentProps) {
+function Payment({ checkout, isPending: isPaying, error, onPay }: PaymentProps) {
   const t = useTexts();
   const [method, setMethod] = useState<string>(methods[0]);
   const isReady = useIsMutating(shippingMutation) === 0 && checkout.requirements.length === 0;
   const isFree = checkout.totals.total.amount === 0;
+  const needsCard = !isFree && !!stripeKey;
+  const [card, setCard] = useState<Card>();
+  const readCard = useAction((entered: Card) => entered.createMethod());
+  const isPending = isPaying || readCard.isPending;
+  function pay() {
+    if (card) readCard.run(card, { onSuccess: (id) => onPay(id) });
+    else onPay(isFree ? noPayment : method);
+  }
   return (
     <>
-      {!isFree && (
+      {needsCard && <CardForm onChange={setCard} />}
+      {!isFree && !needsCard && (
         <RadioGroup className="methods" value={method} onChange={setMethod} isDisabled={isPending}>
           <Label>{t.checkout.payWith}</Label>
           {methods.map((one) => (
@@ -230,18 +240,14 @@ function Payment({ checkout, isPending, error, onPay }: PaymentProps) {
           ))}
         </RadioGroup>
       )}
-      {error && !isPending && (
+      {readCard.error && <ProblemNote>{readCard.error.message || t.problems.internal}</ProblemNote>}
+      {error && !readCard.error && !isPending && (
         <ProblemNote>
           <p>{problemText(t, error)}</p>
           {error instanceof Problem && error.status === 402 && <p>{t.checkout.stillReserved}</p>}
         </ProblemNote>
       )}
-      <Button
-        kind="primary"
-        isDisabled={!isReady}
-        isPending={isPending}
-        onPress={() => onPay(isFree ? noPayment : method)}
-      >
+      <Button kind="primary" isDisabled={!isReady || (needsCard && !card)} isPending={isPending} onPress={pay}>
         {isPending ? t.checkout.paying : isFree ? t.checkout.take : t.checkout.pay(formatMoney(checkout.totals.total))}
       </Button>
     </>
