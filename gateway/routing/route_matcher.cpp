@@ -40,6 +40,8 @@ route_matcher::route_matcher(const std::vector<api_resource>& resources, listene
       if (row.served_on == served_on || row.served_on == listener::both)
         routes_.push_back({&row, split_path(row.pattern)});
     }
+  for (const auto& [row, parts] : routes_)
+    if (row->accept_websocket != nullptr) websockets_.push_back(row);
 }
 
 result<matched_route> route_matcher::match(http_method method, std::string_view path) const {
@@ -73,8 +75,8 @@ result<matched_route> route_matcher::match(http_method method, std::string_view 
 }
 
 const route* route_matcher::find_websocket(std::string_view path) const {
-  for (const auto& [row, parts] : routes_)
-    if (row->accept_websocket != nullptr && row->pattern == path) return row;
+  for (const auto* row : websockets_)
+    if (row->pattern == path) return row;
   return nullptr;
 }
 

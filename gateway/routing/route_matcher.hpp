@@ -35,6 +35,7 @@ class route_matcher {
     std::vector<std::string_view> parts;
   };
   std::vector<split_route> routes_;
+  std::vector<const route*> websockets_;  ///< separate, because every request is compared with them
 };
 
 }  // namespace resalehub

@@ -104,7 +104,8 @@ class webhook_workload final : public client_workload {
     ++cluster_.counts()["webhook attempts"];
     const auto dice = ++received.attempts > 3 || stopped() ? 100 : random_.below(100);
     if (dice < 5) return problem{code::overloaded, "no connection is free"};
-    webhook::outcome outcome{.attempt = {.started_at = {}, .response_status = 500}, .first_retry_ms = 5};
+    webhook::outcome outcome{.attempt = {.started_at = {}, .response_status = 500},
+                             .first_retry_ms = 5};
     if (dice < 8) {
       outcome.attempt.response_status = 429;
       outcome.retry_after_ms = 2000;
