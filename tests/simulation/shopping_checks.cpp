@@ -63,7 +63,10 @@ machine_number shopping::any_machine() {
 void shopping::check() {
   if (setups_left_ > 0) return report_violation("L2", "the sellers and buyers could not be set up");
   const auto end = stopped_at() + plan_.reservation_ms_max * millisecond_ns + list_lag_ns;
-  const auto left = std::max(end - cluster_.time().now(), cancel_limit_ns);
+  auto left = std::max(end - cluster_.time().now(), cancel_limit_ns);
+  // With small limits, a partition makes four calls at a time. A capture then waits behind calls
+  // that the provider answers late or never, each for up to ten seconds.
+  if (cluster_.options().limits == size_limits::small) left += 120 * second_ns;
   check_eventually("L4", left, [this] { return describe_unfinished(); });
   if (cluster_.first_violation()) return;
   cluster_.run_for(2 * second_ns);  // until lists show the last changes
