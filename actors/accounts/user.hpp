@@ -357,7 +357,7 @@ struct view {
   std::uint64_t version;
   std::vector<std::string> allowed_actions;
 };
-/// What everybody may know about a person.
+/// The public fields of a person.
 struct public_profile {
   user_id id;
   std::string display_name;

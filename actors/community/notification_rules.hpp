@@ -14,7 +14,7 @@ namespace resalehub {
 using channel_table = std::map<std::string, std::vector<messaging::channel>>;
 const channel_table& default_channels();
 
-/// Who is notified, of the accounts that receive an event. The seller is the event's `seller_id`.
+/// The accounts of an event that get a notification. The seller is the event's `seller_id`.
 enum class audience {
   everybody,
   seller,

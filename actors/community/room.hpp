@@ -98,7 +98,7 @@ RESALEHUB_DESCRIBE(unread_run, last, count)
 /// Only a member's first message after such a pause causes a notification.
 inline constexpr milliseconds notification_pause{600'000};
 
-/// What a member has read. One's own messages are never unread.
+/// A member's read position. One's own messages are never unread.
 struct reading_position {
   std::uint64_t read_seq = 0;
   std::vector<unread_run> unread = {};  ///< ranges of unread messages, oldest first

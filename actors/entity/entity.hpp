@@ -67,8 +67,8 @@ struct reply_bytes {
   std::string bytes;
 };
 /// Reply with the value of the decision's `store_row` effect, which must be the only one. The
-/// idempotency record refers to that row instead of copying it, so the row must not change as long
-/// as idempotency records are kept.
+/// idempotency record refers to that row instead of copying it, so a retry gets the current value
+/// of the row. The row must exist as long as idempotency records are kept.
 struct reply_stored_row {};
 /// Send no reply yet. A later decision of this entity replies to the request with a
 /// `deferred_reply`.

@@ -1,5 +1,5 @@
 #pragma once
-/// What a seller earns with one order. The order reports its whole sale after every change, and the
+/// A seller's earning from one order. The order reports its whole sale after every change, and the
 /// report with the highest version counts, so reports may arrive in any order. The earning books
 /// the difference to the seller's balance. It sends one change of the available amount at a time,
 /// so the balance never holds more of it than was available at some moment.

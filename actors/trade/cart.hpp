@@ -92,7 +92,7 @@ struct open {
   currency main_currency = {};  ///< of the market; an empty cart shows its totals in it
   bool is_of_guest = false;
 };
-/// What the gateway has just read about the listing of a line.
+/// The current quote of a line's listing, read by the gateway.
 struct line_quote {
   resalehub::listing_id listing_id;
   std::optional<listing::quote> quote;  ///< empty: the listing no longer exists

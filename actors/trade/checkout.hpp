@@ -35,7 +35,7 @@ struct shipping_choice {
   id_text seller_id;
   shipping_method method;
 };
-/// What the body leaves out stays as it is.
+/// Omitted fields keep their values.
 struct update_body {
   std::optional<user::address> address = {};
   std::optional<std::vector<shipping_choice>> shipments = {};

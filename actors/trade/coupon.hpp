@@ -26,7 +26,7 @@ std::string issuer_index(const entity_id& issuer);
 
 inline constexpr std::int64_t uses_limit_max = 1'000'000'000;
 
-/// What the issuer chooses. Exactly one of `percent_off` and `amount_off` is set.
+/// The terms of a new coupon. Exactly one of `percent_off` and `amount_off` is set.
 struct create_body {
   code_text code;
   std::optional<bounded_integer<1, 100>> percent_off = {};

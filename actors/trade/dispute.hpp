@@ -209,7 +209,7 @@ struct decided {
 struct appeal_waived {
   role by;
 };
-struct became_final {};  ///< Nobody may appeal, or the buyer has all the money back.
+struct became_final {};  ///< No appeal is possible, or the order is fully refunded.
 struct order_reported {
   report_order report;
 };

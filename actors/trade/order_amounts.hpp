@@ -1,5 +1,5 @@
 #pragma once
-/// What was paid for the items of an order, and how much of it can still be refunded. Amounts are
+/// Computes the amounts paid for an order's items, and the refundable remainder. Amounts are
 /// minor units of the order's currency. Pure functions for the rules of the order.
 
 #include "actors/trade/order.hpp"

@@ -1,5 +1,5 @@
 #pragma once
-/// What a purchase and each of its orders cost. A seller's coupon applies first, to that seller's
+/// Prices a purchase and each of its orders. A seller's coupon applies first, to that seller's
 /// lines; the marketplace's coupon applies to what is left of all lines. Shipping is never
 /// discounted. Each discount is spread over its lines to the cent, so that a refund of a line is
 /// what was paid for it. All lines must have one currency. Pure functions, any thread.

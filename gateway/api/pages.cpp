@@ -62,7 +62,7 @@ http_response file_response(const http_request& request, const web_file& file) {
 
 // -- pages ----------------------------------------------------------------------------------------
 
-/// What the page's head says about it, for search engines and for previews in messengers.
+/// The metadata in a page's head, for search engines and for previews in messengers.
 struct page_head {
   std::string title;
   std::string description;

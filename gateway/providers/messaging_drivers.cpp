@@ -13,7 +13,7 @@
 namespace resalehub {
 namespace {
 
-/// What the service worker of the shop receives (web/public/service_worker.js).
+/// The message for the shop's service worker (web/public/service_worker.js).
 struct web_push_payload {
   messaging::outgoing_id id;
   std::string title;

@@ -1,5 +1,5 @@
 #pragma once
-/// What a handler gets: one request, as the dispatcher has read and checked it, and the functions
+/// A handler's input: one request, as the dispatcher has read and checked it, and the functions
 /// with which handlers send commands and queries to entities and build responses. Used by the
 /// request's coroutine only.
 

@@ -1,4 +1,4 @@
-"""What people can do in a conversation besides writing."""
+"""Chat features other than sending a message."""
 
 from playwright.sync_api import expect
 

@@ -1,4 +1,4 @@
-"""What happens after a purchase, in real browsers: delivery, payout, return and dispute."""
+"""The steps after a purchase, in real browsers: delivery, payout, return and dispute."""
 
 from harness.story import Market
 from playwright.sync_api import expect

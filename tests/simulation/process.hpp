@@ -18,7 +18,7 @@
 
 namespace resalehub::simulation {
 
-/// What a node stores outside of its two databases: its identity and the known nodes. Writes are
+/// A node's data outside of its two databases: its identity and the known nodes. Writes are
 /// synced at once, as those of the production files are.
 struct persisted_node {
   node_number node = 0;  ///< 0: it has not joined a cluster yet
@@ -42,7 +42,7 @@ struct node_hooks {
   std::function<void(process&)> after_turn;
 };
 
-/// What all processes of a run have in common.
+/// The objects that all processes of a run share.
 struct process_environment {
   timeline& time;
   network& simulated_network;
@@ -55,7 +55,7 @@ struct process_environment {
   node_hooks hooks;
 };
 
-/// What belongs to a machine and outlives the processes on it.
+/// The parts of a machine that outlive its processes.
 struct process_machine {
   machine_number number = 0;
   persisted_node& persisted;

@@ -248,7 +248,7 @@ TEST_CASE("a quote contains the price and stock that a cart needs") {
                     .available = 1,
                     .sale_status = sale_status::on_sale,
                     .version = 3}));
-  // What bob has reserved himself is available to him.
+  // Bob's own reservation is available to him.
   REQUIRE(unpack(one_held().ask(bob, read_quote{})->bytes, q));
   CHECK(q.available == 2);
 }

@@ -1,4 +1,4 @@
-/** What several pages load, and how it stays current. */
+/** Queries that several pages share, and their live updates. */
 import { type InfiniteData, QueryClient, useInfiniteQuery, useQuery } from '@tanstack/react-query';
 
 import { findCart } from './cart';

@@ -69,7 +69,7 @@ export default function CheckoutPage() {
   );
 }
 
-/** What the buyer can do now. */
+/** Shows the buyer's next steps. */
 function Steps({ checkout }: { checkout: Checkout }) {
   const t = useTexts();
   const client = useQueryClient();

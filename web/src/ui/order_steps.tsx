@@ -1,4 +1,4 @@
-/** What the buyer or the seller of an order can do next. */
+/** The next actions of an order's buyer or seller. */
 import { Link } from 'react-router-dom';
 
 import { api, keyed, Problem } from '../api/client';

@@ -1,4 +1,4 @@
-/** What all pages share: title, focus after navigation, and the states loading, failed and empty. */
+/** The parts that all pages share: title, focus after navigation, and the states loading, failed and empty. */
 import { type ReactNode, useEffect, useRef } from 'react';
 import { Link } from 'react-router-dom';
 

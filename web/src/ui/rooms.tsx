@@ -16,7 +16,7 @@ export function usePartner(room: Room | undefined) {
   return room?.people.find((person) => person.id !== me?.id);
 }
 
-/** What the conversation is about: a listing, or the first line of an order. */
+/** Returns the subject of a conversation: a listing, or the first line of an order. */
 export function useSubject({ context }: Room) {
   const t = useTexts();
   const order = useQuery({ ...orderQuery(context.order_id ?? ''), enabled: !!context.order_id });

@@ -8,7 +8,7 @@ interface TotalsProps {
   shipping?: Money;
 }
 
-/** What a cart or a checkout costs, and why. */
+/** Shows the total of a cart or checkout, with discounts and shipping. */
 export function Totals({ totals, coupons, shipping }: TotalsProps) {
   const t = useTexts();
   const changes = coupons

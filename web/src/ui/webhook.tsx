@@ -1,4 +1,4 @@
-/** What the list of webhook endpoints and the page of one endpoint both show. */
+/** Components that the list of webhook endpoints and the page of one endpoint share. */
 import './webhook.css';
 
 import { useEffect, useRef } from 'react';
