@@ -87,6 +87,10 @@ struct options {
       all, "admin.token", "",
       "Bearer token that every request to the admin listener must send. Required unless "
       "admin.address is a loopback address."};
+  option<bool> admin_moves_money{
+      all, "admin.moves_money", true,
+      "Whether one operator can refund, decide disputes and change payouts at the admin listener. "
+      "If not, this always takes two members of staff."};
 
   // -- limits of an HTTP connection ---------------------------------------------------------------
   option<std::int64_t> limits_request_line_bytes{
@@ -309,8 +313,21 @@ struct options {
       "auth.session_recheck_ms",
       30'000,
       {10, 60'000},
-      "How often an active session is checked. A sign-out on another node takes effect within "
-      "twice this time."};
+      "How often an active session is checked. A node that has missed a sign-out or a ban serves "
+      "reads for at most twice this time."};
+  option<milliseconds> auth_write_recheck_ms{
+      all,
+      "auth.write_recheck_ms",
+      1000,
+      {0, 60'000},
+      "A request that changes something needs a check of its session that is at most this old. A "
+      "node that has missed a sign-out or a ban accepts changes for at most this time."};
+  option<milliseconds> auth_key_rotation_ms{
+      all,
+      "auth.key_rotation_ms",
+      86'400'000,
+      {3'600'000, 31'622'400'000},
+      "How long one key signs access tokens. It must be the same on all nodes."};
   option<std::string> auth_issuer{
       all, "auth.issuer", "resalehub",
       "Issuer (iss) of access tokens. Tokens with another issuer are refused."};

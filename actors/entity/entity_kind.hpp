@@ -15,6 +15,13 @@
 
 namespace resalehub {
 
+/// An event goes into the audit log if its type declares `static constexpr std::string_view
+/// audit_action`. Its optional `std::string audit_detail() const` must return nothing personal.
+struct audited_event {
+  std::string_view action;
+  std::string detail = {};
+};
+
 /// A `decision` whose events and replies are encoded as bytes, with the resulting changes of index
 /// rows.
 struct packed_decision {
@@ -30,6 +37,7 @@ struct packed_decision {
   std::vector<index_row> rows_put = {};
   std::vector<index_row> rows_erased = {};
   std::vector<feed_event> feed_events = {};  ///< the public events, still without positions
+  std::vector<audited_event> audited_events = {};
 };
 
 /// One entity in memory. Used by one actor only, so it needs no lock.

@@ -24,6 +24,7 @@ using earning_id = id<kind_prefix{"ern"}.packed>;
 using balance_id = id<kind_prefix{"bal"}.packed>;
 using payout_account_id = id<kind_prefix{"pacc"}.packed>;
 using payout_id = id<kind_prefix{"pout"}.packed>;
+using approval_id = id<kind_prefix{"apr"}.packed>;
 using room_id = id<kind_prefix{"room"}.packed>;
 using message_id = id<kind_prefix{"msg"}.packed>;
 using payment_id = id<kind_prefix{"pay"}.packed>;

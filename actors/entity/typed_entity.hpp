@@ -133,6 +133,7 @@ class typed_entity final : public loaded_entity {
     for (const auto& event : events) {
       call_apply(state_, event);
       out.events.push_back(packed(event));
+      std::visit([&](const auto& one) { add_if_audited(one, out); }, event);
       if constexpr (requires(feed_writer & feed) { add_feed_events(state_, event, feed); }) {
         feed_writer feed{ctx.self, ctx.version + out.events.size(), ctx.now, out.feed_events};
         add_feed_events(std::as_const(state_), event, feed);
@@ -141,6 +142,13 @@ class typed_entity final : public loaded_entity {
     if (rows_may_change)
       typed_entity_detail::find_changed_rows(std::move(before),
                                              collect_index_rows(std::as_const(state_)), out);
+  }
+
+  template <class E>
+  static void add_if_audited(const E& event, packed_decision& out) {
+    if constexpr (requires { E::audit_action; }) out.audited_events.push_back({E::audit_action});
+    if constexpr (requires { event.audit_detail(); })
+      out.audited_events.back().detail = event.audit_detail();
   }
 
   /// Returns true if the command was a retry of a request that is still in progress. Its If-Match

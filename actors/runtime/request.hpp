@@ -77,6 +77,8 @@ struct request_envelope {
   steady_instant deadline;
   std::optional<std::uint64_t> expected_version;  ///< from the If-Match header
   std::string trace;                              ///< traceparent or request id, for logs
+  /// A packed `audit_log::staff_request` if staff or an operator sends this command; else empty.
+  std::string staff_request;
   /// The sender chooses this number to recognise the response, which repeats it.
   std::uint64_t ticket = 0;
   std::shared_ptr<response_sink> sink;  ///< receives the response; null if nobody waits for it

@@ -18,7 +18,7 @@ BOOST_DESCRIBE_STRUCT(membership_query, (), (partition, member))
 BOOST_DESCRIBE_STRUCT(membership_ended, (), (partition, member))
 BOOST_DESCRIBE_STRUCT(remote_request, (),
                       (ticket, to, by, mode, request, fingerprint, body, remaining_ms,
-                       expected_version, trace, record_refusal))
+                       expected_version, trace, record_refusal, staff_request))
 BOOST_DESCRIBE_STRUCT(leader_hint, (), (partition, node, term))
 BOOST_DESCRIBE_STRUCT(remote_response, (), (ticket, success, refused, redirect, replayed))
 BOOST_DESCRIBE_STRUCT(remote_responses, (), (answers))

@@ -62,6 +62,7 @@ struct remote_request {
   std::optional<std::uint64_t> expected_version;
   std::string trace;
   bool record_refusal = false;
+  std::string staff_request = {};
 };
 
 /// The leader of a partition as far as the sender knows. `node` is 0 if the sender knows no leader.

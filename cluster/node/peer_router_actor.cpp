@@ -281,6 +281,7 @@ void peer_router_actor::handle_message(node_number from, remote_request& remote)
   request.deadline = node_.ports.clock->steady_now() + milliseconds{remote.remaining_ms};
   request.expected_version = remote.expected_version;
   request.trace = std::move(remote.trace);
+  request.staff_request = std::move(remote.staff_request);
   request.ticket = remote.ticket;
   auto& sink = response_sinks_[from];
   if (!sink) sink = std::make_shared<peer_response_sink>(node_.sender, from);

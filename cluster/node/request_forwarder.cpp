@@ -34,7 +34,8 @@ remote_request make_remote_request(const request_envelope& request, std::uint64_
           .remaining_ms = (request.deadline - now).count(),
           .expected_version = request.expected_version,
           .trace = request.trace,
-          .record_refusal = request.record_refusal};
+          .record_refusal = request.record_refusal,
+          .staff_request = request.staff_request};
 }
 
 }  // namespace

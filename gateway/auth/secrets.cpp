@@ -26,6 +26,7 @@ secrets derive_secrets(const secret_key& cluster_secret) {
   check(sodium_init() >= 0, "libsodium starts");
   return {.signing_seed = derive_key(cluster_secret, 1),
           .refresh = derive_key(cluster_secret, 2),
+          .api_key = derive_key(cluster_secret, 40),
           .cursor = derive_key(cluster_secret, 3),
           .ticket = derive_key(cluster_secret, 4),
           .fingerprint = derive_key(cluster_secret, 5),

@@ -15,6 +15,7 @@ using secret_key = std::array<std::uint8_t, 32>;
 struct secrets {
   secret_key signing_seed;  ///< seed of the Ed25519 key that signs access tokens
   secret_key refresh;       ///< key for the MAC of refresh tokens
+  secret_key api_key;       ///< key for the MAC of API keys
   secret_key cursor;        ///< key for the MAC of list cursors
   secret_key ticket;        ///< key for the MAC of WebSocket tickets
   secret_key fingerprint;   ///< key for the hash of request bodies, which may contain passwords

@@ -23,8 +23,8 @@ struct gateway_options {
   access_token_rules tokens;
   std::int64_t refresh_lifetime_s;
   bool secure_cookies;  ///< browsers send the cookies over TLS only
-  std::int64_t
-      session_recheck_ms;  ///< a sign-out on another node takes effect within twice this time
+  std::int64_t session_recheck_ms;
+  std::int64_t write_recheck_ms;
   password_hashing_options passwords;
 
   std::int64_t request_deadline_ms;
@@ -58,6 +58,7 @@ struct gateway_options {
   bool log_requests;
   /// Bearer token that the admin listener requires. If it is empty, no token is required.
   std::string admin_token;
+  bool admin_moves_money;
   std::int64_t live_errors_max;  ///< invalid messages after which a live connection is closed
   std::string stripe_publishable_key = {};  ///< empty if the shop has no card form
 };

@@ -70,6 +70,7 @@ gateway_options gateway_options_of(const options& set) {
       .refresh_lifetime_s = set.auth_refresh_ms->count() / 1000,
       .secure_cookies = !set.http_certificate->empty(),
       .session_recheck_ms = set.auth_session_recheck_ms->count(),
+      .write_recheck_ms = set.auth_write_recheck_ms->count(),
       .passwords = {.passes = set.auth_argon2_passes,
                     .memory_kib = static_cast<std::uint64_t>(*set.auth_argon2_memory_bytes) / 1024,
                     .threads = set.auth_argon2_threads,
@@ -104,6 +105,7 @@ gateway_options gateway_options_of(const options& set) {
       .heartbeat_ms = set.limits_websocket_heartbeat_ms->count(),
       .log_requests = *set.log_requests,
       .admin_token = *set.admin_token,
+      .admin_moves_money = *set.admin_moves_money,
       .live_errors_max = *set.limits_websocket_errors,
       .stripe_publishable_key = *set.stripe_publishable_key};
 }

@@ -206,8 +206,7 @@ std::string openapi_operation_json(const route& row, const api_resource& group,
   switch (row.caller) {
     case access::anonymous: out += R"(,"security":[])"; break;
     case access::optional_sign_in: out += R"(,"security":[{},{"bearer":[]}])"; break;
-    case access::signed_in_or_guest:
-    case access::signed_in: out += R"(,"security":[{"bearer":[]}])"; break;
+    default: out += R"(,"security":[{"bearer":[]}])"; break;
   }
   return out + R"(,"responses":{)" + responses_of(row, group, schemas) + "}}";
 }
@@ -257,8 +256,9 @@ std::vector<code> problem_codes_of(const route& row) {
               code::shard_unavailable, code::deadline_exceeded});
   if (row.caller != access::anonymous)
     out.insert({code::unauthenticated, code::token_expired, code::session_revoked});
-  if (row.caller != access::anonymous && row.method != http_method::get)
-    out.insert(code::forbidden);  // returned if a browser's request lacks the CSRF token
+  if (row.caller != access::anonymous || row.moves_money) out.insert(code::forbidden);
+  if (row.caller != access::anonymous && row.method != http_method::get && !row.allows_suspended)
+    out.insert(code::account_suspended);
   if (row.served_on != listener::public_api) out.insert(code::unauthenticated);
   if (row.effective_rate_class() != rate_class::none) out.insert(code::rate_limited);
   if (!row.parameters.empty()) out.insert({code::invalid_parameter});

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "actors/accounts/access_rights.hpp"
 #include "base/message_pack.hpp"
 #include "gateway/routing/loop_state.hpp"
 #include "gateway/routing/route.hpp"
@@ -21,6 +22,7 @@ struct request_context {
   loop_state& loop;
   std::vector<std::string> path_parameters{};
   std::optional<session_claims> caller{};  ///< the caller's session; empty if not signed in
+  access_rights rights{};
   bool has_dead_cookies = false;  ///< the request's cookies belong to a session that has ended
   parameters query_parameters{};
   /// The parsed request body. Handlers read it with `body()`.

@@ -23,12 +23,16 @@ struct request_context;
 struct websocket_accepted;
 class schema_registry;
 
-/// Whether a route needs an access token.
+/// Whether a route needs an access token, and which role. An administrator has every role.
 enum class access : std::uint8_t {
   anonymous,         ///< Authorization is ignored: a client may send its expired token at sign-in
   optional_sign_in,  ///< a token is checked if there is one
   signed_in,
   signed_in_or_guest,  ///< a guest token is accepted, too
+  staff,               ///< any of the following roles
+  moderator,
+  support,
+  administrator,
 };
 /// Which of the node's two HTTP servers serves the route.
 enum class listener : std::uint8_t { public_api, admin, both };
@@ -103,7 +107,24 @@ struct route {
   bool is_static_page = false;
   /// The handler reads the bytes of the body itself: they are signed, or are not JSON.
   bool takes_raw_body = false;
+  /// An API key needs "<scope>:read" for GET, else "<scope>:write". Empty: keys are refused. The
+  /// default is the scope of the resource.
+  std::string_view scope{};
+  /// Refused for API keys and for support that acts as the user.
+  bool is_owner_only = false;
+  /// A suspended account may call the route although it is no GET.
+  bool allows_suspended = false;
+  /// An operator moves money by hand. Refused if the option admin.moves_money is off.
+  bool moves_money = false;
+  /// Programs call this route of the admin listener all the time, so the audit log leaves it out.
+  bool is_routine = false;
 
+  /// Such a route sends its requests without a caller, which entities take for the role `staff`.
+  bool is_for_staff() const { return caller >= access::staff; }
+  std::string required_scope() const {
+    if (scope.empty()) return {};
+    return std::string{scope} + (method == http_method::get ? ":read" : ":write");
+  }
   rate_class effective_rate_class() const {
     return rate.value_or(method == http_method::get ? rate_class::read : rate_class::write);
   }
@@ -122,6 +143,7 @@ struct path_parameter {
 struct api_resource {
   std::string_view name;  ///< heading of the routes in the API document, such as "Listings"
   std::string_view description;
+  std::string_view scope{};  ///< see `route::scope`
   /// Describes each "{...}" placeholder in the path patterns of the routes.
   std::vector<path_parameter> path_parameters{};
   /// A JSON object with values for the examples in the API document. A field of a request or

@@ -170,6 +170,14 @@ gateway_fixture::account gateway_fixture::sign_up(const std::string& name) {
           .email = name + "@example.com"};
 }
 
+gateway_fixture::account gateway_fixture::sign_up_staff(const std::string& name,
+                                                        const std::string& role) {
+  auto made = sign_up(name);
+  const json body{{"roles", json::array({role})}};
+  REQUIRE(admin("PUT", "/admin/users/" + made.id + "/roles", {.body = body}).status == 200);
+  return made;
+}
+
 json gateway_fixture::sell(const account& seller, std::int64_t price, std::int64_t quantity,
                            const json& other) {
   REQUIRE(call("POST", "/v1/me/seller", {.token = seller.token}).status == 200);

@@ -114,6 +114,7 @@ class gateway_fixture {
     std::string id, token, refresh, email;
   };
   account sign_up(const std::string& name);
+  account sign_up_staff(const std::string& name, const std::string& role);
   /// Creates and publishes a listing. `other` replaces fields of the request.
   json sell(const account& seller, std::int64_t price, std::int64_t quantity,
             const json& other = json::object());

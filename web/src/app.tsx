@@ -6,6 +6,7 @@ import { queryClient, useMe } from './api/queries';
 import { useTexts } from './texts/language';
 import { Failure, Loading, Page } from './ui/page';
 import { Shell } from './ui/shell';
+import { StaffOnly } from './ui/staff';
 
 type LoadPage = () => Promise<{ default: ComponentType }>;
 const pages: LoadPage[] = [];
@@ -53,6 +54,13 @@ const router = createBrowserRouter([
               { path: '/notifications/settings', ...page(() => import('./pages/notification_settings')) },
               { path: '/messages', ...page(() => import('./pages/messages')) },
               { path: '/messages/:id', ...page(() => import('./pages/conversation')) },
+              {
+                element: <StaffOnly />,
+                children: [
+                  // The guard sends this address on to the first desk.
+                  { path: '/staff', element: null },
+                ],
+              },
             ],
           },
           { path: '*', ...page(() => import('./pages/not_found')) },

@@ -47,6 +47,14 @@ class Market:
         person.open_seller_account()
         return person
 
+    def staff(self, role, name="Stella"):
+        """Signs up a new moderator, support agent or administrator."""
+        person = self.person(name)
+        operator = self.operator()
+        operator.put(f"/admin/users/{person.id}/roles", {"roles": [role]}).expect(200)
+        operator.close()
+        return person
+
     def captures(self, checkout=None, due=0):
         """Returns the payments that the sandbox provider has captured, of one checkout or of all.
         The list is up to a second old, so this waits until it has `due` entries."""

@@ -144,6 +144,13 @@ const de: Texts = {
     none: 'Noch keine Ereignisse',
     number: (seq: number) => `Nr. ${seq}`,
   },
+  staff: {
+    title: 'Team',
+    only: 'Diese Seite ist für das Team',
+    people: 'Personen',
+    approvals: 'Freigaben',
+    auditLog: 'Prüfprotokoll',
+  },
   account: {
     title: 'Konto',
     email: 'E-Mail',

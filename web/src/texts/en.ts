@@ -144,6 +144,13 @@ const en = {
     none: 'No events yet',
     number: (seq: number) => `No. ${seq}`,
   },
+  staff: {
+    title: 'Staff',
+    only: 'This page is for staff',
+    people: 'People',
+    approvals: 'Approvals',
+    auditLog: 'Audit log',
+  },
   account: {
     title: 'Account',
     email: 'Email',
