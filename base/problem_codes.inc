@@ -78,6 +78,8 @@ RESALEHUB_CODE(coupon_unavailable, 409, false, "The coupon cannot be used",
     "The member meta names the coupon and the reason. Buy without this coupon.")
 RESALEHUB_CODE(cursor_expired, 410, false, "The cursor has expired",
     "Request the list from its first page.")
+RESALEHUB_CODE(upload_url_used, 410, false, "The upload address was already used",
+    "Complete the upload to get its result, or start a new upload.")
 RESALEHUB_CODE(gone, 410, false, "This no longer exists",
     "It was removed and does not come back.")
 RESALEHUB_CODE(length_required, 411, false, "The request has no body length",
@@ -89,13 +91,21 @@ RESALEHUB_CODE(payload_too_large, 413, false, "The body is too large",
 RESALEHUB_CODE(uri_too_long, 414, false, "The address of the request is too long",
     "Shorten the query.")
 RESALEHUB_CODE(unsupported_media, 415, false, "The media type of the body is not supported",
-    "Send JSON with the header Content-Type: application/json, without compression.")
+    "Send JSON with the header Content-Type: application/json, without compression. Upload pictures as plain JPEG, PNG or WebP.")
+RESALEHUB_CODE(range_not_satisfiable, 416, false, "The range lies outside of the file",
+    "The Content-Range header has the size of the file. Request a range within it.")
 RESALEHUB_CODE(expectation_failed, 417, false, "The Expect header is not supported",
     "Send Expect: 100-continue, or no Expect header.")
 RESALEHUB_CODE(misdirected_request, 421, false, "This server is not responsible for the host name",
     "Check the address. The operator lists the accepted names in the option http.names.")
 RESALEHUB_CODE(validation_failed, 422, false, "Some fields are invalid",
     "Correct the fields that the member errors lists.")
+RESALEHUB_CODE(upload_mismatch, 422, false, "The file is not the one that was announced",
+    "Send the file whose size and SHA-256 hash you gave when you started the upload.")
+RESALEHUB_CODE(image_too_large, 422, false, "The picture has too many pixels or needs too much memory",
+    "Scale the picture down and upload it again.")
+RESALEHUB_CODE(image_damaged, 422, false, "The picture is incomplete or cannot be decoded",
+    "Save the picture again as JPEG, PNG or WebP, and upload that file.")
 RESALEHUB_CODE(unknown_field, 422, false, "The body contains an unknown field",
     "Remove the fields that the member errors lists, or correct their spelling.")
 RESALEHUB_CODE(out_of_range, 422, false, "A value is out of range",

@@ -760,6 +760,52 @@ struct options {
       all, "push.sandbox", false,
       "Send web push messages to the sandbox instead of the browsers' push services."};
 
+  // -- pictures -----------------------------------------------------------------------------------
+  option<std::int64_t> pictures_upload_bytes{
+      all, "pictures.upload_bytes", 10 * mib, {1024, 64 * mib}, "Largest file of a picture."};
+  option<std::int64_t> pictures_pixels{
+      all,
+      "pictures.pixels",
+      40'000'000,
+      {10'000, 144'000'000},
+      "Most pixels of an uploaded picture. Decoding takes up to 12 bytes of memory for each."};
+  option<std::int64_t> pictures_threads{
+      all, "pictures.threads", 1, {1, 64}, "Pictures that are decoded at the same time."};
+  option<std::int64_t> pictures_queue{
+      all,
+      "pictures.queue",
+      16,
+      {1, 1000},
+      "Most uploads that a node receives or processes at a time. Further ones get 503."};
+  option<std::int64_t> limits_uploads_per_h{
+      all,
+      "limits.uploads_per_h",
+      300,
+      {1, no_limit},
+      "Uploads that one user may start in an hour. Further ones are refused with 429."};
+  option<milliseconds> pictures_upload_ms{
+      all, "pictures.upload_ms", 600'000, {1000, 600'000}, "How long an upload address is valid."};
+  option<milliseconds> pictures_unused_ms{
+      all,
+      "pictures.unused_ms",
+      172'800'000,
+      {1000, no_limit},
+      "How long a picture is kept that no listing, profile or message shows. It can be put to use "
+      "in the first half of this time."};
+  option<std::string> pictures_store{
+      all,
+      "pictures.store",
+      "cluster",
+      {"cluster", "s3", "s3_direct"},
+      "Where new pictures are stored: in the partitions, or in the bucket at s3.url. With "
+      "s3_direct, clients also upload straight to the bucket."};
+  option<std::string> s3_url{
+      all, "s3.url", "",
+      "Address of an S3-compatible bucket: https://BUCKET.HOST or https://HOST/BUCKET."};
+  option<std::string> s3_region{all, "s3.region", "us-east-1", "Region of the bucket."};
+  option<std::string> s3_key_id{all, "s3.key_id", "", "Id of the access key for the bucket."};
+  option<std::string> s3_secret{all, "s3.secret", "", "Secret of s3.key_id."};
+
   // -- storage ------------------------------------------------------------------------------------
   option<std::int64_t> storage_free_min_bytes{
       all,

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/accounts/email_claim.hpp"
+#include "actors/accounts/picture_use.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/ports/messaging.hpp"
@@ -213,6 +214,14 @@ decision_result handle(const state& s, const edit& c, const context& ctx) {
   return d;
 }
 
+decision_result handle(const state& s, const set_avatar& c, const context& ctx) {
+  if (ctx.caller != s.id) return entity_not_found();
+  if (c.image == s.avatar) return decision<event>{};
+  decision<event> d{.events = {avatar_set{c.image}}};
+  picture::report_uses(picture::as_list(s.avatar), picture::as_list(c.image), d.effects);
+  return d;
+}
+
 decision_result handle(const state& s, const change_password& c, const context& ctx) {
   if (ctx.caller != s.id) return entity_not_found();
   if (c.checked_hash != s.password_hash)
@@ -345,6 +354,7 @@ void apply_event(state& s, const password_changed& e) {
   s.password_hash = e.password_hash;
   std::erase_if(s.sessions, [&](const auto& one) { return one.first != e.session; });
 }
+void apply_event(state& s, const avatar_set& e) { s.avatar = e.image; }
 void apply_event(state& s, const address_saved& e) { s.addresses[e.id] = e.address; }
 void apply_event(state& s, const address_removed& e) { s.addresses.erase(e.id); }
 void apply_event(state& s, const seller_opened&) { s.is_seller = true; }
@@ -394,7 +404,8 @@ result<answer> answer_query(const state& s, const read_public_profile&, const co
   const public_profile known{.id = s.id,
                              .display_name = s.profile.display_name.value,
                              .created_at = s.created_at,
-                             .seller = s.is_seller};
+                             .seller = s.is_seller,
+                             .avatar = s.avatar};
   return answer{.bytes = to_json(known), .version = s.version};
 }
 result<answer> answer_query(const state& s, const list_sessions& q, const context& ctx) {
@@ -431,7 +442,8 @@ std::string view_json(const state& s, const entity_id& viewer) {
          .status = s.phase,
          .created_at = s.created_at,
          .version = s.version,
-         .allowed_actions = {}};
+         .allowed_actions = {},
+         .avatar = s.avatar};
   if (s.is_seller) v.capabilities.push_back("seller");
   if (viewer == s.id && !s.is_seller)
     v.allowed_actions = table.allowed_actions(s.phase, role::owner);

@@ -151,9 +151,10 @@ struct state {
   std::map<std::string, address> addresses;  ///< The key is the address id that the client chose.
   std::optional<cart_id> cart;               ///< the open cart, if there is one
   std::uint64_t version = 0;
+  std::optional<picture_id> avatar = {};
 };
 RESALEHUB_DESCRIBE(state, id, phase, profile, password_hash, is_seller, created_at, waiting,
-                   sessions, sessions_started, devices, addresses, cart, version)
+                   sessions, sessions_started, devices, addresses, cart, version, avatar)
 
 // -- commands of the gateway ----------------------------------------------------------------------
 
@@ -205,6 +206,10 @@ struct change_password {
   std::string password_hash;
   std::uint64_t session;
 };
+/// Sent by the user to choose or remove the profile picture. The reply is the `view`.
+struct set_avatar {
+  std::optional<picture_id> image = {};
+};
 /// Sent by the user to add or replace a postal address. The reply is the `address_view` as JSON.
 /// Refused with limit_exceeded if the account has `addresses_max` other addresses.
 struct save_address {
@@ -230,12 +235,13 @@ struct close_cart {
 };
 using command = std::variant<sign_up, open_session, refresh, end_session, open_seller, open_cart,
                              close_cart, receive_answer, use_ticket, edit, change_password,
-                             save_address, remove_address, merge_guest_cart>;
+                             save_address, remove_address, merge_guest_cart, set_avatar>;
 RESALEHUB_DESCRIBE(sign_up, profile, password_hash, client, merge)
 RESALEHUB_DESCRIBE(open_session, client, merge)
 RESALEHUB_DESCRIBE(refresh, session, generation, device)
 RESALEHUB_DESCRIBE(edit, body)
 RESALEHUB_DESCRIBE(change_password, checked_hash, password_hash, session)
+RESALEHUB_DESCRIBE(set_avatar, image)
 RESALEHUB_DESCRIBE(save_address, id, address)
 RESALEHUB_DESCRIBE(remove_address, id)
 RESALEHUB_DESCRIBE(end_session, session)
@@ -279,6 +285,9 @@ struct password_changed {
   std::string password_hash;
   std::uint64_t session;  ///< the session that changed the password; all other sessions end
 };
+struct avatar_set {
+  std::optional<picture_id> image;
+};
 struct address_saved {
   std::string id;
   user::address address;
@@ -294,7 +303,7 @@ struct cart_closed {};
 using event =
     std::variant<registration_started, registered, registration_refused, session_opened,
                  session_refreshed, session_ended, session_revoked, seller_opened, cart_opened,
-                 cart_closed, edited, password_changed, address_saved, address_removed>;
+                 cart_closed, edited, password_changed, address_saved, address_removed, avatar_set>;
 RESALEHUB_DESCRIBE(registration_started, id, profile, password_hash, waiting)
 RESALEHUB_DESCRIBE(registered, at)
 RESALEHUB_DESCRIBE(registration_refused)
@@ -302,6 +311,7 @@ RESALEHUB_DESCRIBE(session_opened, session, at, client)
 RESALEHUB_DESCRIBE(session_refreshed, session, at, device)
 RESALEHUB_DESCRIBE(edited, changes)
 RESALEHUB_DESCRIBE(password_changed, password_hash, session)
+RESALEHUB_DESCRIBE(avatar_set, image)
 RESALEHUB_DESCRIBE(address_saved, id, address)
 RESALEHUB_DESCRIBE(address_removed, id)
 RESALEHUB_DESCRIBE(session_ended, session)
@@ -356,6 +366,7 @@ struct view {
   instant created_at;
   std::uint64_t version;
   std::vector<std::string> allowed_actions;
+  std::optional<picture_id> avatar = {};
 };
 /// The public fields of a person.
 struct public_profile {
@@ -363,6 +374,7 @@ struct public_profile {
   std::string display_name;
   instant created_at;
   bool seller;
+  std::optional<picture_id> avatar = {};
 };
 struct session_view {
   std::string id;
@@ -415,8 +427,9 @@ struct open_cart_response {
   resalehub::cart_id cart_id;
   bool created;
 };
-RESALEHUB_DESCRIBE(view, id, profile, capabilities, status, created_at, version, allowed_actions)
-RESALEHUB_DESCRIBE(public_profile, id, display_name, created_at, seller)
+RESALEHUB_DESCRIBE(view, id, profile, capabilities, status, created_at, version, allowed_actions,
+                   avatar)
+RESALEHUB_DESCRIBE(public_profile, id, display_name, created_at, seller, avatar)
 RESALEHUB_DESCRIBE(session_view, id, created_at, last_used_at, user_agent, current)
 RESALEHUB_DESCRIBE(session_list, data)
 RESALEHUB_DESCRIBE(address_view, id, address)

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/accounts/picture_use.hpp"
 #include "actors/catalog/listing_batch.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/refusals.hpp"
@@ -87,6 +88,25 @@ std::optional<problem> check_shipping_options(const details& of) {
   return std::nullopt;
 }
 
+picture::id_list images_of(const details& of) { return of.images.value_or(picture::id_list{}); }
+
+std::optional<problem> check_details(const details& of) {
+  const auto images = images_of(of);
+  if (images.size() > images_max)
+    return invalid_field("/images", code::out_of_range, "must have at most 12 pictures");
+  if (std::set(images.begin(), images.end()).size() != images.size())
+    return invalid_field("/images", code::validation_failed, "must have each picture only once");
+  return check_shipping_options(of);
+}
+
+void report_picture_uses(const state& s, const event& e, std::vector<effect>& effects) {
+  if (const auto* made = std::get_if<created>(&e))
+    picture::report_uses({}, images_of(made->details), effects);
+  if (const auto* edit = std::get_if<edited>(&e); edit && edit->changes.values.images)
+    picture::report_uses(images_of(s.details), images_of(edit->changes.values), effects);
+  if (std::holds_alternative<removed>(e)) picture::report_uses(images_of(s.details), {}, effects);
+}
+
 decision_result handle(const state& s, const create& c, const context& ctx) {
   if (s.phase != phase::absent) {
     if (s.seller == ctx.caller && s.creation_request == ctx.request) return decision<event>{};
@@ -96,7 +116,7 @@ decision_result handle(const state& s, const create& c, const context& ctx) {
     return entity_not_found();
   if (!c.seller.is_seller)
     return problem{code::seller_not_ready, "open your seller account before you list something"};
-  if (auto refusal = check_shipping_options(c.body.details)) return *refusal;
+  if (auto refusal = check_details(c.body.details)) return *refusal;
   return decision<event>{.events = {created{.id = listing_id{ctx.self},
                                             .seller = c.seller.user_id,
                                             .creation_request = ctx.request,
@@ -113,7 +133,7 @@ decision_result handle(const state& s, const edit& c, const context& ctx) {
   if (e.changes.is_empty()) return decision<event>{};
   auto after = s.details;
   e.changes.apply_to(after);
-  if (auto refusal = check_shipping_options(after)) return *refusal;
+  if (auto refusal = check_details(after)) return *refusal;
   return decision<event>{.events = {std::move(e)}};
 }
 
@@ -346,6 +366,8 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
       c);
   if (made && std::any_of(made->events.begin(), made->events.end(), ends_offers))
     for (const auto& offer : s.offers) made->effects.push_back(supersede_offer(offer.id));
+  if (made)
+    for (const auto& e : made->events) report_picture_uses(s, e, made->effects);
   // Show the new price and stock to everybody who is looking at the listing.
   if (made && is_seen_by_everybody(s) &&
       std::any_of(made->events.begin(), made->events.end(), changes_view))

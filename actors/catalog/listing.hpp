@@ -29,6 +29,7 @@ namespace resalehub::listing {
 inline constexpr std::int64_t quantity_max = 1'000'000'000;
 /// Number of offers that a listing remembers. A further one supersedes the oldest.
 inline constexpr std::size_t offers_max = 100;
+inline constexpr std::size_t images_max = 12;
 
 enum class condition { new_, like_new, good, fair, poor };
 BOOST_DESCRIBE_ENUM(condition, new_, like_new, good, fair, poor)
@@ -44,10 +45,11 @@ struct details {
   listing::condition condition;
   resalehub::price price;
   std::optional<resalehub::shipping_options> shipping_options = {};
-  std::optional<bool> allow_offers = {};  ///< empty counts as true
+  std::optional<bool> allow_offers = {};               ///< empty counts as true
+  std::optional<std::vector<picture_id>> images = {};  ///< the first one is the cover
 };
 RESALEHUB_DESCRIBE_GROUP(details, title, description, category, condition, price, shipping_options,
-                         allow_offers)
+                         allow_offers, images)
 
 // -- request bodies -------------------------------------------------------------------------------
 

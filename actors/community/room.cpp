@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "actors/accounts/picture_use.hpp"
 #include "actors/community/room_list.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/refusals.hpp"
@@ -136,20 +137,24 @@ decision_result handle(const state& s, const open& c, const context& ctx) {
 
 decision_result handle(const state& s, const post& c, const context& ctx) {
   if (auto to = table.next(s.phase, c, role::member); !to) return to.problem();
+  if (c.text.empty() && !c.image)
+    return invalid_field("/text", code::validation_failed, "is required without a picture");
   const message made{.id = ctx.make_id<message_id>(s.id.slot),
                      .room_id = s.id,
                      .seq = s.last_seq + 1,
                      .sender_id = user_id{ctx.caller},
                      .client_msg_id = c.client_msg_id,
                      .text = c.text,
-                     .created_at = ctx.now};
+                     .created_at = ctx.now,
+                     .image = c.image};
   const auto json = to_json(made);
   decision<event> d{.events = {posted{.id = made.id,
                                       .seq = made.seq,
                                       .sender = made.sender_id,
                                       .client_msg_id = made.client_msg_id,
                                       .text = made.text,
-                                      .at = made.created_at}},
+                                      .at = made.created_at,
+                                      .image = made.image}},
                     .reply = {.content = reply_stored_row{}, .created = true},
                     .effects = {store_row{.index = messages_index(s.id),
                                           .key = row_key::ascending(made.seq),
@@ -158,6 +163,7 @@ decision_result handle(const state& s, const post& c, const context& ctx) {
                                      .sequence = made.seq,
                                      .type = "chat.message",
                                      .body = json}}};
+  picture::report_uses({}, picture::as_list(c.image), d.effects);
   return with_member_notifications(s, std::move(d), members_of(s), ctx.now);
 }
 
@@ -189,6 +195,7 @@ decision_result handle(const state& s, const change_message& c, const context& c
   auto changed = *found;
   changed.text = c.text.value_or("");
   changed.deleted = !c.text;
+  if (changed.deleted) changed.image.reset();
   ++changed.version;
   const auto json = to_json(changed);
   decision<event> d{.events = {message_changed{changed}},
@@ -199,6 +206,7 @@ decision_result handle(const state& s, const change_message& c, const context& c
                                 push{.channel = channel_name(s.id),
                                      .type = changed.deleted ? "chat.deleted" : "chat.edited",
                                      .body = json}}};
+  if (changed.deleted) picture::report_uses(picture::as_list(found->image), {}, d.effects);
   push_change_notice(members_of(s), {.room_id = s.id, .last_seq = s.last_seq}, d.effects);
   return d;
 }
@@ -299,7 +307,8 @@ void apply_event(state& s, const posted& e) {
                            .sender_id = e.sender,
                            .client_msg_id = e.client_msg_id,
                            .text = {},
-                           .created_at = e.at};
+                           .created_at = e.at,
+                           .image = e.image};
   if (s.changeable.size() == changeable_messages_max) s.changeable.erase(s.changeable.begin());
   std::erase_if(s.changeable,
                 [&](const message& one) { return e.at - one.created_at > change_period; });
@@ -313,6 +322,7 @@ void apply_event(state& s, const message_changed& e) {
     if (one.id != e.message.id) continue;
     one.version = e.message.version;
     one.deleted = e.message.deleted;
+    one.image = e.message.image;
   }
   if (e.message.seq == s.last_seq) s.last_message = e.message;
   s.last_changed_seq = std::max(s.last_changed_seq, e.message.seq);

@@ -51,9 +51,11 @@ struct open_body {
   std::optional<id_text> listing_id = {};
   std::optional<id_text> order_id = {};
 };
+/// A message needs a text, a picture or both.
 struct post_body {
   resalehub::text<1, 64, text_form::printable_ascii> client_msg_id;
-  resalehub::text<1, 4000, text_form::paragraph> text;
+  std::optional<resalehub::text<1, 4000, text_form::paragraph>> text = {};
+  std::optional<picture_id> image = {};
 };
 struct edit_body {
   resalehub::text<1, 4000, text_form::paragraph> text;
@@ -62,7 +64,7 @@ struct mark_read_body {
   bounded_integer<0, 9'007'199'254'740'991> seq;
 };
 RESALEHUB_DESCRIBE(open_body, listing_id, order_id)
-RESALEHUB_DESCRIBE(post_body, client_msg_id, text)
+RESALEHUB_DESCRIBE(post_body, client_msg_id, text, image)
 RESALEHUB_DESCRIBE(edit_body, text)
 RESALEHUB_DESCRIBE(mark_read_body, seq)
 
@@ -83,10 +85,11 @@ struct message {
   std::string text;
   instant created_at;
   std::uint64_t version = 1;  ///< grows with each edit and with the deletion
-  bool deleted = false;       ///< the text is empty then
+  bool deleted = false;       ///< it has no text and no picture then
+  std::optional<picture_id> image = {};
 };
 RESALEHUB_DESCRIBE(message, id, room_id, seq, sender_id, client_msg_id, text, created_at, version,
-                   deleted)
+                   deleted, image)
 
 /// Consecutive messages that a member has not read.
 struct unread_run {
@@ -142,6 +145,7 @@ struct open {
 struct post {
   std::string client_msg_id;
   std::string text;
+  std::optional<picture_id> image = {};
 };
 /// Sent by a member who has read all messages up to number `seq`. The reply is the `view`. A `seq`
 /// lower than before changes nothing.
@@ -169,7 +173,7 @@ RESALEHUB_DESCRIBE(change_message, id, text, version)
 RESALEHUB_DESCRIBE(mute, on)
 RESALEHUB_DESCRIBE(archive, on)
 RESALEHUB_DESCRIBE(open, subject)
-RESALEHUB_DESCRIBE(post, client_msg_id, text)
+RESALEHUB_DESCRIBE(post, client_msg_id, text, image)
 RESALEHUB_DESCRIBE(mark_read, seq)
 RESALEHUB_DESCRIBE(report)
 
@@ -187,6 +191,7 @@ struct posted {
   std::string client_msg_id;
   std::string text;
   instant at;
+  std::optional<picture_id> image = {};
 };
 struct read_marked {
   user_id member;
@@ -210,7 +215,7 @@ using event = std::variant<opened, posted, read_marked, reported, report_schedul
 RESALEHUB_DESCRIBE(message_changed, message)
 RESALEHUB_DESCRIBE(preferences_set, member, muted, archived)
 RESALEHUB_DESCRIBE(opened, id, subject, at)
-RESALEHUB_DESCRIBE(posted, id, seq, sender, client_msg_id, text, at)
+RESALEHUB_DESCRIBE(posted, id, seq, sender, client_msg_id, text, at, image)
 RESALEHUB_DESCRIBE(read_marked, member, seq)
 RESALEHUB_DESCRIBE(reported, at)
 RESALEHUB_DESCRIBE(report_scheduled)

@@ -14,6 +14,7 @@ namespace resalehub {
 using user_id = id<kind_prefix{"usr"}.packed>;
 using email_claim_id = id<kind_prefix{"eml"}.packed>;
 using listing_id = id<kind_prefix{"lst"}.packed>;
+using picture_id = id<kind_prefix{"pic"}.packed>;
 using offer_id = id<kind_prefix{"off"}.packed>;
 using cart_id = id<kind_prefix{"crt"}.packed>;
 using checkout_id = id<kind_prefix{"chk"}.packed>;

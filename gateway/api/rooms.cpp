@@ -21,7 +21,9 @@ request_envelope make_post_message_request(const secret_key& fingerprint_key, co
   out.mode = request_mode::keyed;
   out.id = derive_request_id("message", to_text(room), to_text(sender), body.client_msg_id.value);
   out.fingerprint = body_fingerprint_of(fingerprint_key, to_json(body));
-  out.body = packed_as<room::command>(room::post{body.client_msg_id.value, body.text.value});
+  out.body = packed_as<room::command>(room::post{.client_msg_id = body.client_msg_id.value,
+                                                 .text = body.text.value_or("").value,
+                                                 .image = body.image});
   return out;
 }
 

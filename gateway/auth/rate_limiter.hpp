@@ -19,9 +19,10 @@ enum class rate_class : std::uint8_t {
   login,
   chat,
   room_opening,
+  upload,
   live,  ///< limits the messages of one WebSocket connection
 };
-inline constexpr std::size_t rate_class_count = 8;
+inline constexpr std::size_t rate_class_count = static_cast<std::size_t>(rate_class::live) + 1;
 constexpr std::size_t rate_class_index(rate_class which) { return static_cast<std::size_t>(which); }
 std::string_view name_of(rate_class which);
 

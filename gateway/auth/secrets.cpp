@@ -30,6 +30,8 @@ secrets derive_secrets(const secret_key& cluster_secret) {
           .cursor = derive_key(cluster_secret, 3),
           .ticket = derive_key(cluster_secret, 4),
           .fingerprint = derive_key(cluster_secret, 5),
+          .upload = derive_key(cluster_secret, 40),
+          .picture = derive_key(cluster_secret, 41),
           .guest = derive_key(cluster_secret, 15),
           .csrf = derive_key(cluster_secret, 6),
           .device = derive_key(cluster_secret, 7),

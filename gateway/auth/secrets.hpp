@@ -19,6 +19,8 @@ struct secrets {
   secret_key cursor;        ///< key for the MAC of list cursors
   secret_key ticket;        ///< key for the MAC of WebSocket tickets
   secret_key fingerprint;   ///< key for the hash of request bodies, which may contain passwords
+  secret_key upload;        ///< key for the MAC of upload addresses
+  secret_key picture;       ///< key for the hash in the id of a picture
   secret_key guest;         ///< key for the MAC of guest tokens
   secret_key csrf;          ///< key for CSRF tokens
   secret_key device;        ///< key for the hash of client addresses

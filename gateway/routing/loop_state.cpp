@@ -18,6 +18,7 @@ bool is_rate_counted_node_wide(rate_class which) {
     case rate_class::sign_up:
     case rate_class::login:
     case rate_class::chat:
+    case rate_class::upload:
     case rate_class::room_opening: return true;
   }
   return true;

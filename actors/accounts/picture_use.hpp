@@ -1,0 +1,37 @@
+#pragma once
+/// The part of a picture (picture.hpp) that listings, accounts and chat rooms need. They report
+/// each use, because a picture that nothing shows is deleted. Pure functions, any thread.
+
+#include <algorithm>
+#include <vector>
+
+#include "actors/entity/entity.hpp"
+#include "actors/entity/ids.hpp"
+
+namespace resalehub::picture {
+
+using id_list = std::vector<picture_id>;
+
+/// Sent by an entity that begins (+1) or ceases (-1) to show the picture. The reply is empty. Each
+/// delivery takes effect once, so the sum is right in any order.
+struct count_use {
+  std::int64_t change;
+};
+RESALEHUB_DESCRIBE(count_use, change)
+
+inline id_list as_list(const std::optional<picture_id>& one) {
+  return one ? id_list{*one} : id_list{};
+}
+
+/// Reports to the pictures that are in only one of the lists. A list must have no duplicates.
+inline void report_uses(const id_list& before, const id_list& after, std::vector<effect>& effects) {
+  const auto report = [&](const id_list& all, const id_list& except, std::int64_t change) {
+    for (const auto& one : all)
+      if (std::ranges::find(except, one) == except.end())
+        effects.push_back(send_to<std::variant<count_use>>(one, count_use{change}));
+  };
+  report(after, before, +1);
+  report(before, after, -1);
+}
+
+}  // namespace resalehub::picture
