@@ -177,6 +177,12 @@ struct receive_answer {
   std::optional<problem> refused = {};
 };
 
+/// A position in the log of a partition.
+struct commit_token {
+  std::uint16_t partition = 0;
+  std::uint64_t index = 0;
+};
+
 struct answer {
   std::string bytes;
   bool created = false;
@@ -184,10 +190,13 @@ struct answer {
   std::uint64_t version = 0;
   /// True if this is the stored answer to an earlier attempt of the request.
   bool replayed = false;
+  /// For a command: a position up to which the log contains its decision. It is not serialised.
+  std::optional<commit_token> commit = {};
 };
 
 BOOST_DESCRIBE_STRUCT(receive_answer, (), (tag, value, refused))
 BOOST_DESCRIBE_STRUCT(row_location, (), (index, key))
+RESALEHUB_DESCRIBE(commit_token, partition, index)
 BOOST_DESCRIBE_STRUCT(answer, (), (bytes, created, version, replayed))
 
 // -- shorter ways to write decisions --------------------------------------------------------------

@@ -235,7 +235,9 @@ void entity_host::on_record_read(std::uint64_t number, std::optional<idempotency
   const auto entity = entry->envelope.to;
   if (record) {
     count(ports_.metrics, &runtime_metrics::replays);
-    respond_and_erase(number, replay_record(*std::move(record), entry->envelope.fingerprint));
+    auto outcome = replay_record(*std::move(record), entry->envelope.fingerprint);
+    if (outcome) outcome->commit = {.partition = number_, .index = committed_index_};
+    respond_and_erase(number, outcome);
   } else if (is_refused_on_full_disk(entry->envelope, ports_)) {
     respond_and_erase(number, full_disk_problem());
   }
@@ -546,6 +548,8 @@ void entity_host::respond_if_ready(std::uint64_t number) {
   const auto& envelope = entry->envelope;
   if (envelope.mode == request_mode::inspect && entry->outcome->ok())
     return finish_inspection(number, *entry);
+  if (is_command(envelope) && entry->outcome->ok())
+    (*entry->outcome)->commit = {.partition = number_, .index = committed_index_};
   requests_.respond_to_waiters(*entry, *entry->outcome);
   if (!envelope.trigger_key.empty() && !keys::is_timer(envelope.trigger_key))
     outbox_.remove(envelope.trigger_key);

@@ -20,7 +20,7 @@ BOOST_DESCRIBE_STRUCT(remote_request, (),
                       (ticket, to, by, mode, request, fingerprint, body, remaining_ms,
                        expected_version, trace, record_refusal, staff_request))
 BOOST_DESCRIBE_STRUCT(leader_hint, (), (partition, node, term))
-BOOST_DESCRIBE_STRUCT(remote_response, (), (ticket, success, refused, redirect, replayed))
+BOOST_DESCRIBE_STRUCT(remote_response, (), (ticket, success, refused, redirect, replayed, commit))
 BOOST_DESCRIBE_STRUCT(remote_responses, (), (answers))
 BOOST_DESCRIBE_STRUCT(remote_scan, (),
                       (ticket, index, from, to, descending, limit, linearizable, partitions,

@@ -80,6 +80,7 @@ struct remote_response {
   /// Set if the responding node does not lead the partition and has not processed the request.
   std::optional<leader_hint> redirect;
   bool replayed = false;  ///< `refused` is the recorded result of an earlier attempt
+  std::optional<commit_token> commit = {};  ///< belongs to `success`
 };
 struct remote_responses {
   std::vector<remote_response> answers;

@@ -33,6 +33,7 @@ class peer_response_sink final : public response_sink, public scan_sink {
                           .redirect = {},
                           .replayed = false};
       if (outcome) {
+        one.commit = outcome->commit;
         one.success = std::move(*outcome);
       } else {
         one.replayed = outcome.problem().replayed;

@@ -110,6 +110,7 @@ void request_forwarder::receive(node_number from, remote_responses responses) {
       leaders_.update_from_hint(*one.redirect);
       send_to_leader(one.ticket);
     } else if (one.success) {
+      one.success->commit = one.commit;
       finish_request(one.ticket, std::move(*one.success));
     } else if (one.refused) {
       // The node lost its leadership while it worked on the request: try the next leader.

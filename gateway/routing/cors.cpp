@@ -7,10 +7,10 @@ namespace {
 
 constexpr std::string_view allowed_request_headers =
     "Authorization, Content-Type, Idempotency-Key, If-Match, If-None-Match, Last-Event-ID, "
-    "traceparent";
+    "Min-Commit-Token, traceparent";
 constexpr std::string_view exposed_headers =
     "ETag, Idempotent-Replayed, Link, RateLimit, RateLimit-Policy, Request-Id, Retry-After, "
-    "traceparent";
+    "Commit-Token, traceparent";
 constexpr std::string_view preflight_max_age_s = "600";
 
 /// Returns the request's origin if it is one of the configured ones.
