@@ -46,6 +46,7 @@ RESALEHUB_BUG(timer_early, "a timer fires up to a second too early")
 RESALEHUB_BUG(timer_twice, "a timer that is being delivered fires again")
 
 // -- the market -----------------------------------------------------------------------------------
+RESALEHUB_BUG(search_ignores_erasures, "the search index keeps a listing whose row was erased")
 RESALEHUB_BUG(reservation_released_twice, "a released reservation can be released again")
 RESALEHUB_BUG(refund_counted_twice, "a refund that the provider has started counts each time it is reported")
 RESALEHUB_BUG(late_success_ignored, "money that arrives for a failed or voided payment is ignored")

@@ -123,6 +123,15 @@ std::string prefix_end_key(std::string_view prefix) {
   return after;
 }
 
+partition_number partition_of_key(std::string_view key) {
+  return big_endian_at<partition_number>(key, 0);
+}
+
+bool is_in_index(std::string_view row_key, std::string_view index) {
+  const auto end = sizeof(partition_number) + index.size();
+  return row_key.size() > end && row_key[end] == '\0' && row_key.substr(0, end).ends_with(index);
+}
+
 entity_id entity_of_event(std::string_view key) {
   check(key.size() == partition_bytes + entity_bytes + 8, "an event's key is well-formed");
   return read_entity_id(key, partition_bytes);

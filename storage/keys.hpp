@@ -43,6 +43,8 @@ std::string outbox_prefix(partition_number partition);
 /// none.
 std::string prefix_end_key(std::string_view prefix);
 
+partition_number partition_of_key(std::string_view key);
+bool is_in_index(std::string_view row_key, std::string_view index);
 entity_id entity_of_event(std::string_view key);
 /// Returns the version that the entity has after the events of this row.
 std::uint64_t version_of_event(std::string_view key);

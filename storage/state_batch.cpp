@@ -7,6 +7,7 @@
 
 #include "storage/big_endian.hpp"
 #include "storage/rocks_options.hpp"
+#include "base/bug.hpp"
 
 namespace resalehub {
 namespace {
@@ -52,14 +53,21 @@ state_batch::state_batch(rocksdb::DB& database, const state_families& families)
     : database_(database), families_(families), batch_(std::make_unique<rocksdb::WriteBatch>()) {}
 state_batch::~state_batch() = default;
 
-void state_batch::clear() { batch_->Clear(); }
+void state_batch::clear() { batch_->Clear(); watched_keys_.clear(); }
+
+void state_batch::record_if_watched(family column_family, std::string_view key) {
+  if (column_family == family::rows && !watched_index_.empty() && keys::is_in_index(key, watched_index_))
+    watched_keys_.emplace_back(key);
+}
 
 void state_batch::put(family column_family, std::string_view key, std::string_view value) {
   require_ok(batch_->Put(families_.at(column_family), key, value), building);
+  record_if_watched(column_family, key);
 }
 
 void state_batch::erase(family column_family, std::string_view key) {
   require_ok(batch_->Delete(families_.at(column_family), key), building);
+  if (!has_bug(bug::search_ignores_erasures)) record_if_watched(column_family, key);
 }
 
 void state_batch::erase_range(family column_family, std::string_view from, std::string_view to) {

@@ -7,8 +7,10 @@
 
 #include <algorithm>
 #include <array>
+#include <atomic>
 #include <map>
 #include <mutex>
+#include <utility>
 
 #include "base/bug.hpp"
 #include "base/check.hpp"
@@ -77,6 +79,13 @@ class rocks_state_store final : public state_store {
   void sync() override;
   applied_position applied(partition_number partition) const override;
   std::string members(partition_number partition) const override;
+  void watch_index(std::string_view index) override { batch_.watch_index(index); }
+  bool has_changed_keys() const override { return has_changed_keys_; }
+  std::vector<std::string> take_changed_keys() override {
+    const std::lock_guard lock(changed_keys_mutex_);
+    has_changed_keys_ = false;
+    return std::exchange(changed_keys_, {});
+  }
   std::unique_ptr<snapshot_reader> open_snapshot(partition_number partition) const override {
     return make_snapshot_reader(*database_, database_.families(), error_monitor_, partition);
   }
@@ -94,6 +103,7 @@ class rocks_state_store final : public state_store {
 
   void flush_if_due();
   void write_batch();
+  void erase_in_batches(family column_family, const std::string& prefix);
   rocksdb::ColumnFamilyHandle* family_handle(family column_family) const {
     return database_.families().at(column_family);
   }
@@ -108,6 +118,10 @@ class rocks_state_store final : public state_store {
   mutable std::mutex progress_mutex_;
   std::map<partition_number, partition_progress> progress_;
   incoming_snapshots incoming_snapshots_;
+  /// Held while watched rows are written, so that rows and keys become visible together.
+  std::mutex changed_keys_mutex_;
+  std::vector<std::string> changed_keys_;
+  std::atomic<bool> has_changed_keys_{false};
 };
 
 // -- applied positions ----------------------------------------------------------------------------
@@ -240,6 +254,9 @@ void rocks_state_store::drop_partition(partition_number partition) {
   const auto from = keys::partition_prefix(partition);
   const auto to = keys::prefix_end_key(from);
   const rocksdb::Slice begin = from, end = to;
+  // Deleting whole files would not record the watched keys.
+  if (const auto& index = batch_.watched_index(); !index.empty())
+    erase_in_batches(family::rows, keys::index_row_key(partition, index, ""));
   for (int f = 0; f < family_count; ++f) {
     const auto column_family = static_cast<family>(f);
     // First delete whole table files, which is cheap. This is not atomic, but nothing reads the
@@ -247,11 +264,7 @@ void rocks_state_store::drop_partition(partition_number partition) {
     require_ok(
         rocksdb::DeleteFilesInRange(&*database_, family_handle(column_family), &begin, &end, false),
         "dropping a partition");
-    for (bool done = false; !done;) {
-      batch_.clear();
-      done = batch_.erase_at_most(column_family, from, to, drop_batch_rows);
-      write_batch();
-    }
+    erase_in_batches(column_family, from);
   }
   batch_.clear();
   batch_.erase_position(partition);
@@ -261,9 +274,23 @@ void rocks_state_store::drop_partition(partition_number partition) {
   progress_.erase(partition);
 }
 
+void rocks_state_store::erase_in_batches(family column_family, const std::string& prefix) {
+  for (bool done = false; !done;) {
+    batch_.clear();
+    done = batch_.erase_at_most(column_family, prefix, keys::prefix_end_key(prefix), drop_batch_rows);
+    write_batch();
+  }
+}
+
 void rocks_state_store::write_batch() {
   error_monitor_->require_healthy();
   flush_if_due();
+  std::unique_lock lock(changed_keys_mutex_, std::defer_lock);
+  if (const auto& watched = batch_.watched_keys(); !watched.empty()) {
+    lock.lock();
+    changed_keys_.insert(changed_keys_.end(), watched.begin(), watched.end());
+    has_changed_keys_ = true;
+  }
   require_ok(database_->Write(rocksdb::WriteOptions{}, &batch_.rocksdb_batch()),
              "writing the state");
   unflushed_bytes_ += batch_.rocksdb_batch().GetDataSize();

@@ -117,6 +117,16 @@ class state_store {
   /// text if they were never stored.
   virtual std::string members(keys::partition_number partition) const = 0;
 
+  // -- following the rows of one index ------------------------------------------------------------
+  /// From now on, records the key of each row of this index that is put or erased, also by a
+  /// snapshot or `drop_partition`. Call it before the applier starts.
+  virtual void watch_index(std::string_view index) = 0;
+  /// Any thread may call this; it never waits.
+  virtual bool has_changed_keys() const = 0;
+  /// Returns the keys recorded since the last call. No change is missing that `get`, `scan` or
+  /// `applied` has shown before. Any thread may call this; it may wait for a write.
+  virtual std::vector<std::string> take_changed_keys() = 0;
+
   // -- whole partitions ---------------------------------------------------------------------------
   /// Returns a reader for the partition's contents as of now. Any thread may call this; it does not
   /// wait for the disk.
