@@ -59,6 +59,7 @@ add_library(resalehub_actors STATIC
   catalog/listing_batch.cpp
   catalog/question.cpp
   catalog/question_check.cpp
+  catalog/search.cpp
   catalog/vacation.cpp
   community/inbox.cpp
   community/notification_preferences.cpp

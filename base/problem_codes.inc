@@ -138,6 +138,10 @@ RESALEHUB_CODE(provider_error, 502, true, "An external service, such as the paym
     "Send the same request with the same Idempotency-Key again later.")
 RESALEHUB_CODE(shard_unavailable, 503, true, "A part of the data is temporarily unavailable",
     "Send the request again in a few seconds.")
+RESALEHUB_CODE(projection_lagging, 503, true, "The search index lacks recent changes",
+    "Send the request again. meta.lag is the number of log entries and listings that are missing.")
+RESALEHUB_CODE(index_building, 503, true, "The search index is being built",
+    "Send the request again in a few seconds. meta.percent says how far it is.")
 RESALEHUB_CODE(overloaded, 503, true, "The server is overloaded",
     "Wait as long as the Retry-After header says, then send the request again.")
 RESALEHUB_CODE(deadline_exceeded, 504, true, "The request took too long to process",

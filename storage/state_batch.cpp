@@ -5,9 +5,9 @@
 
 #include <vector>
 
+#include "base/bug.hpp"
 #include "storage/big_endian.hpp"
 #include "storage/rocks_options.hpp"
-#include "base/bug.hpp"
 
 namespace resalehub {
 namespace {
@@ -53,10 +53,14 @@ state_batch::state_batch(rocksdb::DB& database, const state_families& families)
     : database_(database), families_(families), batch_(std::make_unique<rocksdb::WriteBatch>()) {}
 state_batch::~state_batch() = default;
 
-void state_batch::clear() { batch_->Clear(); watched_keys_.clear(); }
+void state_batch::clear() {
+  batch_->Clear();
+  watched_keys_.clear();
+}
 
 void state_batch::record_if_watched(family column_family, std::string_view key) {
-  if (column_family == family::rows && !watched_index_.empty() && keys::is_in_index(key, watched_index_))
+  if (column_family == family::rows && !watched_index_.empty() &&
+      keys::is_in_index(key, watched_index_))
     watched_keys_.emplace_back(key);
 }
 

@@ -277,7 +277,8 @@ void rocks_state_store::drop_partition(partition_number partition) {
 void rocks_state_store::erase_in_batches(family column_family, const std::string& prefix) {
   for (bool done = false; !done;) {
     batch_.clear();
-    done = batch_.erase_at_most(column_family, prefix, keys::prefix_end_key(prefix), drop_batch_rows);
+    done =
+        batch_.erase_at_most(column_family, prefix, keys::prefix_end_key(prefix), drop_batch_rows);
     write_batch();
   }
 }

@@ -16,6 +16,7 @@
 
 #include "actors/accounts/person.hpp"
 #include "actors/accounts/user.hpp"
+#include "actors/catalog/location.hpp"
 #include "actors/catalog/shipping.hpp"
 #include "actors/catalog/vacation.hpp"
 #include "actors/entity/entity.hpp"
@@ -34,6 +35,9 @@ inline constexpr std::size_t images_max = 12;
 enum class condition { new_, like_new, good, fair, poor };
 BOOST_DESCRIBE_ENUM(condition, new_, like_new, good, fair, poor)
 
+enum class language { en, de, fr, es };
+BOOST_DESCRIBE_ENUM(language, en, de, fr, es)
+
 enum class phase { absent, draft, published, paused, sold_out, closed, removed };
 BOOST_DESCRIBE_ENUM(phase, absent, draft, published, paused, sold_out, closed, removed)
 
@@ -45,11 +49,13 @@ struct details {
   listing::condition condition;
   resalehub::price price;
   std::optional<resalehub::shipping_options> shipping_options = {};
-  std::optional<bool> allow_offers = {};               ///< empty counts as true
+  std::optional<bool> allow_offers = {};           ///< empty counts as true
+  std::optional<listing::language> language = {};  ///< of the texts; empty: any of them
+  std::optional<item_location> location = {};
   std::optional<std::vector<picture_id>> images = {};  ///< the first one is the cover
 };
 RESALEHUB_DESCRIBE_GROUP(details, title, description, category, condition, price, shipping_options,
-                         allow_offers, images)
+                         allow_offers, language, location, images)
 
 // -- request bodies -------------------------------------------------------------------------------
 

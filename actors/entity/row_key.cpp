@@ -19,6 +19,12 @@ void append_id(std::string& key, const entity_id& own) {
 
 }  // namespace
 
+std::string of_id(const entity_id& own) {
+  std::string key;
+  append_id(key, own);
+  return key;
+}
+
 std::string ascending(std::uint64_t number) {
   std::string key(8, '\0');
   for (int i = 7; i >= 0; --i, number >>= 8) key[i] = static_cast<char>(number & 0xFF);

@@ -15,6 +15,7 @@ namespace resalehub::row_key {
 
 inline constexpr std::size_t id_bytes = 18;
 
+std::string of_id(const entity_id& own);
 std::string ascending(std::uint64_t number);  ///< returns 8 bytes that sort like the number
 /// Returns a key of 8 bytes with which a later time sorts first.
 std::string newest_first(instant at);

@@ -105,6 +105,8 @@ struct scan {
   std::uint64_t ticket = 0;
   std::shared_ptr<scan_sink> sink;
   std::uint32_t from_node = 0;  ///< the node that forwarded this scan, or 0
+  /// If not empty, the nodes answer from their search indexes instead (search/client.hpp).
+  std::string search = {};
 };
 
 /// Sends requests and scans to entities anywhere in the cluster. Any thread may call it. It never

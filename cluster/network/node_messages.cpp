@@ -24,7 +24,7 @@ BOOST_DESCRIBE_STRUCT(remote_response, (), (ticket, success, refused, redirect, 
 BOOST_DESCRIBE_STRUCT(remote_responses, (), (answers))
 BOOST_DESCRIBE_STRUCT(remote_scan, (),
                       (ticket, index, from, to, descending, limit, linearizable, partitions,
-                       remaining_ms))
+                       remaining_ms, search))
 BOOST_DESCRIBE_STRUCT(remote_rows, (), (ticket, rows, refused, redirect))
 BOOST_DESCRIBE_STRUCT(leadership_announcement, (), (partitions))
 BOOST_DESCRIBE_STRUCT(remote_pushes, (), (pushes, missed))
@@ -33,7 +33,7 @@ BOOST_DESCRIBE_STRUCT(snapshot_acknowledgement, (),
                       (partition, session, number, from, to, arrived, ended))
 BOOST_DESCRIBE_STRUCT(group_report, (),
                       (partition, members, leader, index, active, caught_up, load))
-BOOST_DESCRIBE_STRUCT(node_report, (), (leads, holds, stopping, disk_low))
+BOOST_DESCRIBE_STRUCT(node_report, (), (leads, holds, stopping, disk_low, indexing))
 BOOST_DESCRIBE_STRUCT(replica_command, (), (partition, index, kind, voters, learners, added, to))
 
 std::string encoded(const node_message& message) { return packed(message); }

@@ -100,6 +100,7 @@ struct remote_scan {
   bool linearizable = false;
   std::vector<keys::partition_number> partitions;
   std::int64_t remaining_ms = 0;
+  std::string search = {};  ///< as in `scan`
 };
 struct remote_rows {
   std::uint64_t ticket = 0;
@@ -161,6 +162,7 @@ struct node_report {
   bool stopping = false;  ///< the node is stopping: others should take over its leaderships
   /// The disk is nearly full: the node should lead nothing and get no new replicas.
   bool disk_low = false;
+  bool indexing = false;  ///< the node is building its search index: it should lead nothing yet
 };
 
 enum class replica_command_kind : std::uint8_t { change, lead };

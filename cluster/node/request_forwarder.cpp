@@ -216,7 +216,8 @@ void request_forwarder::send_scan_part(std::uint64_t number, node_number node,
                          .limit = request.limit,
                          .linearizable = request.slot.has_value(),
                          .partitions = std::move(partitions),
-                         .remaining_ms = (request.deadline - now).count()};
+                         .remaining_ms = (request.deadline - now).count(),
+                         .search = request.search};
   if (node != self_ && !owner_.send(node, part)) {
     list.waiting.insert(list.waiting.end(), part.partitions.begin(), part.partitions.end());
     return;

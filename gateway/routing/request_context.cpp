@@ -92,7 +92,8 @@ http_response to_http_response(answer&& from) {
     out.fields.emplace_back("ETag", "\"v" + std::to_string(from.version) + "\"");
   if (from.replayed) out.fields.emplace_back("Idempotent-Replayed", "true");
   if (from.commit)
-    out.fields.emplace_back("Commit-Token", std::to_string(from.commit->partition) + ':' + std::to_string(from.commit->index));
+    out.fields.emplace_back("Commit-Token", std::to_string(from.commit->partition) + ':' +
+                                                std::to_string(from.commit->index));
   return out;
 }
 

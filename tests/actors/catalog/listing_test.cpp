@@ -231,7 +231,7 @@ TEST_CASE("the view of a listing contains the actions allowed to its viewer") {
           to_text(ann) +
           R"(","display_name":""},"title":"A bicycle","description":"Red","category":"bikes","condition":"good",)"
           R"("price":{"amount":1000,"currency":"EUR"},"shipping_options":null,)"
-          R"("allow_offers":null,"quantity":2,"available":2,)"
+          R"("allow_offers":null,"language":null,"location":null,"quantity":2,"available":2,)"
           R"("status":"draft","version":1,"created_at":"2026-01-01T12:00:00.000Z",)"
           R"("updated_at":"2026-01-01T12:00:00.000Z","published_at":null,)"
           R"("allowed_actions":["edit","publish","adjust_stock","remove"]})");

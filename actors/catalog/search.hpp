@@ -1,0 +1,131 @@
+#pragma once
+/// Searches for listings and their results, as values that entities can store and send. A published
+/// listing has one `document` row, from which every replica builds its index (search/). An entity
+/// searches by calling `port_name` with a packed `request`; the answer is packed `results`.
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "actors/catalog/listing.hpp"
+
+namespace resalehub::search {
+
+inline constexpr std::string_view port_name = "search";
+/// The index of the `document` rows. The key is row_key::of_id().
+inline constexpr std::string_view documents_index = "search";
+
+/// The fields of a listing that a search result shows.
+struct card {
+  listing_id id;
+  user_id seller_id;
+  std::string title;
+  std::string category;
+  listing::condition condition;
+  money price;
+  std::optional<item_location> location = {};
+  instant published_at;
+};
+struct document {
+  search::card card;
+  std::string description;
+  std::optional<listing::language> language;
+  instant created_at;
+};
+RESALEHUB_DESCRIBE_GROUP(card, id, seller_id, title, category, condition, price, location,
+                         published_at)
+RESALEHUB_DESCRIBE(document, card, description, language, created_at)
+
+document make_document(const listing::state& from);
+document make_document(const listing::view& from);
+
+// -- requests -------------------------------------------------------------------------------------
+
+inline constexpr std::int64_t radius_km_max = 20'000;
+
+/// The words and filters of a search. A listing must match all that are present.
+struct criteria {
+  std::optional<text<0, 200>> q = {};
+  std::optional<text<1, 64, text_form::printable_ascii>> category = {};  ///< or a subcategory
+  std::optional<listing::condition> condition = {};
+  std::optional<user_id> seller_id = {};
+  /// Set it together with a price limit or an order by price, which compare only amounts.
+  std::optional<resalehub::currency> currency = {};
+  std::optional<bounded_integer<0, money_amount_max>> price_min = {};
+  std::optional<bounded_integer<0, money_amount_max>> price_max = {};
+  std::optional<coordinates> near = {};  ///< excludes listings without coordinates
+  std::optional<bounded_integer<1, radius_km_max>> radius_km = {};  ///< ignored without `near`
+};
+RESALEHUB_DESCRIBE(criteria, q, category, condition, seller_id, currency, price_min, price_max,
+                   near, radius_km)
+
+enum class word_mode {
+  exact,        ///< a listing has all words, or words with the same stems
+  approximate,  ///< also with typos, or as the beginning of longer words
+  optional,     ///< the words only rank the listings
+  complete,     ///< the results are `completions` of the last word instead of hits
+};
+enum class sort_order { relevance, last_published, last_created, cheapest, dearest, nearest };
+BOOST_DESCRIBE_ENUM(word_mode, exact, approximate, optional, complete)
+BOOST_DESCRIBE_ENUM(sort_order, relevance, last_published, last_created, cheapest, dearest, nearest)
+
+struct request {
+  search::criteria criteria = {};
+  std::optional<instant> published_after = {};  ///< exclusive
+  std::optional<instant> published_until = {};  ///< inclusive
+  std::optional<user_id> except_seller = {};
+  word_mode words = word_mode::exact;
+  sort_order sort = sort_order::relevance;
+  std::string after = {};  ///< the `key` of the last hit of the previous page
+  std::uint32_t limit = 20;
+  bool with_counts = true;  ///< fill `total` and `facets`
+  bool with_json = true;
+  std::vector<commit_token> min_commits = {};  ///< the results must include these commits
+};
+RESALEHUB_DESCRIBE(request, criteria, published_after, published_until, except_seller, words, sort,
+                   after, limit, with_counts, with_json, min_commits)
+
+// -- results --------------------------------------------------------------------------------------
+
+struct snippet_part {
+  std::string text;
+  bool highlighted;
+};
+/// A hit as clients see it.
+struct hit_view {
+  search::card card;
+  person seller;
+  std::vector<snippet_part> snippet;
+  std::optional<std::int64_t> distance_m;
+  bool sponsored = false;
+};
+RESALEHUB_DESCRIBE(snippet_part, text, highlighted)
+RESALEHUB_DESCRIBE(hit_view, card, seller, snippet, distance_m, sponsored)
+
+struct hit {
+  std::string key;  ///< hits are sorted by it; it ends with the id
+  listing_id id;
+  /// The `hit_view`. Empty without `with_json`, and if the listing has just ceased to match.
+  std::string json = {};
+};
+
+using counts = std::map<std::string, std::uint64_t>;
+struct facet_counts {
+  counts category;  ///< a listing also counts for the parents of its category
+  counts condition;
+};
+
+struct results {
+  std::vector<hit> hits;
+  bool has_more = false;
+  std::uint64_t total = 0;
+  facet_counts facets;
+  counts completions;           ///< for each word, the number of titles that contain it
+  std::uint64_t index_seq = 0;  ///< sum of the log indexes up to which the partitions are indexed
+};
+RESALEHUB_DESCRIBE(hit, key, id, json)
+RESALEHUB_DESCRIBE(facet_counts, category, condition)
+RESALEHUB_DESCRIBE(results, hits, has_more, total, facets, completions, index_seq)
+
+}  // namespace resalehub::search
