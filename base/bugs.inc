@@ -42,6 +42,7 @@ RESALEHUB_BUG(outbox_numbers_reused, "the outbox rows of an entity are numbered 
 RESALEHUB_BUG(cut_chain_forgotten, "a batch is closed without storing the unfinished steps of its chains")
 RESALEHUB_BUG(fan_out_not_retried, "events that an account's event log has not accepted are skipped")
 RESALEHUB_BUG(feed_duplicates_appended, "an account's event log appends repeated events again")
+RESALEHUB_BUG(erased_entity_stays_loaded, "an entity keeps its state in memory when personal data is erased")
 RESALEHUB_BUG(timer_early, "a timer fires up to a second too early")
 RESALEHUB_BUG(timer_twice, "a timer that is being delivered fires again")
 

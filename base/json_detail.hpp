@@ -74,6 +74,8 @@ template <class T>
 void write(std::string& out, const T& value) {
   if constexpr (std::is_same_v<T, bool>) {
     out += value ? "true" : "false";
+  } else if constexpr (is_personal<T>) {
+    write(out, value.unmarked());
   } else if constexpr (std::is_same_v<T, code>) {
     write_text(out, code_row_of(value).name);
   } else if constexpr (described_enum<T>) {
@@ -167,7 +169,9 @@ void read_id(json_reader& from, std::uint32_t at, const path& where, T& value) {
 
 template <class T>
 void read(json_reader& from, std::uint32_t at, const path& where, T& value) {
-  if constexpr (requires { from.read(at, where, value); }) {
+  if constexpr (is_personal<T>) {
+    read(from, at, where, value.unmarked());
+  } else if constexpr (requires { from.read(at, where, value); }) {
     from.read(at, where, value);
   } else if constexpr (described_enum<T>) {
     if (const auto found = from.read_enum_name(at, where, enum_names<T>))

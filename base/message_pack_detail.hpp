@@ -136,6 +136,8 @@ template <class T>
 void put_value(std::string& out, const T& value) {
   if constexpr (std::is_same_v<T, bool>) {
     put_bool(out, value);
+  } else if constexpr (is_personal<T>) {
+    put_value(out, value.unmarked());
   } else if constexpr (std::is_same_v<T, code>) {
     put_text(out, code_row_of(value).name);
   } else if constexpr (described_enum<T>) {
@@ -233,6 +235,8 @@ template <class T>
 bool take_value(message_pack_reader& in, T& value) {
   if constexpr (std::is_same_v<T, bool>) {
     return in.read_bool(value);
+  } else if constexpr (is_personal<T>) {
+    return take_value(in, value.unmarked());
   } else if constexpr (std::is_same_v<T, code> || described_enum<T>) {
     return take_enum_name(in, value);
   } else if constexpr (std::is_integral_v<T>) {

@@ -68,6 +68,8 @@ RESALEHUB_CODE(reservation_expired, 409, false, "The reservation has expired",
     "Start a new checkout. The items are for sale again.")
 RESALEHUB_CODE(idempotency_in_progress, 409, true, "The first request with this Idempotency-Key is still running",
     "Send the same request with the same key again in a moment to get its result.")
+RESALEHUB_CODE(money_open, 409, false, "The account still has open orders or money",
+               "Wait until the orders are closed and the balance is paid out, then try again.")
 RESALEHUB_CODE(price_changed, 409, false, "The price has changed",
     "Show the new price, which is in the member meta, and ask the buyer to confirm it.")
 RESALEHUB_CODE(checkout_completed, 409, false, "The purchase is already complete",

@@ -109,6 +109,8 @@ template <class T>
 std::string schema_registry::of(schema_use use) {
   if constexpr (std::is_same_v<T, bool>) {
     return R"({"type":"boolean"})";
+  } else if constexpr (is_personal<T>) {
+    return of<typename T::unmarked_type>(use);
   } else if constexpr (described_enum<T>) {
     return schema_text::enum_schema(enum_names<T>.data(), enum_names<T>.size());
   } else if constexpr (std::is_integral_v<T>) {

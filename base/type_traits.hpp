@@ -16,6 +16,7 @@
 #include "base/described.hpp"
 #include "base/id.hpp"
 #include "base/partial.hpp"
+#include "base/personal.hpp"
 
 namespace resalehub {
 

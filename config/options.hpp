@@ -39,6 +39,21 @@ struct options {
       "How long a stopping node waits for running HTTP requests. Afterwards it closes their "
       "connections."};
 
+  // -- deletion of accounts -----------------------------------------------------------------------
+  option<milliseconds> accounts_deletion_grace_ms{
+      all,
+      "accounts.deletion_grace_ms",
+      1'209'600'000,
+      {0, 31'622'400'000},
+      "How long a person can cancel the deletion of their account."};
+  option<std::int64_t> accounts_export_bytes{
+      all,
+      "accounts.export_bytes",
+      256 * mib,
+      {1024, 2048 * mib},
+      "Largest export of an account, before compression. Each event loop builds one at a time, in "
+      "memory."};
+
   // -- listeners ----------------------------------------------------------------------------------
   option<std::string> http_address{all, "http.address", "127.0.0.1",
                                    "IP address of the public listener."};
@@ -819,6 +834,13 @@ struct options {
                                                  256 * mib,
                                                  {mib, no_limit},
                                                  "Cache for reading the state database."};
+  option<milliseconds> storage_purge_interval_ms{
+      all,
+      "storage.purge_interval_ms",
+      43'200'000,
+      {100, 2'592'000'000},
+      "How often this node looks for erased personal data. If there is any, it compacts its logs "
+      "and rewrites its database files, so that no file contains that data any more."};
   option<std::int64_t> storage_reader_threads{
       all, "storage.reader_threads", 4, {1, 256}, "Threads that read the state from the disk."};
   option<std::int64_t> storage_state_write_buffer_bytes{

@@ -136,12 +136,18 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
     feed.add(question_events["question.answered"], data, {data.author_id, data.seller_id});
 }
 
+std::vector<user_id> data_owners(const state& s) {
+  return {s.details.seller_id, s.details.author.id};
+}
+user_id data_owner(const state&, const details& asked) { return asked.author.id; }
+
 const entity_kind& kind() {
   static const entity_kind made{.prefix = question_id::kind,
                                 .name = "question",
                                 .make_entity = make_entity<state, command, event, query>,
                                 .transitions = table.describe(),
-                                .event_types = describe_events(question_events)};
+                                .event_types = describe_events(question_events),
+                                .personal_data = personal_data_use::exported_fields};
   return made;
 }
 

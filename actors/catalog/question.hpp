@@ -28,7 +28,7 @@ struct details {
   resalehub::listing_id listing_id;
   user_id seller_id;
   person author;
-  resalehub::text<1, 1000, text_form::paragraph> text;
+  personal<resalehub::text<1, 1000, text_form::paragraph>> text;
   instant created_at;
 };
 RESALEHUB_DESCRIBE_GROUP(details, id, listing_id, seller_id, author, text, created_at)
@@ -46,7 +46,7 @@ BOOST_DESCRIBE_ENUM(phase, absent, pending, approved, answered, rejected)
 struct state {
   question::details details;
   question::phase phase = phase::absent;
-  std::optional<std::string> answer;
+  std::optional<personal<std::string>> answer;
   std::uint64_t version = 0;
 };
 RESALEHUB_DESCRIBE(state, details, phase, answer, version)
@@ -75,7 +75,7 @@ struct submitted {
 struct approved {};
 struct rejected {};
 struct answered {
-  std::string text;
+  personal<std::string> text;
 };
 using event = std::variant<submitted, approved, rejected, answered>;
 RESALEHUB_DESCRIBE(submitted, details)

@@ -15,6 +15,7 @@
 ///   void rebuild_lookups(state&);  // optional: sets the members that a snapshot leaves out
 ///   void add_index_rows(const state&, std::vector<index_row>&);    // optional: rows in indexes
 ///   void add_feed_events(const state&, const event&, feed_writer&);  // optional: see feed.hpp
+///   std::vector<user_id> data_owners(const state&);  // optional: see personal_data.hpp
 ///
 /// and `const entity_kind& kind()` in its source (entity_kind.hpp, actors/entity_kinds.inc).
 
@@ -25,6 +26,7 @@
 #include <variant>
 #include <vector>
 
+#include "actors/entity/personal_data.hpp"
 #include "base/described.hpp"
 #include "base/id.hpp"
 #include "base/message_pack.hpp"

@@ -55,6 +55,9 @@ class loaded_entity {
   /// view.
   virtual std::string view_json(const entity_id&) const { return {}; }
   virtual std::vector<index_row> index_rows() const { return {}; }  ///< derived from the state
+  /// Returns null if the kind has no `data_owners`. The result must not outlive the entity.
+  virtual std::unique_ptr<personal_data_holder> personal_data() { return nullptr; }
+  virtual bool has_personal_fields() const { return false; }  ///< in its state or events
 };
 
 struct entity_kind {
@@ -66,6 +69,7 @@ struct entity_kind {
   /// Secret members of state and events, which operators do not see.
   std::vector<std::string_view> hidden = {};
   bool writes_on_full_disk = false;  ///< commands are accepted even if the disk is nearly full
+  personal_data_use personal_data = personal_data_use::undeclared;
 };
 
 }  // namespace resalehub

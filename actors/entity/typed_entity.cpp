@@ -42,6 +42,17 @@ void find_changed_rows(std::vector<index_row> before, std::vector<index_row> aft
                       std::back_inserter(out.rows_erased), is_less_by_index_and_key);
 }
 
+void owner_change::add_holder_rows(const entity_id& entity, packed_decision& out) const {
+  const auto add_unless_in = [&](const std::vector<user_id>& people, const user_id& person) {
+    if (!person.is_none() && std::ranges::find(people, person) == people.end())
+      out.rows_put.push_back({.index = holders_index(person), .key = to_text(entity), .value = {}});
+  };
+  for (const auto& person : after)
+    if (person.slot != entity.slot) add_unless_in(before, person);
+  for (const auto& person : before) add_unless_in(after, person);
+  for (const auto& person : of_events) add_unless_in(after, person);
+}
+
 void render_replies(const loaded_entity& entity, const entity_id& caller, packed_decision& out) {
   if (std::holds_alternative<reply_view>(out.reply.content)) {
     out.reply.content = reply_bytes{entity.view_json(caller)};

@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "actors/entity/entity_kind.hpp"
+#include "actors/entity/personal_fields.hpp"
 #include "base/message_pack.hpp"
 
 namespace resalehub {
@@ -55,6 +56,15 @@ bool hides_existence(const problem& refusal);
 /// `out`.
 void find_changed_rows(std::vector<index_row> before, std::vector<index_row> after,
                        packed_decision& out);
+/// Adds the entity to the `holders_index` of each new owner of another slot, and of each person in
+/// `before` or `of_events` who is no owner after the decision.
+struct owner_change {
+  std::vector<user_id> before;
+  std::vector<user_id> of_events = {};
+  std::vector<user_id> after = {};
+
+  void add_holder_rows(const entity_id& entity, packed_decision& out) const;
+};
 /// Returns the version with which If-Match is compared: `version_for_clients` of the state, if it
 /// has such a member, else the number of events.
 template <class State>
@@ -88,7 +98,8 @@ class typed_entity final : public loaded_entity {
     packed_decision out{.reply = std::move(decided->reply),
                         .effects = std::move(decided->effects),
                         .deferred_replies = std::move(decided->deferred_replies)};
-    apply_events(decided->events, ctx, out);
+    if constexpr (has_data_owners<State>) apply_events_and_index_owners(decided->events, ctx, out);
+    else apply_events(decided->events, ctx, out);
     typed_entity_detail::render_replies(*this, ctx.caller, out);
     if constexpr (requires(const State& state) { push_body_json(state); }) {
       for (auto& one : out.effects)
@@ -125,7 +136,32 @@ class typed_entity final : public loaded_entity {
 
   std::vector<index_row> index_rows() const override { return collect_index_rows(state_); }
 
+  std::unique_ptr<personal_data_holder> personal_data() override {
+    if constexpr (has_data_owners<State>)
+      return std::make_unique<typed_personal_data<State, Command, Event>>(state_);
+    else return nullptr;
+  }
+
+  bool has_personal_fields() const override {
+    constexpr bool has_any = contains_personal<State>() || contains_personal<Event>();
+    return has_any;
+  }
+
  private:
+  void apply_events_and_index_owners(const std::vector<Event>& events, const context& ctx,
+                                     packed_decision& out) {
+    if (events.empty()) return;
+    typed_entity_detail::owner_change owners{.before = data_owners(state_)};
+    apply_events(events, ctx, out);
+    for (const auto& event : events) {
+      const auto owner =
+          std::visit([this](const auto& one) { return data_owner_or(state_, one, {}); }, event);
+      if (!owner.is_none()) owners.of_events.push_back(owner);
+    }
+    owners.after = data_owners(state_);
+    owners.add_holder_rows(ctx.self, out);
+  }
+
   void apply_events(const std::vector<Event>& events, const context& ctx, packed_decision& out) {
     const bool rows_may_change = std::any_of(events.begin(), events.end(), may_change_index_rows);
     std::vector<index_row> before;

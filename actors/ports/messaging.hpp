@@ -47,7 +47,8 @@ using outgoing_id = id<kind_prefix{"out"}.packed>;
 struct outgoing_message {
   outgoing_id id;
   messaging::channel channel;
-  std::string to;  ///< an e-mail address, a phone number (E.164), or the URL of a push subscription
+  /// An e-mail address, a phone number (E.164), or the URL of a push subscription.
+  personal<std::string> to;
   std::string locale;
   instant at;
   std::vector<notice> notices;  ///< at least one; several are rendered as a digest
@@ -56,9 +57,10 @@ struct outgoing_message {
   /// Empty for a message from which nobody can unsubscribe, such as a one-time code.
   std::optional<messaging::mailing> mailing = {};
   std::uint32_t failed_attempts = 0;
+  user_id recipient = {};  ///< the account with whose deletion the sandbox erases the message
 };
 RESALEHUB_DESCRIBE(outgoing_message, id, channel, to, locale, at, notices, unlisted, keys, mailing,
-                   failed_attempts)
+                   failed_attempts, recipient)
 
 using request = std::variant<outgoing_message>;
 
