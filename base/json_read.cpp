@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <array>
+#include <charconv>
 
 #include "base/json_tokens.hpp"
 #include "base/json_write.hpp"
@@ -120,6 +121,15 @@ std::optional<std::size_t> json_reader::read_enum_name(std::uint32_t at, const p
   if (names.size() > listed_names_max) sentence += ", ...";
   add_error(where, code::validation_failed, std::move(sentence));
   return std::nullopt;
+}
+
+void json_reader::read(std::uint32_t at, const path& where, double& value) {
+  if (kind_at(at) == token_kind::integer) {
+    value = static_cast<double>(from_.tokens[at].number);
+  } else if (expect_kind(at, where, token_kind::fraction, "a number")) {
+    const auto digits = text_at(at);
+    std::from_chars(digits.data(), digits.data() + digits.size(), value);
+  }
 }
 
 std::optional<std::int64_t> json_reader::read_number(std::uint32_t at, const path& where,

@@ -35,7 +35,7 @@ void write_escaped(std::string& out, char c) {
 
 template <class Number>
 void write_number(std::string& out, Number value) {
-  char digits[20];
+  char digits[24];
   const auto end = std::to_chars(digits, digits + sizeof digits, value).ptr;
   out.append(digits, static_cast<std::size_t>(end - digits));
 }
@@ -74,6 +74,8 @@ void write(std::string& out, const entity_id& value) {
   append_text(out, value);
   out += '"';
 }
+
+void write(std::string& out, const double& value) { write_number(out, value); }
 
 void write(std::string& out, const instant& value) {
   out += '"';

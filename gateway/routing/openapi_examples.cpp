@@ -52,6 +52,7 @@ class example_maker {
     if (type == "array") return json::array({make({}, schema["items"])});
     if (type == "integer")
       return name == "amount" ? 4500 : std::max<std::int64_t>(1, schema.value("minimum", 1));
+    if (type == "number") return 4.5;
     if (type == "boolean") return false;
     return type == "string" ? make_example_string(schema) : json::object();
   }
