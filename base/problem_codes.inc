@@ -36,6 +36,8 @@ RESALEHUB_CODE(token_expired, 401, false, "The access token has expired",
     "Exchange your refresh token for new tokens, then send the request again.")
 RESALEHUB_CODE(session_revoked, 401, false, "The session has ended",
     "Sign in again.")
+RESALEHUB_CODE(invalid_otp, 401, false, "The one-time code is wrong or no longer valid",
+    "Enter the code again, or request a new one.")
 RESALEHUB_CODE(payment_declined, 402, false, "The payment was declined",
     "Choose another payment method. You were not charged.")
 RESALEHUB_CODE(payment_action_required, 402, false, "The payment has to be confirmed by its owner",
@@ -44,6 +46,12 @@ RESALEHUB_CODE(forbidden, 403, false, "You are not allowed to do this",
     "The detail gives the reason. Sign in with another account if you have one that may do it.")
 RESALEHUB_CODE(origin_not_allowed, 403, false, "Pages of this web site may not use the API",
     "Ask the operator to add the site to the option http.origins.")
+RESALEHUB_CODE(not_verified, 403, false, "The e-mail address or phone number is not verified",
+    "Request a one-time code from POST /v1/auth/otp, and enter it.")
+RESALEHUB_CODE(proof_required, 403, false, "This change needs a fresh proof of your identity",
+    "Enter a one-time code with the purpose reauthenticate, then send the request again.")
+RESALEHUB_CODE(signup_denied, 403, false, "The marketplace does not accept this account",
+    "The member meta gives the reason: domain, invitation or hook.")
 RESALEHUB_CODE(seller_not_ready, 403, false, "You have no seller account",
     "Open a seller account first.")
 RESALEHUB_CODE(account_suspended, 403, false, "The account is suspended",
@@ -128,6 +136,8 @@ RESALEHUB_CODE(upgrade_required, 426, false, "This address only accepts WebSocke
     "Connect with a WebSocket client, version 13, and the subprotocol that the API document names.")
 RESALEHUB_CODE(rate_limited, 429, true, "Too many requests",
     "Wait as long as the Retry-After header says.")
+RESALEHUB_CODE(otp_locked, 429, false, "Too many wrong one-time codes were entered",
+    "Wait as long as the Retry-After header says, then request a new code.")
 RESALEHUB_CODE(header_fields_too_large, 431, false, "The request header is too large",
     "Send fewer or shorter header fields, for example fewer cookies.")
 RESALEHUB_CODE(internal, 500, false, "Something went wrong on our side",

@@ -377,6 +377,78 @@ struct options {
       {1, 10'000},
       "Most passwords that are hashed or wait for it. Further sign-ins are refused with 503."};
 
+  // -- one-time codes, sign-up and OpenID Connect -------------------------------------------------
+
+  option<milliseconds> auth_proof_ms{all,
+                                     "auth.proof_ms",
+                                     600'000,
+                                     {1000, 86'400'000},
+                                     "How long a proof of identity allows changes of the e-mail "
+                                     "address, the payout account and the like."};
+  option<milliseconds> auth_payout_hold_ms{all,
+                                           "auth.payout_hold_ms",
+                                           86'400'000,
+                                           {0, 2'592'000'000},
+                                           "How long payouts wait after a password reset or a "
+                                           "change of the e-mail address or the phone."};
+  option<std::int64_t> otp_client_per_h{
+      all,
+      "otp.client_per_h",
+      20,
+      {1, no_limit},
+      "One-time codes that one network address may request in an hour, in the whole cluster."};
+  option<std::int64_t> otp_account_per_day{all,
+                                           "otp.account_per_day",
+                                           20,
+                                           {1, no_limit},
+                                           "One-time codes that one account may request in a day."};
+  option<std::int64_t> otp_sms_prefix_per_day{
+      all,
+      "otp.sms_prefix_per_day",
+      200,
+      {1, no_limit},
+      "One-time codes in a day to all phone numbers that have the same first six digits."};
+  option<std::int64_t> otp_sms_per_day{
+      all,
+      "otp.sms_per_day",
+      2000,
+      {0, no_limit},
+      "One-time codes that the whole cluster sends by SMS in a day."};
+  option<bool> signup_require_code{
+      all, "signup.require_code", false,
+      "Create an account only with a one-time code that was sent to its e-mail address."};
+  option<bool> signup_require_invitation{
+      all, "signup.require_invitation", false,
+      "Create an account only with an invitation from POST /admin/invitations."};
+  option<std::vector<std::string>> signup_denied_domains{
+      all,
+      "signup.denied_domains",
+      {},
+      "Domains whose e-mail addresses are refused, including their subdomains."};
+  option<std::string> signup_hook_url{
+      all, "signup.hook_url", "",
+      "URL that is asked whether an account may be created. Empty: no hook."};
+  option<std::string> signup_hook_secret{
+      all, "signup.hook_secret", "",
+      "Secret with which requests to the hook are signed: whsec_ and 32 bytes as base64."};
+  option<milliseconds> signup_hook_timeout_ms{
+      all, "signup.hook_timeout_ms", 2000, {10, 10'000}, "How long a sign-up waits for the hook."};
+  option<std::string> signup_hook_default{
+      all,
+      "signup.hook_default",
+      "deny",
+      {"allow", "deny"},
+      "The outcome of a sign-up if the hook fails or does not respond in time."};
+  option<std::string> oidc_issuer{
+      all, "oidc.issuer", "",
+      "Issuer URL of an OpenID Connect provider with which people can sign in. Empty: none."};
+  option<std::string> oidc_name{all, "oidc.name", "OpenID", "Name of that provider in the shop."};
+  option<std::string> oidc_client_id{all, "oidc.client_id", "",
+                                     "The shop's client id at that provider."};
+  option<std::string> oidc_client_secret{
+      all, "oidc.client_secret", "",
+      "The shop's client secret at that provider. Empty: the shop is a public client."};
+
   // -- cluster and entities -----------------------------------------------------------------------
   option<std::int64_t> cluster_partitions{
       all,
