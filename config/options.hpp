@@ -299,6 +299,12 @@ struct options {
       20,
       {1, no_limit},
       "Chat messages that one user may send in a minute. Further ones are refused with 429."};
+  option<std::int64_t> limits_imports_per_h{
+      all,
+      "limits.imports_per_h",
+      30,
+      {1, 100'000'000},
+      "Files of listings that one seller may import in an hour. More are refused with 429."};
   option<std::int64_t> limits_rooms_per_h{
       all,
       "limits.rooms_per_h",
@@ -659,6 +665,19 @@ struct options {
       100,
       {1, 1'000'000'000},
       "Smallest payout in minor units. A seller keeps the value of their latest onboarding."};
+  option<std::int64_t> ads_bid_min{
+      all,
+      "ads.bid_min",
+      5,
+      {1, 1'000'000'000},
+      "Lowest bid, and price of a click without a competitor, in minor units of catalog.currency."};
+  option<std::int64_t> ads_credit{
+      all,
+      "ads.credit",
+      2000,
+      {0, 1'000'000'000},
+      "Debt in minor units at which a seller's campaigns pause. A campaign keeps the value of its "
+      "latest edit."};
   option<std::int64_t> verify_read_bytes{
       all,
       "verify.read_bytes",

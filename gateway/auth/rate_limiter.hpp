@@ -18,6 +18,7 @@ enum class rate_class : std::uint8_t {
   sign_up,
   login,
   chat,
+  listing_import,
   room_opening,
   upload,
   live,  ///< limits the messages of one WebSocket connection

@@ -28,6 +28,7 @@ secrets derive_secrets(const secret_key& cluster_secret) {
           .refresh = derive_key(cluster_secret, 2),
           .api_key = derive_key(cluster_secret, 40),
           .cursor = derive_key(cluster_secret, 3),
+          .advertising = derive_key(cluster_secret, 41),
           .ticket = derive_key(cluster_secret, 4),
           .fingerprint = derive_key(cluster_secret, 5),
           .upload = derive_key(cluster_secret, 40),

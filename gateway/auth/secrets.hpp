@@ -17,6 +17,7 @@ struct secrets {
   secret_key refresh;       ///< key for the MAC of refresh tokens
   secret_key api_key;       ///< key for the MAC of API keys
   secret_key cursor;        ///< key for the MAC of list cursors
+  secret_key advertising;   ///< key for the MAC of the tokens of sponsored places
   secret_key ticket;        ///< key for the MAC of WebSocket tickets
   secret_key fingerprint;   ///< key for the hash of request bodies, which may contain passwords
   secret_key upload;        ///< key for the MAC of upload addresses

@@ -41,6 +41,8 @@ struct gateway_options {
   currency main_currency;  ///< currency for price filters of requests that name no currency
   std::int64_t payout_interval_ms;
   std::int64_t payout_amount_min;
+  std::int64_t ad_bid_min;
+  std::int64_t ad_credit;
   std::size_t verify_read_bytes;
 
   rate_rules rates;

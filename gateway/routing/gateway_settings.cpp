@@ -23,6 +23,7 @@ rate_rules rate_rules_from_options(const options& set) {
   put(rate_class::sign_up, *set.limits_signup_per_min, 60);
   put(rate_class::login, *set.limits_login_per_min, 60);
   put(rate_class::chat, *set.limits_messages_per_min, 60);
+  put(rate_class::listing_import, *set.limits_imports_per_h, 3600);
   put(rate_class::room_opening, *set.limits_rooms_per_h, 3600);
   put(rate_class::upload, *set.limits_uploads_per_h, 3600);
   put(rate_class::live, *set.limits_websocket_messages_per_min, 60);
@@ -94,6 +95,8 @@ gateway_options gateway_options_of(const options& set) {
       .main_currency = *main_currency,
       .payout_interval_ms = set.payouts_interval_ms->count(),
       .payout_amount_min = *set.payouts_amount_min,
+      .ad_bid_min = *set.ads_bid_min,
+      .ad_credit = *set.ads_credit,
       .verify_read_bytes = set.verify_read_bytes,
       .rates = rate_rules_from_options(set),
       .rate_buckets_max = set.limits_callers_tracked,

@@ -19,6 +19,7 @@ bool is_rate_counted_node_wide(rate_class which) {
     case rate_class::login:
     case rate_class::chat:
     case rate_class::upload:
+    case rate_class::listing_import:
     case rate_class::room_opening: return true;
   }
   return true;
