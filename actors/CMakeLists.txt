@@ -71,6 +71,9 @@ add_library(resalehub_actors STATIC
   event_view.cpp
   feed/consumer.cpp
   feed/event_log.cpp
+  moderation/moderation.cpp
+  moderation/rule_book.cpp
+  moderation/rule_matcher.cpp
   money/balance.cpp
   money/earning.cpp
   money/ledger.cpp

@@ -54,6 +54,8 @@ RESALEHUB_CODE(signup_denied, 403, false, "The marketplace does not accept this 
     "The member meta gives the reason: domain, invitation or hook.")
 RESALEHUB_CODE(seller_not_ready, 403, false, "You have no seller account",
     "Open a seller account first.")
+RESALEHUB_CODE(user_blocked, 403, false, "One of you has blocked the other",
+    "You cannot contact this person until the block is removed.")
 RESALEHUB_CODE(account_suspended, 403, false, "The account is suspended",
     "Contact the operator of the marketplace.")
 RESALEHUB_CODE(not_found, 404, false, "This does not exist",
@@ -128,6 +130,8 @@ RESALEHUB_CODE(idempotency_key_reused, 422, false, "The Idempotency-Key was alre
     "Use a new key for each new request.")
 RESALEHUB_CODE(refund_exceeds_captured, 422, false, "The refund is larger than what is left of the payment",
     "Refund less. The member meta says how much can still be refunded.")
+RESALEHUB_CODE(content_blocked, 422, false, "The text is against the rules of the marketplace",
+    "Change the text and send it again.")
 RESALEHUB_CODE(wrong_pickup_code, 422, false, "The pick-up code is wrong",
     "Ask the buyer for the code. If no tries are left, the buyer has to confirm the receipt instead.")
 RESALEHUB_CODE(order_in_dispute, 423, false, "A dispute or a chargeback about this order is open",

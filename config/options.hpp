@@ -590,6 +590,12 @@ struct options {
       86'400'000,
       {100, 2'592'000'000},
       "How long an accepted offer keeps its price and reserves its items."};
+  option<milliseconds> moderation_lease_ms{
+      all,
+      "moderation.lease_ms",
+      600'000,
+      {100, 86'400'000},
+      "How long a case is reserved for the moderator who has claimed it."};
   option<std::vector<std::string>> questions_blocked_words{
       all,
       "questions.blocked_words",

@@ -116,6 +116,7 @@ add_library(resalehub_gateway STATIC
   routing/request_context.cpp
   routing/request_dispatcher.cpp
   routing/route_matcher.cpp
+  routing/screening.cpp
 )
 target_link_libraries(resalehub_gateway
   PUBLIC resalehub_server resalehub_cluster resalehub_actors PRIVATE resalehub_web_files z)

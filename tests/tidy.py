@@ -14,7 +14,7 @@ ROOT = pathlib.Path(__file__).resolve().parent.parent
 # A folder may include itself and the folders above it in this list.
 FOLDERS = [
     "base", "config", "storage",
-    "actors/entity", "actors/ports", "actors/runtime",
+    "actors/entity", "actors/ports", "actors/runtime", "actors/moderation",
     "actors/accounts", "actors/catalog", "actors/trade", "actors/money", "actors/community",
     "actors/promotion", "actors/feed", "actors/verify", "actors",
     "cluster/network", "cluster/raft", "cluster/placement", "cluster/node",

@@ -31,6 +31,20 @@ std::uint64_t reading_position::count_unread() const {
                          [](std::uint64_t sum, const unread_run& run) { return sum + run.count; });
 }
 
+moderation::content content_of(message shown) {
+  auto text = std::exchange(shown.text, {});
+  std::optional<std::string> picture_url;
+  if (shown.image) picture_url = "/v1/media/" + to_text(*shown.image);
+  return {.kind = moderation::content_kind::message,
+          .entity = shown.room_id,
+          .item = shown.seq,
+          .author = shown.sender_id,
+          .text = std::move(text),
+          .link = "/messages/" + to_text(shown.room_id),
+          .picture_url = std::move(picture_url),
+          .origin = packed(shown)};
+}
+
 void apply(state& s, const event& e);
 
 // -- decide ---------------------------------------------------------------------------------------
@@ -58,6 +72,13 @@ const reading_position& reading_position_of(const state& s, const entity_id& mem
   return member == s.subject.buyer ? s.buyer_position : s.seller_position;
 }
 
+const user_id& partner_of(const state& s, const user_id& member) {
+  return member == s.subject.buyer ? s.subject.seller : s.subject.buyer;
+}
+
+bool is_blocked(const state& s) { return s.buyer_position.blocks || s.seller_position.blocks; }
+problem blocked_room_problem() { return {code::user_blocked, "one of you has blocked the other"}; }
+
 instant updated_at(const state& s) {
   return s.last_message ? s.last_message->created_at : s.opened_at;
 }
@@ -82,7 +103,9 @@ void report_to_room_lists(const std::vector<user_id>& members, const state& afte
                                 .unread = reading_position_of(after, member).count_unread(),
                                 .room_version = after.version,
                                 .listing = after.subject.listing,
-                                .archived = reading_position_of(after, member).archived}}));
+                                .archived = reading_position_of(after, member).archived,
+                                .partner = partner_of(after, member),
+                                .blocks_partner = reading_position_of(after, member).blocks}}));
 }
 
 /// Completes a decision that changes what these members see in their lists of rooms: pushes
@@ -135,34 +158,53 @@ decision_result handle(const state& s, const open& c, const context& ctx) {
   return d;
 }
 
+void hide_content(message& hidden) {
+  hidden.text.clear();
+  hidden.image.reset();
+  hidden.case_id = moderation::case_of(hidden.room_id, hidden.seq);
+}
+
+/// Stores the row of a new or changed message and shows it to the members.
+void store_and_push(const state& s, const message& one, std::vector<effect>& effects) {
+  const bool is_new = one.seq > s.last_seq;
+  const auto* change = one.deleted ? "chat.deleted" : "chat.edited";
+  auto json = to_json(one);
+  effects.push_back(
+      store_row{.index = messages_index(s.id), .key = row_key::ascending(one.seq), .value = json});
+  effects.push_back(push{.channel = channel_name(s.id),
+                         .sequence = is_new ? one.seq : 0,
+                         .type = is_new ? "chat.message" : change,
+                         .body = std::move(json)});
+  if (!is_new)
+    push_change_notice(members_of(s), {.room_id = s.id, .last_seq = s.last_seq}, effects);
+}
+
 decision_result handle(const state& s, const post& c, const context& ctx) {
   if (auto to = table.next(s.phase, c, role::member); !to) return to.problem();
   if (c.text.empty() && !c.image)
     return invalid_field("/text", code::validation_failed, "is required without a picture");
-  const message made{.id = ctx.make_id<message_id>(s.id.slot),
-                     .room_id = s.id,
-                     .seq = s.last_seq + 1,
-                     .sender_id = user_id{ctx.caller},
-                     .client_msg_id = c.client_msg_id,
-                     .text = c.text,
-                     .created_at = ctx.now,
-                     .image = c.image};
-  const auto json = to_json(made);
-  decision<event> d{.events = {posted{.id = made.id,
-                                      .seq = made.seq,
-                                      .sender = made.sender_id,
-                                      .client_msg_id = made.client_msg_id,
-                                      .text = made.text,
-                                      .at = made.created_at,
-                                      .image = made.image}},
-                    .reply = {.content = reply_stored_row{}, .created = true},
-                    .effects = {store_row{.index = messages_index(s.id),
-                                          .key = row_key::ascending(made.seq),
-                                          .value = json},
-                                push{.channel = channel_name(s.id),
-                                     .sequence = made.seq,
-                                     .type = "chat.message",
-                                     .body = json}}};
+  if (is_blocked(s)) return blocked_room_problem();
+  message made{.id = ctx.make_id<message_id>(s.id.slot),
+               .room_id = s.id,
+               .seq = s.last_seq + 1,
+               .sender_id = user_id{ctx.caller},
+               .client_msg_id = c.client_msg_id,
+               .text = c.text,
+               .created_at = ctx.now,
+               .image = c.image};
+  decision<event> d{.reply = {.content = reply_stored_row{}, .created = true}};
+  if (c.screening.action != moderation::rule_action::allow)
+    moderation::submit(content_of(made), c.screening, {}, d.effects);
+  if (c.screening.hides()) hide_content(made);
+  d.events = {posted{.id = made.id,
+                     .seq = made.seq,
+                     .sender = made.sender_id,
+                     .client_msg_id = made.client_msg_id,
+                     .text = made.text,
+                     .at = made.created_at,
+                     .held = c.screening.hides(),
+                     .image = made.image}};
+  store_and_push(s, made, d.effects);
   picture::report_uses({}, picture::as_list(c.image), d.effects);
   return with_member_notifications(s, std::move(d), members_of(s), ctx.now);
 }
@@ -192,21 +234,40 @@ decision_result handle(const state& s, const change_message& c, const context& c
   if (found->deleted && !c.text) return decision<event>{.reply = {reply_bytes{to_json(*found)}}};
   if (found->deleted || ctx.now - found->created_at > change_period) return too_late;
   if (c.version && *c.version != found->version) return version_conflict(found->version);
+  if (c.text && is_blocked(s)) return blocked_room_problem();
+  if (c.screening.hides()) return moderation::content_blocked_problem();
   auto changed = *found;
   changed.text = c.text.value_or("");
   changed.deleted = !c.text;
   if (changed.deleted) changed.image.reset();
   ++changed.version;
-  const auto json = to_json(changed);
-  decision<event> d{.events = {message_changed{changed}},
-                    .reply = {reply_bytes{json}},
-                    .effects = {store_row{.index = messages_index(s.id),
-                                          .key = row_key::ascending(changed.seq),
-                                          .value = json},
-                                push{.channel = channel_name(s.id),
-                                     .type = changed.deleted ? "chat.deleted" : "chat.edited",
-                                     .body = json}}};
+  decision<event> d{.events = {message_changed{changed}}, .reply = {reply_bytes{to_json(changed)}}};
+  moderation::submit(content_of(changed), c.screening, {}, d.effects);
+  store_and_push(s, changed, d.effects);
   if (changed.deleted) picture::report_uses(picture::as_list(found->image), {}, d.effects);
+  return d;
+}
+
+decision_result handle(const state& s, const moderation::verdict& c, const context& ctx) {
+  message changed{};
+  if (ctx.caller != moderation::case_of(ctx.self, c.content.item) ||
+      !unpack(c.content.origin, changed))
+    return entity_not_found();
+  // The room does not know the version of an old message, but its own version is higher.
+  changed.version = s.version + 1;
+  changed.text = c.content.text;
+  if (!c.standing.is_public()) hide_content(changed);
+  decision<event> d{.events = {message_moderated{changed}}, .reply = empty_reply()};
+  store_and_push(s, changed, d.effects);
+  return d;
+}
+
+decision_result handle(const state& s, const set_block& c, const context& ctx) {
+  const user_id member{ctx.caller.slot, ctx.caller.unique};  // a list has the id of its user
+  if (!is_member(s, member)) return entity_not_found();
+  decision<event> d{.reply = empty_reply()};
+  if (c.list_version <= reading_position_of(s, member).block_version) return d;
+  d.events = {block_set{.member = member, .on = c.on, .list_version = c.list_version}};
   push_change_notice(members_of(s), {.room_id = s.id, .last_seq = s.last_seq}, d.effects);
   return d;
 }
@@ -245,7 +306,9 @@ decision_result handle(const state& s, const report& c, const context& ctx) {
 
 template <class Command>
 bool may_send_room_command(const state& s, const context& ctx) {
-  if constexpr (std::is_same_v<Command, open>) return true;
+  if constexpr (std::is_same_v<Command, open> || std::is_same_v<Command, set_block> ||
+                std::is_same_v<Command, moderation::verdict>)
+    return true;  // their handlers check the caller
   else if constexpr (std::is_same_v<Command, report>) return ctx.caller == ctx.self;
   else return is_member(s, ctx.caller);
 }
@@ -292,11 +355,11 @@ void apply_event(state& s, const opened& e) {
   s.phase = phase::open;
 }
 void apply_event(state& s, const posted& e) {
-  const auto& receiver = e.sender == s.subject.buyer ? s.subject.seller : s.subject.buyer;
+  const auto& receiver = partner_of(s, e.sender);
   auto& position = reading_position_of(s, receiver);
   add_unread_message(position.unread, e.seq);
   position.follows_pause = e.at - position.received_at >= notification_pause;
-  position.received_at = e.at;
+  if (!e.held) position.received_at = e.at;
   // The sender has read everything, unless there are unread messages before this one.
   if (auto& sender = reading_position_of(s, e.sender); sender.unread.empty())
     sender.read_seq = e.seq;
@@ -312,7 +375,8 @@ void apply_event(state& s, const posted& e) {
   if (s.changeable.size() == changeable_messages_max) s.changeable.erase(s.changeable.begin());
   std::erase_if(s.changeable,
                 [&](const message& one) { return e.at - one.created_at > change_period; });
-  s.changeable.push_back(*s.last_message);
+  if (e.held) hide_content(*s.last_message);
+  else s.changeable.push_back(*s.last_message);
   s.last_message->text = e.text;
   for (auto* member : {&s.buyer_position, &s.seller_position})
     if (!member->muted) member->archived = false;
@@ -326,6 +390,14 @@ void apply_event(state& s, const message_changed& e) {
   }
   if (e.message.seq == s.last_seq) s.last_message = e.message;
   s.last_changed_seq = std::max(s.last_changed_seq, e.message.seq);
+}
+void apply_event(state& s, const message_moderated& e) {
+  std::erase_if(s.changeable, [&](const message& one) { return one.id == e.message.id; });
+  apply_event(s, message_changed{e.message});
+}
+void apply_event(state& s, const block_set& e) {
+  reading_position_of(s, e.member).blocks = e.on;
+  reading_position_of(s, e.member).block_version = e.list_version;
 }
 void apply_event(state& s, const preferences_set& e) {
   reading_position_of(s, e.member).muted = e.muted;
@@ -365,6 +437,7 @@ std::string view_json(const state& s, const entity_id& viewer) {
                       .unread = position.count_unread(),
                       .muted = position.muted,
                       .archived = position.archived,
+                      .blocked = is_blocked(s),
                       .updated_at = updated_at(s),
                       .version = s.version});
 }
@@ -392,6 +465,8 @@ constexpr auto message_events = make_event_types<message_event_data>({
     {"message.created", "A member posted a chat message."},
     {"message.edited", "The sender edited a chat message."},
     {"message.deleted", "The sender deleted a chat message."},
+    {"message.held", "A rule hid the text of a new chat message."},
+    {"message.moderated", "A moderator hid or released the text of a chat message."},
     {"room.unread", "The other member wrote for the first time in ten minutes."},
 });
 
@@ -401,10 +476,19 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
     feed.add(now.deleted ? message_events["message.deleted"] : message_events["message.edited"],
              {.message_id = now.id, .sender_id = now.sender_id, .seq = now.seq}, members_of(s));
   }
+  if (const auto* change = std::get_if<message_moderated>(&e)) {
+    const auto& now = change->message;
+    const message_event_data data{.message_id = now.id, .sender_id = now.sender_id, .seq = now.seq};
+    const auto& receiver = partner_of(s, now.sender_id);
+    feed.add(message_events["message.moderated"], data, members_of(s));
+    if (!now.case_id && !reading_position_of(s, receiver).muted && !is_blocked(s))
+      feed.add(message_events["room.unread"], data, {receiver});
+  }
   const auto* one = std::get_if<posted>(&e);
   if (one == nullptr) return;
-  const auto& receiver = one->sender == s.subject.buyer ? s.subject.seller : s.subject.buyer;
+  const auto& receiver = partner_of(s, one->sender);
   const message_event_data data{.message_id = one->id, .sender_id = one->sender, .seq = one->seq};
+  if (one->held) return feed.add(message_events["message.held"], data, {one->sender});
   feed.add(message_events["message.created"], data, {one->sender, receiver});
   if (const auto& theirs = reading_position_of(s, receiver); theirs.follows_pause && !theirs.muted)
     feed.add(message_events["room.unread"], data, {receiver});

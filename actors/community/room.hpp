@@ -5,6 +5,9 @@
 ///
 /// The room also tells its members what is new in it: it pushes `room.updated` to the channel of
 /// each, and reports to their lists of rooms (room_list.hpp).
+///
+/// Both members read the same rows and pushes. So a message that moderation hides keeps its number
+/// but has no text here: the text is in its case, and comes back with the verdict.
 
 #include <optional>
 #include <string>
@@ -14,6 +17,7 @@
 #include "actors/accounts/person.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
+#include "actors/moderation/moderation.hpp"
 #include "base/bounded.hpp"
 
 namespace resalehub::room {
@@ -87,9 +91,13 @@ struct message {
   std::uint64_t version = 1;  ///< grows with each edit and with the deletion
   bool deleted = false;       ///< it has no text and no picture then
   std::optional<picture_id> image = {};
+  /// Set while moderation hides the text and the picture. The sender can see them in this case.
+  std::optional<moderation::case_id> case_id = {};
 };
 RESALEHUB_DESCRIBE(message, id, room_id, seq, sender_id, client_msg_id, text, created_at, version,
-                   deleted, image)
+                   deleted, image, case_id)
+
+moderation::content content_of(message shown);
 
 /// Consecutive messages that a member has not read.
 struct unread_run {
@@ -109,10 +117,13 @@ struct reading_position {
   bool follows_pause = false;           ///< that message was their first for `notification_pause`
   bool muted = false;
   bool archived = false;
+  bool blocks = false;              ///< this member has blocked the other one
+  std::uint64_t block_version = 0;  ///< see `set_block`
 
   std::uint64_t count_unread() const;
 };
-RESALEHUB_DESCRIBE(reading_position, read_seq, unread, received_at, follows_pause, muted, archived)
+RESALEHUB_DESCRIBE(reading_position, read_seq, unread, received_at, follows_pause, muted, archived,
+                   blocks, block_version)
 
 struct state {
   room_id id;
@@ -146,6 +157,7 @@ struct post {
   std::string client_msg_id;
   std::string text;
   std::optional<picture_id> image = {};
+  moderation::screening screening = {};
 };
 /// Sent by a member who has read all messages up to number `seq`. The reply is the `view`. A `seq`
 /// lower than before changes nothing.
@@ -159,6 +171,7 @@ struct change_message {
   message_id id;
   std::optional<std::string> text;            ///< empty: delete the message
   std::optional<std::uint64_t> version = {};  ///< of the message, if it must not have changed
+  moderation::screening screening = {};
 };
 /// Sent by a member. The reply is the `view`. A muted room causes no notifications.
 struct mute {
@@ -168,12 +181,19 @@ struct mute {
 struct archive {
   bool on;
 };
-using command = std::variant<open, post, mark_read, report, change_message, mute, archive>;
-RESALEHUB_DESCRIBE(change_message, id, text, version)
+/// Sent by a member's room list, or by the gateway for the member. The reply is empty.
+struct set_block {
+  bool on;
+  std::uint64_t list_version;  ///< a command from an older version of the list changes nothing
+};
+using command = std::variant<open, post, mark_read, report, change_message, mute, archive,
+                             set_block, moderation::verdict>;
+RESALEHUB_DESCRIBE(set_block, on, list_version)
+RESALEHUB_DESCRIBE(change_message, id, text, version, screening)
 RESALEHUB_DESCRIBE(mute, on)
 RESALEHUB_DESCRIBE(archive, on)
 RESALEHUB_DESCRIBE(open, subject)
-RESALEHUB_DESCRIBE(post, client_msg_id, text, image)
+RESALEHUB_DESCRIBE(post, client_msg_id, text, image, screening)
 RESALEHUB_DESCRIBE(mark_read, seq)
 RESALEHUB_DESCRIBE(report)
 
@@ -191,6 +211,7 @@ struct posted {
   std::string client_msg_id;
   std::string text;
   instant at;
+  bool held = false;  ///< the text is empty then
   std::optional<picture_id> image = {};
 };
 struct read_marked {
@@ -210,12 +231,22 @@ struct preferences_set {
   bool muted;
   bool archived;
 };
+struct message_moderated {
+  room::message message;
+};
+struct block_set {
+  user_id member;
+  bool on;
+  std::uint64_t list_version;
+};
 using event = std::variant<opened, posted, read_marked, reported, report_scheduled, message_changed,
-                           preferences_set>;
+                           preferences_set, message_moderated, block_set>;
+RESALEHUB_DESCRIBE(message_moderated, message)
+RESALEHUB_DESCRIBE(block_set, member, on, list_version)
 RESALEHUB_DESCRIBE(message_changed, message)
 RESALEHUB_DESCRIBE(preferences_set, member, muted, archived)
 RESALEHUB_DESCRIBE(opened, id, subject, at)
-RESALEHUB_DESCRIBE(posted, id, seq, sender, client_msg_id, text, at, image)
+RESALEHUB_DESCRIBE(posted, id, seq, sender, client_msg_id, text, at, held, image)
 RESALEHUB_DESCRIBE(read_marked, member, seq)
 RESALEHUB_DESCRIBE(reported, at)
 RESALEHUB_DESCRIBE(report_scheduled)
@@ -255,6 +286,7 @@ struct view {
   std::uint64_t unread;
   bool muted;
   bool archived;
+  bool blocked;        ///< one member has blocked the other, so neither can write
   instant updated_at;  ///< time of the last message, or else of the room's creation
   std::uint64_t version;
 };
@@ -275,7 +307,7 @@ struct membership_response {
 };
 RESALEHUB_DESCRIBE(context_view, listing_id, order_id)
 RESALEHUB_DESCRIBE(view, id, participants, people, context, last_message, last_seq, read_seq,
-                   unread, muted, archived, updated_at, version)
+                   unread, muted, archived, blocked, updated_at, version)
 RESALEHUB_DESCRIBE(read_receipt, room_id, reader_id, seq)
 RESALEHUB_DESCRIBE(change_notice, room_id, last_seq)
 RESALEHUB_DESCRIBE(membership_response, last_seq, last_changed_seq)

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/community/room.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
@@ -22,6 +23,7 @@ namespace {
 
 constexpr auto table = make_state_machine<phase>({
     {phase::active, action<update_room>, role::saga, phase::active},
+    {phase::active, action<block>, role::owner, phase::active},
 });
 
 user_id owner_of(const entity_id& self) { return {self.slot, self.unique}; }
@@ -31,16 +33,40 @@ std::vector<entry>::const_iterator find_room(const state& s, const room_id& room
                       [&](const entry& one) { return one.room_id == room; });
 }
 
-}  // namespace
+bool has_blocked(const state& s, const user_id& person) {
+  return std::ranges::count(s.blocked, person) > 0;
+}
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+result<decision<event>> handle(const state& s, const block& c, const context& ctx) {
+  if (ctx.caller != owner_of(ctx.self)) return entity_not_found();
+  if (ctx.caller == c.person) return problem{code::forbidden, "you cannot block yourself"};
+  const bool changes = has_blocked(s, c.person) != c.on;
+  if (changes && c.on && s.blocked.size() >= blocks_max)
+    return problem{code::limit_exceeded, "you cannot block any more people"};
+  decision<event> d;
+  if (changes) d.events.push_back(block_changed{.person = c.person, .on = c.on});
+  const room::set_block copy{.on = c.on, .list_version = s.version + d.events.size()};
+  affected_rooms affected{.rooms = {}, .command = packed_as<room::command>(copy)};
+  for (const auto& one : s.entries) {
+    if (one.summary.partner != c.person) continue;
+    affected.rooms.push_back(one.room_id);
+    if (changes) d.effects.push_back(send{.to = one.room_id, .command = affected.command});
+  }
+  d.reply = {reply_bytes{packed(affected)}};
+  return d;
+}
+
+result<decision<event>> handle(const state& s, const update_room& c, const context& ctx) {
   if (!room_id::has_same_kind(ctx.caller)) return entity_not_found();
-  const entry now{.room_id = room_id{ctx.caller}, .summary = std::get<update_room>(c).summary};
+  const entry now{.room_id = room_id{ctx.caller}, .summary = c.summary};
   const auto before = find_room(s, now.room_id);
   const bool is_known = before != s.entries.end();
   if (is_known && before->summary.room_version >= now.summary.room_version)
     return decision<event>{.reply = empty_reply()};
   decision<event> d{.events = {room_updated{now}}, .reply = empty_reply()};
+  if (const bool on = has_blocked(s, now.summary.partner); on != now.summary.blocks_partner)
+    d.effects.push_back(send_to<room::command>(
+        now.room_id, room::set_block{.on = on, .list_version = s.version + 1}));
   const auto unread_before = is_known ? before->summary.unread : 0;
   const bool was_archived = is_known && before->summary.archived;
   if (now.summary.unread == unread_before && now.summary.archived == was_archived) return d;
@@ -53,9 +79,21 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
   return d;
 }
 
+}  // namespace
+
+result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
+}
+
 // -- apply ----------------------------------------------------------------------------------------
 
 void apply(state& s, const event& e) {
+  ++s.version;
+  if (const auto* change = std::get_if<block_changed>(&e)) {
+    std::erase(s.blocked, change->person);
+    if (change->on) s.blocked.push_back(change->person);
+    return;
+  }
   const auto& now = std::get<room_updated>(e).entry;
   const auto remove = [&](std::vector<entry>::const_iterator which) {
     s.unread_total -= which->summary.unread;
@@ -69,13 +107,22 @@ void apply(state& s, const event& e) {
       std::lower_bound(s.entries.begin(), s.entries.end(), sort_key_of(now), is_before), now);
   s.unread_total += now.summary.unread;
   if (s.entries.size() > rooms_max) remove(s.entries.end() - 1);
-  ++s.version;
 }
 
 // -- ask ------------------------------------------------------------------------------------------
 
 result<answer> ask(const state& s, const query& q, const context& ctx) {
+  if (std::holds_alternative<check_contact>(q)) {
+    if (has_blocked(s, user_id{ctx.caller}))
+      return problem{code::user_blocked, "this person has blocked you"};
+    return answer{};
+  }
   if (ctx.caller != owner_of(ctx.self)) return entity_not_found();
+  if (std::holds_alternative<read_blocks>(q)) {
+    block_list list;
+    for (const auto& id : s.blocked) list.data.push_back({.id = id});
+    return answer{.bytes = to_json(list), .version = s.version};
+  }
   const auto& wanted = std::get<read_page>(q);
   const auto is_after = [](const std::string& position, const entry& one) {
     return position < sort_key_of(one);

@@ -4,12 +4,16 @@
 /// so that a busy chat does not cost two more commits for each message. A reader therefore takes
 /// the order and the ids from here, and the present state from the rooms themselves
 /// (gateway/api/rooms.cpp).
+///
+/// The list also has the people whom the user has blocked. It copies each block to the rooms with
+/// that person, also to one that reports later, so posting a message needs no other entity.
 
 #include <optional>
 #include <string>
 #include <variant>
 #include <vector>
 
+#include "actors/accounts/person.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
 
@@ -22,6 +26,7 @@ room_list_id derive_id(const user_id& user);
 /// Maximum number of rooms in a user's list. Beyond it, the least recently active room is dropped
 /// from the list, but not deleted.
 inline constexpr std::size_t rooms_max = 5'000;
+inline constexpr std::size_t blocks_max = 500;
 
 /// The facts that a chat room sends to the room list of each member.
 struct room_summary {
@@ -30,8 +35,11 @@ struct room_summary {
   std::uint64_t room_version;
   std::optional<listing_id> listing = {};
   bool archived = false;
+  user_id partner = {};         ///< the other member
+  bool blocks_partner = false;  ///< as far as the room knows
 };
-RESALEHUB_DESCRIBE_GROUP(room_summary, updated_at, unread, room_version, listing, archived)
+RESALEHUB_DESCRIBE_GROUP(room_summary, updated_at, unread, room_version, listing, archived, partner,
+                         blocks_partner)
 
 struct entry {
   resalehub::room_id room_id;
@@ -50,9 +58,10 @@ BOOST_DESCRIBE_ENUM(phase, active)
 struct state {
   std::vector<entry> entries;
   std::uint64_t unread_total = 0;
+  std::vector<user_id> blocked;
   std::uint64_t version = 0;
 };
-RESALEHUB_DESCRIBE(state, entries, unread_total, version)
+RESALEHUB_DESCRIBE(state, entries, unread_total, blocked, version)
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -60,7 +69,13 @@ RESALEHUB_DESCRIBE(state, entries, unread_total, version)
 struct update_room {
   room_list::room_summary summary;
 };
-using command = std::variant<update_room>;
+/// Sent by the user to block or unblock a person. The reply is an encoded `affected_rooms`.
+struct block {
+  user_id person;
+  bool on;
+};
+using command = std::variant<update_room, block>;
+RESALEHUB_DESCRIBE(block, person, on)
 RESALEHUB_DESCRIBE(update_room, summary)
 
 // -- events ---------------------------------------------------------------------------------------
@@ -68,7 +83,12 @@ RESALEHUB_DESCRIBE(update_room, summary)
 struct room_updated {
   room_list::entry entry;
 };
-using event = std::variant<room_updated>;
+struct block_changed {
+  user_id person;
+  bool on;
+};
+using event = std::variant<room_updated, block_changed>;
+RESALEHUB_DESCRIBE(block_changed, person, on)
 RESALEHUB_DESCRIBE(room_updated, entry)
 
 // -- queries --------------------------------------------------------------------------------------
@@ -80,11 +100,20 @@ struct read_page {
   std::optional<listing_id> listing = {};  ///< only the rooms about this listing
   std::optional<bool> archived = {};       ///< empty: both archived and other rooms
 };
-using query = std::variant<read_page>;
+struct read_blocks {};    ///< Sent by the user. The reply is the `block_list` as JSON.
+struct check_contact {};  ///< Sent by another person. The reply is empty, or user_blocked.
+using query = std::variant<read_page, read_blocks, check_contact>;
 RESALEHUB_DESCRIBE(read_page, after, limit, listing, archived)
 
 // -- answers --------------------------------------------------------------------------------------
 
+struct block_list {
+  std::vector<person> data;
+};
+struct affected_rooms {
+  std::vector<room_id> rooms;
+  std::string command;  ///< the `room::set_block` that is on its way to them
+};
 struct page {
   std::vector<entry> entries;
   bool has_more;
@@ -96,6 +125,8 @@ struct unread_counts_notice {
   std::uint64_t unread;
   std::uint64_t total;
 };
+RESALEHUB_DESCRIBE(block_list, data)
+RESALEHUB_DESCRIBE(affected_rooms, rooms, command)
 RESALEHUB_DESCRIBE(page, entries, has_more, unread_total)
 RESALEHUB_DESCRIBE(unread_counts_notice, room_id, unread, total)
 

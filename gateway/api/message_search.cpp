@@ -1,10 +1,9 @@
 // Searches the conversations of one user by reading them. There is no index to keep up to date
 // with each message; instead, a page reads a limited number of rooms and messages.
 
-#include <utf8proc.h>
-
 #include "actors/community/room_list.hpp"
 #include "actors/entity/row_key.hpp"
+#include "actors/moderation/rule_matcher.hpp"
 #include "base/json.hpp"
 #include "gateway/api/rooms.hpp"
 
@@ -17,17 +16,7 @@ constexpr std::size_t searched_bytes_max = 1 << 20;
 /// A message can have 16 kB, and the rows of a scan delay Raft's heartbeats between two nodes.
 constexpr std::uint32_t search_scan_rows = 100;
 
-std::string without_case_and_accents(std::string_view text) {
-  constexpr auto how =
-      static_cast<utf8proc_option_t>(UTF8PROC_DECOMPOSE | UTF8PROC_CASEFOLD | UTF8PROC_STRIPMARK);
-  utf8proc_uint8_t* folded = nullptr;
-  const auto size = utf8proc_map(reinterpret_cast<const utf8proc_uint8_t*>(text.data()),
-                                 static_cast<utf8proc_ssize_t>(text.size()), &folded, how);
-  if (size < 0) return {};
-  std::string out{reinterpret_cast<const char*>(folded), static_cast<std::size_t>(size)};
-  std::free(folded);
-  return out;
-}
+using moderation::without_case_and_accents;
 
 bool has_phrase(const listed_row& row, const std::string& phrase) {
   const auto message = from_own_json<room::message>(row.value);

@@ -38,6 +38,11 @@ rate_limit_result rate_limiter::take_from_bucket(rate_class which, std::string_v
   if (which == rate_class::none || rule.permits <= 0) return {.rule = rule};
   std::string key(1, static_cast<char>(which));
   key += client;
+  return take_by_rule(rule, std::move(key), now_us);
+}
+
+rate_limit_result rate_limiter::take_by_rule(const rate_rule& rule, std::string key,
+                                             std::int64_t now_us) {
   auto& full_us = find_or_add_bucket(std::move(key));
   const std::int64_t window_us = rule.window_s * 1'000'000;
   const std::int64_t permit_us = std::max<std::int64_t>(window_us / rule.permits, 1);

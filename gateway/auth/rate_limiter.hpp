@@ -50,6 +50,8 @@ class rate_limiter {
   /// Takes one permit of this client, if it has one left. `client` is a user id or an IP address.
   rate_limit_result take_from_bucket(rate_class which, std::string_view client,
                                      std::int64_t now_us);
+  /// Takes one permit of a rule that belongs to no class. `key` names both rule and client.
+  rate_limit_result take_by_rule(const rate_rule& rule, std::string key, std::int64_t now_us);
   std::size_t size() const { return young_.size() + old_.size(); }
 
  private:

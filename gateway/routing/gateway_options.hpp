@@ -55,6 +55,7 @@ struct gateway_options {
       origins;  ///< web sites that may call the API; empty: only the host itself
   /// A question about a listing is rejected if it contains a blocked word.
   std::vector<std::string> blocked_words;
+  milliseconds moderation_lease_ms;
   std::size_t subscriptions_max;
   std::int64_t heartbeat_ms;  ///< interval of WebSocket pings, as it is reported to clients
   bool log_requests;

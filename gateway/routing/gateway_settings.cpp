@@ -105,6 +105,7 @@ gateway_options gateway_options_of(const options& set) {
       .ticket_lifetime_s = set.limits_websocket_ticket_ms->count() / 1000,
       .origins = *set.http_origins,
       .blocked_words = *set.questions_blocked_words,
+      .moderation_lease_ms = *set.moderation_lease_ms,
       .subscriptions_max = set.limits_websocket_subscriptions,
       .heartbeat_ms = set.limits_websocket_heartbeat_ms->count(),
       .log_requests = *set.log_requests,

@@ -22,6 +22,16 @@
 namespace resalehub {
 
 struct loop_state;
+namespace moderation {
+class rule_matcher;
+}
+
+/// A loop's copy of the moderation rules (screening.hpp).
+struct moderation_rules_copy {
+  std::shared_ptr<const moderation::rule_matcher> matcher;  ///< null until the first read
+  std::optional<std::uint64_t> version;
+  steady_instant renew_at;
+};
 
 /// The parts of the node that the gateway uses. They outlive the gateway, and any thread may call
 /// them.
@@ -62,6 +72,7 @@ struct loop_state {
   rate_limiter limits;
   live_channels channels;
   name_cache names;
+  moderation_rules_copy moderation_rules;
   bool catching_up = false;     ///< catch_up_channels() is running
   bool catch_up_again = false;  ///< run catch_up_channels() again when it has finished
 };
