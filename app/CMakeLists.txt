@@ -6,8 +6,10 @@ add_library(resalehub_commands STATIC
   console.cpp
   ctl_command.cpp
   ctl_top.cpp
+  doctor_command.cpp
   local_cluster.cpp
 )
+target_compile_definitions(resalehub_commands PRIVATE RESALEHUB_VERSION="${PROJECT_VERSION}")
 target_link_libraries(resalehub_commands
   PUBLIC resalehub_config resalehub_network resalehub_providers)
 

@@ -84,13 +84,16 @@ void add_serve_config_and_cluster_commands(CLI::App& app, const options& default
       cluster->add_subcommand("init", "Create the data folder of the first node of a new cluster.");
   init->callback(make_setter(into.chosen, subcommand::cluster_init));
 
-  for (auto* command : {serve, explain, init}) add_node_flags(*command, defaults, into.node_flags);
+  auto* doctor = app.add_subcommand("doctor", "Check whether this machine suits a node.");
+  doctor->callback(make_setter(into.chosen, subcommand::doctor));
+
+  for (auto* command : {serve, explain, init, doctor}) add_node_flags(*command, defaults, into.node_flags);
 }
 
 // -- up -------------------------------------------------------------------------------------------
 
 constexpr const char* token_variable = "RESALEHUB_ADMIN_TOKEN";
-constexpr const char* token_help = "The nodes' admin.token.";
+constexpr const char* token_help = "The nodes' admin.token, or file:PATH.";
 
 void add_up_command(CLI::App& app, command_line& into) {
   auto& set = into.up;
@@ -230,6 +233,7 @@ void add_ctl_command(CLI::App& app, const options& defaults, command_line& into)
 
 std::optional<int> parse_command_line(int count, const char* const* words, command_line& into) {
   CLI::App app{"Resale Hub, a server for a second-hand marketplace"};
+  app.set_version_flag("--version", RESALEHUB_VERSION);
   app.require_subcommand(1);
   const options defaults;
   add_serve_config_and_cluster_commands(app, defaults, into);
@@ -239,6 +243,8 @@ std::optional<int> parse_command_line(int count, const char* const* words, comma
   add_verify_command(app, defaults, into);
   try {
     app.parse(count, const_cast<char**>(words));  // CLI11 does not modify the arguments
+    for (auto* token : {&into.ctl.token, &into.up.token})
+      if (const auto error = read_secret_file(*token)) return print_error(*error);
     return std::nullopt;
   } catch (const CLI::Success& help) {
     return app.exit(help);

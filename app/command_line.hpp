@@ -12,12 +12,12 @@
 
 namespace resalehub {
 
-enum class subcommand { serve, config_explain, cluster_init, up, cert_init, cert_node, ctl };
+enum class subcommand { serve, config_explain, cluster_init, doctor, up, cert_init, cert_node, ctl };
 
 /// The parsed command line. Only the options of the chosen subcommand are set.
 struct command_line {
   subcommand chosen = subcommand::serve;
-  flags node_flags;  ///< for `serve`, `config explain` and `cluster init`
+  flags node_flags;  ///< for `serve`, `config explain`, `doctor` and `cluster init`
   bool explain_as_json = false;
   up_options up;
   cert_options cert;

@@ -5,6 +5,7 @@
 
 #include "app/command_line.hpp"
 #include "app/console.hpp"
+#include "app/doctor_command.hpp"
 #include "app/serve.hpp"
 #include "app/stop_signals.hpp"
 #include "app/system_ports.hpp"
@@ -42,6 +43,7 @@ int run(int count, char** words) {
     case subcommand::cert_node: return run_cert_node(line.cert, clock, entropy);
     case subcommand::ctl: return run_ctl(line.ctl, clock, signals);
     case subcommand::serve:
+    case subcommand::doctor:
     case subcommand::config_explain:
     // These subcommands run below, after the node's options are loaded.
     case subcommand::cluster_init: break;
@@ -53,6 +55,7 @@ int run(int count, char** words) {
   if (line.chosen == subcommand::config_explain)
     return print(line.explain_as_json ? options_as_json(set) : options_as_table(set));
   if (line.chosen == subcommand::cluster_init) return init_cluster(set, entropy);
+  if (line.chosen == subcommand::doctor) return run_doctor(set, clock);
   return serve(set, signals);
 }
 

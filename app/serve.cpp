@@ -18,6 +18,7 @@
 #include "base/log.hpp"
 #include "cluster/node/node.hpp"
 #include "cluster/node/node_settings.hpp"
+#include "config/stage.hpp"
 #include "gateway/api/gateway.hpp"
 #include "gateway/api/node_monitor.hpp"
 #include "gateway/routing/gateway_settings.hpp"
@@ -132,7 +133,19 @@ void server::stop() {
 
 // -- the parts, in the order in which they start --------------------------------------------------
 
+result<done> check_stage(const options& set) {
+  std::string refused;
+  for (const auto& setting : find_unsafe_settings(set)) {
+    if (*set.stage == "production") refused += "\n  " + setting;
+    else log_event(log_level::warning, "unsafe_setting", {{"detail", setting}});
+  }
+  if (refused.empty()) return done{};
+  return problem{code::validation_failed,
+                 "production refuses these settings unless allow_unsafe names them:" + refused};
+}
+
 result<done> server::check_options() const {
+  if (auto safe = check_stage(options_); !safe) return safe;
   if (auto error = check_admin_options(options_)) return *std::move(error);
   if (auto error = check_origins(options_)) return *std::move(error);
   if (auto error = check_trusted_proxies(options_)) return *std::move(error);

@@ -4,5 +4,6 @@ add_library(resalehub_config STATIC
   metric.cpp
   option.cpp
   options.cpp
+  stage.cpp
 )
 target_link_libraries(resalehub_config PUBLIC resalehub_base prometheus-cpp-core)

@@ -7,21 +7,14 @@
 namespace resalehub {
 namespace {
 
-/// Returns true for an option whose value is not printed, because operators may paste the output
-/// into a ticket.
-bool is_secret(const any_option& one) {
-  return one.name().ends_with(".token") || one.name().ends_with(".password") ||
-         one.name().ends_with("secret");
-}
-
 std::string redacted_text(const any_option& one) {
   auto text = one.text();
   if (text.empty()) return "(none)";
-  return is_secret(one) ? "(set)" : text;
+  return one.is_secret() ? "(set)" : text;
 }
 
 std::string redacted_json(const any_option& one) {
-  return is_secret(one) ? to_json(one.text().empty() ? std::string{} : std::string{"(set)"})
+  return one.is_secret() ? to_json(one.text().empty() ? std::string{} : std::string{"(set)"})
                         : one.json();
 }
 

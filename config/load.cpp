@@ -2,6 +2,7 @@
 
 #include <toml++/toml.h>
 #include <algorithm>
+#include <fstream>
 
 namespace resalehub {
 namespace {
@@ -10,6 +11,8 @@ using load_error = std::optional<std::string>;
 
 constexpr std::string_view environment_prefix = "RESALEHUB_";
 constexpr std::string_view environment_config = "RESALEHUB_CONFIG";
+constexpr std::string_view secret_file_prefix = "file:";
+constexpr std::string_view stages_table = "stages";
 
 any_option* find_option(const options& all, std::string_view name) {
   const auto found = std::find_if(all.all.begin(), all.all.end(),
@@ -47,6 +50,7 @@ load_error load_toml_table(const options& all, const toml::table& table, const s
                            const std::string& source) {
   for (const auto& [key, value] : table) {
     const auto name = prefix + std::string{key.str()};
+    if (name == stages_table && value.is_table()) continue;
     if (const auto* inner = value.as_table()) {
       if (auto why = load_toml_table(all, *inner, name + ".", source)) return why;
       continue;
@@ -63,9 +67,30 @@ load_error load_toml_table(const options& all, const toml::table& table, const s
   return std::nullopt;
 }
 
-load_error load_file(const options& all, const std::string& file) {
+/// Sets the options in the table of `stage`. The other stages' tables are only checked, so that a
+/// mistake in production's table shows in staging.
+load_error load_stage_tables(const options& all, const toml::table& stages, std::string_view stage,
+                             const std::string& source) {
+  for (const auto& [name, value] : stages) {
+    options unused;
+    if (auto why = set_option_from(unused.stage, name.str(), source)) return why;
+    const auto* table = value.as_table();
+    if (table == nullptr || table->contains("stage"))
+      return source + ": a stage must be a table of options other than `stage`";
+    if (auto why = load_toml_table(name.str() == stage ? all : unused, *table, "", source))
+      return why;
+  }
+  return std::nullopt;
+}
+
+load_error load_file(const options& all, const std::string& file,
+                     const std::optional<std::string>& stage_override) {
   try {
-    return load_toml_table(all, toml::parse_file(file), "", "file " + file);
+    const auto table = toml::parse_file(file);
+    if (auto why = load_toml_table(all, table, "", "file " + file)) return why;
+    const auto* stages = table[stages_table].as_table();
+    if (stages == nullptr) return std::nullopt;
+    return load_stage_tables(all, *stages, stage_override.value_or(*all.stage), "file " + file);
   } catch (const toml::parse_error& error) {
     const auto line = error.source().begin.line;
     return "file " + file + (line > 0 ? ", line " + std::to_string(line) : "") + ": " +
@@ -101,16 +126,46 @@ std::string config_file_of(const flags& from, const char* const* environment) {
   return {};
 }
 
-}  // namespace
-
-load_error load_all_options(options& all, const flags& from, const char* const* environment) {
-  if (const auto file = config_file_of(from, environment); !file.empty())
-    if (auto why = load_file(all, file)) return why;
+load_error load_environment_and_flags(const options& all, const flags& from,
+                                      const char* const* environment) {
   if (auto why = load_environment(all, environment)) return why;
   for (const auto& [name, text] : from.given) {
     auto* which = find_option(all, name);
     if (which == nullptr) return name + " (flag): there is no such option";
+    if (which->is_secret() && !text.starts_with(secret_file_prefix))
+      return name + " (flag): other users can read a command line; write file:PATH, or set " +
+             which->environment_name();
     if (auto why = set_option_from(*which, text, "flag --" + name)) return why;
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+load_error read_secret_file(std::string& value) {
+  if (!value.starts_with(secret_file_prefix)) return std::nullopt;
+  const auto path = value.substr(secret_file_prefix.size());
+  value.clear();
+  std::getline(std::ifstream{path}, value);
+  if (value.ends_with('\r')) value.pop_back();
+  if (value.empty()) return "the file " + path + " is empty or cannot be read";
+  return std::nullopt;
+}
+
+load_error load_all_options(options& all, const flags& from, const char* const* environment) {
+  if (const auto file = config_file_of(from, environment); !file.empty()) {
+    options overrides;  // they may choose the stage, which selects a part of the file
+    if (auto why = load_environment_and_flags(overrides, from, environment)) return why;
+    std::optional<std::string> stage;
+    if (overrides.stage.source() != "default") stage = *overrides.stage;
+    if (auto why = load_file(all, file, stage)) return why;
+  }
+  if (auto why = load_environment_and_flags(all, from, environment)) return why;
+  for (auto* one : all.all) {
+    if (!one->is_secret()) continue;
+    auto value = one->text();
+    if (auto why = read_secret_file(value)) return std::string{one->name()} + ": " + *why;
+    if (auto why = set_option_from(*one, value, one->source())) return why;
   }
   return std::nullopt;
 }

@@ -17,6 +17,10 @@ struct flags {
   std::vector<std::pair<std::string, std::string>> given;  ///< option names and values, in order
 };
 
+/// Replaces a value "file:PATH" with the first line of that file, and leaves other values as they
+/// are. Returns the reason if the file is empty or cannot be read.
+[[nodiscard]] std::optional<std::string> read_secret_file(std::string& value);
+
 /// Sets the options from the configuration file, the environment ("NAME=value" strings, ending with
 /// a null pointer) and the flags. Returns a sentence for the operator if a value is not valid; it
 /// names the option and where it was set.

@@ -108,6 +108,10 @@ std::string any_option::environment_name() const {
   return out;
 }
 
+bool any_option::is_secret() const {
+  return name_.ends_with(".token") || name_.ends_with(".password") || name_.ends_with("secret");
+}
+
 std::optional<std::string> any_option::set(std::string_view text, std::string source) {
   auto refused = parse_and_set(text);
   if (!refused) source_ = std::move(source);

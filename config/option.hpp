@@ -44,6 +44,9 @@ class any_option {
   const std::string& source() const { return source_; }
   /// Returns the option's environment variable, such as "RESALEHUB_HTTP_PORT".
   std::string environment_name() const;
+  /// Returns true if the name ends in ".token", ".password" or "secret". A secret is never printed,
+  /// and no flag may contain it, because other users of the machine can read command lines.
+  bool is_secret() const;
 
   /// Parses the text that an operator wrote and sets the value. Returns the reason if the text is
   /// not valid, such as "70000 is not within 0 to 65535".

@@ -19,6 +19,18 @@ struct options {
   // -- the node -----------------------------------------------------------------------------------
   option<std::string> data_dir{all, "data_dir", "./data",
                                "Folder with everything that this node stores."};
+  option<std::string> stage{
+      all,
+      "stage",
+      "development",
+      {"development", "staging", "production"},
+      "Selects a table [stages.NAME] of the configuration file. Staging logs unsafe settings; "
+      "production refuses to start with them."};
+  option<std::vector<std::string>> allow_unsafe{
+      all,
+      "allow_unsafe",
+      {},
+      "Names of unsafe settings that staging and production accept, such as plain_http."};
   option<std::string> node_name{
       all, "node.name", "n1",
       "Name of this node in its cluster; the common name in its certificate."};
@@ -557,14 +569,13 @@ struct options {
       "Provider of payments and payouts. Use the same on all nodes, from the first purchase on."};
   option<std::string> stripe_api_secret{
       all, "stripe.api_secret", "",
-      "Secret or restricted API key of Stripe, or the absolute path of a file that contains it."};
+      "Secret or restricted API key of Stripe."};
   option<std::string> stripe_publishable_key{
       all, "stripe.publishable_key", "",
       "Publishable key of Stripe. With it, the checkout page loads Stripe's card form."};
   option<std::string> stripe_webhook_secret{
       all, "stripe.webhook_secret", "",
-      "Signing secret of the endpoint for events of your Stripe account, or the absolute path of "
-      "a file that contains it."};
+      "Signing secret of the endpoint for events of your Stripe account."};
   option<std::string> stripe_connect_webhook_secret{
       all, "stripe.connect_webhook_secret", "",
       "Like stripe.webhook_secret, of the endpoint for events of connected accounts."};

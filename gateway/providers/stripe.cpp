@@ -1,25 +1,23 @@
 #include "gateway/providers/stripe.hpp"
 
 #include <algorithm>
-#include <fstream>
 
 #include "gateway/auth/psp_signature.hpp"
 
 namespace resalehub::stripe {
 namespace {
 
-/// Returns the value of the option, or the content of the file that it names.
+/// Returns the value of the option if it is a key with one of the prefixes.
 result<std::string> load_key(const option<std::string>& source,
                              std::initializer_list<std::string_view> prefixes) {
   auto key = *source;
-  if (key.starts_with('/')) std::ifstream{*source} >> key;
   const bool is_one_word = std::all_of(key.begin(), key.end(), [](char c) { return c > ' '; });
   for (const auto prefix : prefixes)
     if (is_one_word && key.starts_with(prefix) && key != prefix) return key;
   return problem{code::validation_failed,
                  std::string{source.name()} + " must be a key such as " +
                      std::string{*prefixes.begin()} +
-                     "..., or the absolute path of a readable file that contains one"};
+                     "..."};
 }
 
 /// Returns a webhook that names no object if the event does not concern this marketplace.

@@ -126,3 +126,38 @@ TEST_CASE("every default is within its bounds, and option names are unique") {
   }
   CHECK(names.size() > 60);
 }
+
+TEST_CASE("the table of a stage overrides the rest of the file, and a flag may choose it") {
+  const std::string file =
+      "stage = 'staging'\nhttp.port = 1\n"
+      "[stages.staging]\nhttp.port = 2\nadmin.port = 2\n[stages.production]\nhttp.port = 3\n";
+  options staging;
+  REQUIRE(loaded(staging, file) == "ok");
+  CHECK(*staging.http_port == 2);
+
+  options production;
+  std::ofstream{file_name} << file;
+  CHECK_FALSE(load_all_options(
+      production, {.config_file = file_name, .given = {{"stage", "production"}}}, nullptr));
+  std::remove(file_name);
+  CHECK(*production.http_port == 3);
+  CHECK(production.admin_port.source() == "default");
+}
+
+TEST_CASE("the tables of other stages are checked, but their secrets are not read") {
+  CHECK_THAT(loaded("[stages.production]\nhttp.prot = 1"), Catch::Contains("no such option"));
+  CHECK_THAT(loaded("[stages.prod]\nhttp.port = 1"), Catch::Contains("\"prod\" is not one of"));
+  CHECK(loaded("[stages.production]\nadmin.token = 'file:/missing'") == "ok");
+}
+
+TEST_CASE("a flag may name the file of a secret, but not contain the secret") {
+  options all;
+  CHECK_THAT(with_flag(all, "mail.password", "sesame"),
+             Catch::Contains("RESALEHUB_MAIL_PASSWORD") && !Catch::Contains("sesame"));
+  std::ofstream{file_name} << "open sesame\r\n";
+  CHECK(with_flag(all, "mail.password", std::string{"file:"} + file_name) == "ok");
+  std::remove(file_name);
+  CHECK(*all.mail_password == "open sesame");
+  CHECK(with_flag(all, "mail.password", "file:/missing") ==
+        "mail.password: the file /missing is empty or cannot be read");
+}

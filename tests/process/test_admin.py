@@ -74,14 +74,12 @@ def test_admin_paths_are_not_served_on_the_public_listener(node):
 
 
 def test_admin_listener_on_other_addresses_needs_a_token(node):
-    def start(*words):
-        return run_program("serve", "--data-dir", node.directory / "other", "--http",
-                           "127.0.0.1:0", "--links.port=0", *words)
-
-    for words in (["--admin", "0.0.0.0:0"], ["--admin", "[::]:0"], ["--admin", "192.0.2.1:0"],
-                  ["--admin", "127.0.0.1:0", "--admin.token=short"],
-                  ["--admin", "127.0.0.1:0", "--admin.token=with a blank in the middle"]):
-        status, printed, error = start(*words)
+    for address, token in (("0.0.0.0", ""), ("[::]", ""), ("192.0.2.1", ""), ("127.0.0.1", "short"),
+                           ("127.0.0.1", "with a blank in the middle")):
+        status, printed, error = run_program(
+            "serve", "--data-dir", node.directory / "other", "--http", "127.0.0.1:0",
+            "--links.port=0", "--admin", f"{address}:0",
+            environment={"RESALEHUB_ADMIN_TOKEN": token})
         assert status == 2 and not printed and "admin." in error, error
 
 

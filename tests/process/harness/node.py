@@ -17,6 +17,7 @@ from harness.document import admin_addresses
 from harness.waiting import TIMEOUT_FACTOR, wait_until
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
+SECRETS = (".token", ".password", "secret")  # endings of options that no flag may contain
 
 # Many users with the same address, and cheap password hashes: makes tests fast.
 TEST_OPTIONS = {
@@ -88,7 +89,11 @@ class Node:
         return [self.program, "serve", "--data-dir", str(self.data), "--http", self.http,
                 "--admin", self.admin] + [f"--{name}={self.option_text(value)}"
                                           for name, value in self.options.items()
-                                          if value is not None]
+                                          if value is not None and not name.endswith(SECRETS)]
+
+    def secret_variables(self):
+        return {"RESALEHUB_" + name.upper().replace(".", "_"): value
+                for name, value in self.options.items() if value and name.endswith(SECRETS)}
 
     @staticmethod
     def option_text(value):
@@ -97,10 +102,10 @@ class Node:
     def launch(self):
         """Starts the process without waiting for it."""
         assert self.process is None, "the node is already running"
+        environment = clean_environment(self.secret_variables() | self.environment)
         with open(self.log, "ab") as log:
             self.process = subprocess.Popen(self.command(), stdout=log, stderr=log,
-                                            stdin=subprocess.DEVNULL,
-                                            env=clean_environment(self.environment))
+                                            stdin=subprocess.DEVNULL, env=environment)
         return self
 
     def start(self, seconds=20):

@@ -1,0 +1,145 @@
+#include "app/doctor_command.hpp"
+
+#include <fcntl.h>
+#include <linux/magic.h>
+#include <openssl/ssl.h>
+#include <sys/resource.h>
+#include <sys/timex.h>
+#include <sys/vfs.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+
+#include "app/console.hpp"
+#include "cluster/network/reloadable_tls_context.hpp"
+#include "config/stage.hpp"
+
+namespace resalehub {
+namespace {
+
+class diagnosis {
+ public:
+  void require(bool holds, const std::string& fact, const std::string& advice) {
+    has_error_ |= !holds;
+    print_line(holds, "error    ", fact, advice);
+  }
+  void recommend(bool holds, const std::string& fact, const std::string& advice) {
+    print_line(holds, "warning  ", fact, advice);
+  }
+  bool has_error() const { return has_error_; }
+
+ private:
+  static void print_line(bool holds, const char* severity, const std::string& fact,
+                         const std::string& advice) {
+    print(holds ? "ok       " + fact : severity + fact + "\n         " + advice);
+  }
+
+  bool has_error_ = false;
+};
+
+std::string as_mebibytes(std::int64_t bytes) {
+  return std::to_string(bytes / options::mib) + " MiB";
+}
+
+/// Returns the folder itself, or its closest parent if a node has not created it yet.
+std::filesystem::path closest_existing_folder(const std::string& folder) {
+  std::error_code ignored;
+  auto path = std::filesystem::absolute(folder, ignored);
+  while (path.has_relative_path() && !std::filesystem::exists(path, ignored))
+    path = path.parent_path();
+  return path;
+}
+
+/// Returns the slowest of some synced writes to a nameless file, or nothing if one fails.
+std::optional<milliseconds> measure_sync(const std::filesystem::path& folder, clock_port& clock) {
+  const int file = ::open(folder.c_str(), O_TMPFILE | O_WRONLY | O_DSYNC, 0600);
+  if (file < 0) return std::nullopt;
+  const std::string block(4096, 'x');
+  std::optional<milliseconds> slowest = milliseconds{0};
+  for (int i = 0; i < 20 && slowest; ++i) {
+    const auto start = clock.steady_now();
+    if (::write(file, block.data(), block.size()) < 0) slowest.reset();
+    else slowest = std::max(*slowest, clock.steady_now() - start);
+  }
+  ::close(file);
+  return slowest;
+}
+
+void diagnose_disk(const options& set, clock_port& clock, diagnosis& out) {
+  const auto folder = closest_existing_folder(*set.data_dir);
+  struct statfs disk {};
+  const bool is_writable =
+      ::access((folder / ".").c_str(), W_OK) == 0 && ::statfs(folder.c_str(), &disk) == 0;
+  out.require(is_writable, "write access to the folder " + folder.string(),
+              "Set data_dir to a folder of the user that runs the node.");
+  if (!is_writable) return;
+  const auto free_bytes = static_cast<std::int64_t>(disk.f_bavail) * disk.f_bsize;
+  out.require(free_bytes > *set.storage_free_min_bytes, "free space: " + as_mebibytes(free_bytes),
+              "Free some space: below storage.free_min_bytes the node gives up its partitions.");
+  out.recommend(disk.f_type != TMPFS_MAGIC && disk.f_type != OVERLAYFS_SUPER_MAGIC &&
+                    disk.f_type != NFS_SUPER_MAGIC,
+                "type of the file system",
+                "Move data_dir to a local disk or volume. It is in memory, in a container's own "
+                "files, or on NFS.");
+  if (const auto sync = measure_sync(folder, clock))
+    out.recommend(*sync < *set.cluster_tick_ms,
+                  "slowest synced write: " + std::to_string(sync->count()) + " ms",
+                  "Use an SSD that no other program keeps busy: every change waits for a sync.");
+}
+
+void diagnose_limits(const options& set, diagnosis& out) {
+  constexpr std::int64_t files_of_the_database = 1024;
+  const auto files_needed = *set.limits_connections + files_of_the_database;
+  rlimit files{};
+  ::getrlimit(RLIMIT_NOFILE, &files);
+  out.recommend(files.rlim_cur >= static_cast<rlim_t>(files_needed),
+                "limit of open files: " + std::to_string(files.rlim_cur),
+                "Raise it to " + std::to_string(files_needed) +
+                    " (ulimit -n, LimitNOFILE), or lower limits.connections.");
+
+  std::int64_t memory = ::sysconf(_SC_PHYS_PAGES) * ::sysconf(_SC_PAGESIZE);
+  if (std::int64_t limit = 0; std::ifstream{"/sys/fs/cgroup/memory.max"} >> limit)
+    memory = std::min(memory, limit);
+  const auto caches = *set.entities_memory_bytes + *set.storage_state_cache_bytes;
+  out.recommend(caches <= memory / 2,
+                "memory: " + as_mebibytes(memory) + ", of which caches take " + as_mebibytes(caches),
+                "Lower entities.memory_bytes and storage.state_cache_bytes to half of it.");
+}
+
+void diagnose_certificate(const tls_files& files, diagnosis& out) {
+  if (files.empty()) return;
+  const auto subject = "certificate " + files.certificate;
+  reloadable_tls_context context{files, [](ssl_ctx_st*) -> result<done> { return done{}; }};
+  if (const auto loaded = context.load(); !loaded)
+    return out.require(false, subject, loaded.problem().detail);
+  int days = 0;
+  int seconds = 0;
+  ASN1_TIME_diff(&days, &seconds, nullptr,
+                 X509_get0_notAfter(SSL_CTX_get0_certificate(context.get())));
+  const auto* advice = "Renew it. The node loads the new file without a restart.";
+  if (days < 0 || seconds < 0) out.require(false, subject + " has expired", advice);
+  else out.recommend(days >= 21, subject + ": " + std::to_string(days) + " days left", advice);
+}
+
+}  // namespace
+
+int run_doctor(const options& set, clock_port& clock) {
+  diagnosis out;
+  for (const auto& setting : find_unsafe_settings(set)) {
+    const auto* advice = "Change this, or add the name to allow_unsafe.";
+    if (*set.stage == "production") out.require(false, setting, advice);
+    else out.recommend(false, setting, advice);
+  }
+  diagnose_disk(set, clock, out);
+  diagnose_limits(set, out);
+  timex time_status{};
+  out.recommend(::adjtimex(&time_status) != TIME_ERROR, "synchronisation of the clock",
+                "Run an NTP client: tokens, codes and reservations expire by this clock.");
+  diagnose_certificate({*set.http_certificate, *set.http_key}, out);
+  diagnose_certificate({*set.links_certificate, *set.links_key, *set.links_authority}, out);
+  return out.has_error() ? exit_refused : 0;
+}
+
+}  // namespace resalehub

@@ -1,0 +1,16 @@
+#pragma once
+/// Finds settings that are fine for development but unsafe for real customers. `serve` refuses them
+/// in the stage production and logs them in staging; `doctor` reports them.
+
+#include <string>
+#include <vector>
+
+#include "config/options.hpp"
+
+namespace resalehub {
+
+/// Returns one sentence for each unsafe setting that `allow_unsafe` does not name. It starts with
+/// the name that would allow the setting. Returns none in the stage development.
+std::vector<std::string> find_unsafe_settings(const options& set);
+
+}  // namespace resalehub

@@ -1,0 +1,32 @@
+"""`resalehub doctor`, and the settings that production refuses."""
+
+from harness.node import run_program
+
+
+def test_doctor_accepts_the_defaults_and_writes_nothing(tmp_path):
+    status, printed, _ = run_program("doctor", "--data-dir", tmp_path / "data")
+    assert status == 0 and "ok       free space" in printed, printed
+    assert not list(tmp_path.iterdir())
+
+
+def test_doctor_reports_every_problem_at_once(tmp_path):
+    run_program("cert", "init", "--dir", tmp_path)
+    run_program("cert", "node", "n1", "--days", 3, "--dir", tmp_path)
+    status, printed, _ = run_program(
+        "doctor", "--data-dir", tmp_path, "--stage=production",
+        "--storage.free_min_bytes=100000GiB", "--entities.memory_bytes=100000GiB",
+        f"--http.certificate={tmp_path}/n1.pem", f"--http.key={tmp_path}/ca.key",
+        f"--links.certificate={tmp_path}/n1.pem", f"--links.key={tmp_path}/n1.key",
+        f"--links.authority={tmp_path}/ca.pem")
+    assert status == 1
+    for line in ("error    sandbox_payments", "error    free space", "warning  memory",
+                 "error    certificate", "warning  certificate"):
+        assert line in printed, printed
+
+
+def test_production_starts_only_if_each_unsafe_setting_is_named(tmp_path, start_node):
+    allowed = "sandbox_mail,plain_http,admin_without_token"
+    status, _, error = run_program("serve", "--data-dir", tmp_path, "--stage=production",
+                                   f"--allow_unsafe={allowed}")
+    assert status == 2 and "sandbox_payments" in error and "plain_http" not in error
+    start_node({"stage": "production", "allow_unsafe": f"{allowed},sandbox_payments"})
