@@ -87,7 +87,8 @@ void add_serve_config_and_cluster_commands(CLI::App& app, const options& default
   auto* doctor = app.add_subcommand("doctor", "Check whether this machine suits a node.");
   doctor->callback(make_setter(into.chosen, subcommand::doctor));
 
-  for (auto* command : {serve, explain, init, doctor}) add_node_flags(*command, defaults, into.node_flags);
+  for (auto* command : {serve, explain, init, doctor})
+    add_node_flags(*command, defaults, into.node_flags);
 }
 
 // -- up -------------------------------------------------------------------------------------------

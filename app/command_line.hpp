@@ -12,7 +12,16 @@
 
 namespace resalehub {
 
-enum class subcommand { serve, config_explain, cluster_init, doctor, up, cert_init, cert_node, ctl };
+enum class subcommand {
+  serve,
+  config_explain,
+  cluster_init,
+  doctor,
+  up,
+  cert_init,
+  cert_node,
+  ctl
+};
 
 /// The parsed command line. Only the options of the chosen subcommand are set.
 struct command_line {

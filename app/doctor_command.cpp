@@ -103,9 +103,10 @@ void diagnose_limits(const options& set, diagnosis& out) {
   if (std::int64_t limit = 0; std::ifstream{"/sys/fs/cgroup/memory.max"} >> limit)
     memory = std::min(memory, limit);
   const auto caches = *set.entities_memory_bytes + *set.storage_state_cache_bytes;
-  out.recommend(caches <= memory / 2,
-                "memory: " + as_mebibytes(memory) + ", of which caches take " + as_mebibytes(caches),
-                "Lower entities.memory_bytes and storage.state_cache_bytes to half of it.");
+  out.recommend(
+      caches <= memory / 2,
+      "memory: " + as_mebibytes(memory) + ", of which caches take " + as_mebibytes(caches),
+      "Lower entities.memory_bytes and storage.state_cache_bytes to half of it.");
 }
 
 void diagnose_certificate(const tls_files& files, diagnosis& out) {

@@ -15,7 +15,7 @@ std::string redacted_text(const any_option& one) {
 
 std::string redacted_json(const any_option& one) {
   return one.is_secret() ? to_json(one.text().empty() ? std::string{} : std::string{"(set)"})
-                        : one.json();
+                         : one.json();
 }
 
 void append_padded(std::string& out, std::string_view text, std::size_t width) {

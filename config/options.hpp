@@ -567,9 +567,8 @@ struct options {
       "sandbox",
       {"sandbox", "stripe"},
       "Provider of payments and payouts. Use the same on all nodes, from the first purchase on."};
-  option<std::string> stripe_api_secret{
-      all, "stripe.api_secret", "",
-      "Secret or restricted API key of Stripe."};
+  option<std::string> stripe_api_secret{all, "stripe.api_secret", "",
+                                        "Secret or restricted API key of Stripe."};
   option<std::string> stripe_publishable_key{
       all, "stripe.publishable_key", "",
       "Publishable key of Stripe. With it, the checkout page loads Stripe's card form."};

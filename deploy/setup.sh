@@ -7,7 +7,7 @@ DEBIAN_PACKAGES="
   libcaf-dev librocksdb-dev liblz4-dev libboost1.81-dev nlohmann-json3-dev
   libspdlog-dev prometheus-cpp-dev libsodium-dev libcli11-dev libtomlplusplus-dev
   libcurl4-openssl-dev libssl-dev libutf8proc-dev libgoogle-perftools-dev catch2 protobuf-compiler
-  zlib1g-dev
+  zlib1g-dev python3-yaml
   python3 python3-pytest python3-jsonschema python3-websockets python3-aiosmtpd python3-cryptography
   clang-format-14 curl git iproute2"
 # Only needed if there is no cargo, or an old one like Debian's package `cargo`.
@@ -80,6 +80,21 @@ install_test_packages() {
     npm --prefix tests ci --ignore-scripts; } >$log 2>&1 ||
     { tail -n 20 $log >&2; fail "see $log"; }
   cat "${lists[@]}" >$stamp
+}
+
+# Installs the programs that check the files in deploy/. Debian lacks some; they go to build/tools/.
+install_delivery_tools() {
+  mkdir -p build
+  install_missing dpkg-dev lintian nginx-light haproxy prometheus systemd debootstrap python3-venv
+  if command -v micromamba >/dev/null; then
+    [ -x build/tools/bin/helm ] ||
+      micromamba create --quiet --yes --prefix "$PWD/build/tools" --channel conda-forge \
+        kubernetes-helm actionlint docker-compose
+    /usr/bin/python3 -m venv build/tools
+    build/tools/bin/pip install --quiet kubernetes-validate==1.37.0
+  else
+    print_step "without micromamba, the tools for Helm, Docker and GitHub are not installed"
+  fi
 }
 
 # configure FOLDER: runs CMake the first time. Afterwards ninja runs it when a CMake file changes.

@@ -14,10 +14,8 @@ result<std::string> load_key(const option<std::string>& source,
   const bool is_one_word = std::all_of(key.begin(), key.end(), [](char c) { return c > ' '; });
   for (const auto prefix : prefixes)
     if (is_one_word && key.starts_with(prefix) && key != prefix) return key;
-  return problem{code::validation_failed,
-                 std::string{source.name()} + " must be a key such as " +
-                     std::string{*prefixes.begin()} +
-                     "..."};
+  return problem{code::validation_failed, std::string{source.name()} + " must be a key such as " +
+                                              std::string{*prefixes.begin()} + "..."};
 }
 
 /// Returns a webhook that names no object if the event does not concern this marketplace.

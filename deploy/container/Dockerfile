@@ -1,0 +1,21 @@
+# Build it in the root folder: docker build -f deploy/container/Dockerfile -t resalehub .
+FROM debian:bookworm-slim AS build
+WORKDIR /source
+COPY . .
+RUN deploy/debian/package.sh "$(./run --build)" /package
+
+FROM debian:bookworm-slim
+COPY --from=build /package/ /tmp/
+RUN useradd --uid 10001 --user-group --no-log-init --shell /usr/sbin/nologin resalehub \
+    && apt-get update \
+    && apt-get install -y --no-install-recommends curl /tmp/resalehub_*.deb \
+    && rm -rf /tmp/*.deb /var/lib/apt/lists/* \
+    && install -d -o resalehub -g resalehub -m 700 /var/lib/resalehub
+USER 10001:10001
+# A subfolder, because the root of a new volume may contain lost+found.
+ENV RESALEHUB_DATA_DIR=/var/lib/resalehub/data RESALEHUB_HTTP_ADDRESS=0.0.0.0
+VOLUME /var/lib/resalehub
+EXPOSE 8080
+HEALTHCHECK --interval=5s --start-period=60s CMD ["curl", "-fsS", "http://127.0.0.1:8080/readyz"]
+ENTRYPOINT ["resalehub"]
+CMD ["serve"]

@@ -1,0 +1,38 @@
+#!/usr/bin/env bash
+# package.sh PROGRAM FOLDER: writes the Debian package of a built program to the folder.
+set -euo pipefail
+umask 022
+program=$(readlink -f "$1")
+mkdir -p "$2"
+output=$(readlink -f "$2")
+cd "$(dirname "$(readlink -f "$0")")/../.."
+source deploy/setup.sh
+install_missing dpkg-dev
+
+SOURCE_DATE_EPOCH=$(git log -1 --format=%ct)
+export SOURCE_DATE_EPOCH
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+cp -r deploy/debian "$work"
+cd "$work"
+cat >debian/changelog <<END
+resalehub ($("$program" --version)) bookworm; urgency=medium
+
+  * See CHANGELOG.md of this release.
+
+ -- $(sed -n 's/^Maintainer: //p' debian/control)  $(date -uRd "@$SOURCE_DATE_EPOCH")
+END
+
+root=debian/tmp
+documents=$root/usr/share/doc/resalehub
+install -D --strip "$program" $root/usr/bin/resalehub
+install -D -m 644 -t $root/etc/resalehub debian/node.toml
+install -D -m 644 -t $root/lib/systemd/system debian/resalehub.service
+install -D -t $root/DEBIAN debian/postinst debian/prerm
+echo /etc/resalehub/node.toml >$root/DEBIAN/conffiles
+mkdir -p $documents
+gzip -9n <debian/changelog >$documents/changelog.gz
+echo "Copyright 2026 Resale Hub" >$documents/copyright
+dpkg-shlibdeps --warnings=0 $root/usr/bin/resalehub
+dpkg-gencontrol
+dpkg-deb --root-owner-group -Zgzip -z6 --build $root "$output"

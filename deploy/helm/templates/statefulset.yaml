@@ -1,0 +1,91 @@
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ .Release.Name }}
+spec:
+  serviceName: {{ .Release.Name }}-nodes
+  replicas: {{ .Values.replicas }}
+  # After an outage no node gets ready until a majority runs. Upgrades still take one at a time.
+  podManagementPolicy: Parallel
+  minReadySeconds: 30
+  selector:
+    matchLabels: {{ include "resalehub.labels" . }}
+  template:
+    metadata:
+      labels: {{ include "resalehub.labels" . }}
+      annotations:
+        checksum/config: {{ include "resalehub.config" . | sha256sum | quote }}
+    spec:
+      automountServiceAccountToken: false
+      # A node would refuse a variable such as RESALEHUB_SERVICE_HOST as an unknown option.
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 45
+      securityContext:
+        runAsNonRoot: true
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: { type: RuntimeDefault }
+      topologySpreadConstraints:
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: 1
+          whenUnsatisfiable: DoNotSchedule
+          labelSelector:
+            matchLabels: {{ include "resalehub.labels" . }}
+      containers:
+        - name: node
+          image: {{ required "Set image to your build of the Dockerfile." .Values.image | quote }}
+          command:
+            - sh
+            - -ec
+            - |
+              {{- if .Values.bootstrap }}
+              if [ "$RESALEHUB_NODE_NAME" = {{ .Release.Name }}-0 ]; then
+                [ -f "$RESALEHUB_DATA_DIR/identity" ] || resalehub cluster init
+              fi
+              {{- end }}
+              exec resalehub serve
+          env:
+            - { name: RESALEHUB_NODE_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+            - { name: RESALEHUB_CONFIG, value: /config/node.toml }
+            - { name: RESALEHUB_ADMIN_TOKEN, value: "file:/secrets/admin-token" }
+            - { name: RESALEHUB_LINKS_CERTIFICATE, value: /secrets/$(RESALEHUB_NODE_NAME).pem }
+            - { name: RESALEHUB_LINKS_KEY, value: /secrets/$(RESALEHUB_NODE_NAME).key }
+            - name: RESALEHUB_LINKS_ADVERTISE
+              value: $(RESALEHUB_NODE_NAME).{{ .Release.Name }}-nodes:7080
+          ports:
+            - { name: http, containerPort: 8080 }
+            - { name: admin, containerPort: 9080 }
+            - { name: links, containerPort: 7080 }
+          startupProbe:
+            httpGet: { path: /healthz, port: http }
+            periodSeconds: 2
+            failureThreshold: 300
+          livenessProbe:
+            httpGet: { path: /healthz, port: http }
+            timeoutSeconds: 5
+          readinessProbe:
+            httpGet: { path: /readyz, port: http }
+            periodSeconds: 2
+          lifecycle:
+            # Lets the ingress stop sending requests before the listener closes.
+            preStop: { exec: { command: [sleep, "5"] } }
+          resources: {{ toJson .Values.resources }}
+          securityContext:
+            readOnlyRootFilesystem: true
+            allowPrivilegeEscalation: false
+            capabilities: { drop: [ALL] }
+          volumeMounts:
+            - { name: data, mountPath: /var/lib/resalehub }
+            - { name: config, mountPath: /config }
+            - { name: secrets, mountPath: /secrets }
+      volumes:
+        - { name: config, configMap: { name: {{ .Release.Name }} } }
+        - { name: secrets, secret: { secretName: {{ .Values.secret }}, defaultMode: 0440 } }
+  volumeClaimTemplates:
+    - metadata: { name: data }
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with .Values.storage.className }}
+        storageClassName: {{ . }}
+        {{- end }}
+        resources: { requests: { storage: {{ .Values.storage.size }} } }

@@ -1,0 +1,35 @@
+# Required: your build of deploy/container/Dockerfile, with its tag.
+image: ""
+# Drain and remove a node with `resalehub ctl` before you lower this.
+replicas: 3
+
+# Lets the first pod create the cluster if its volume is empty. Set it for the first start only:
+# afterwards a first pod that has lost its volume must join the others.
+bootstrap: false
+
+# The Secret that is mounted at /secrets. It contains admin-token, ca.pem, and POD.pem and POD.key
+# for each pod. Options can name further keys of it as "file:/secrets/KEY".
+secret: resalehub
+
+# Any options of `resalehub config explain`. Leave http.names empty: the probes use the pod's address.
+options:
+  stage: production
+  allow_unsafe: [plain_http] # TLS ends at the ingress
+  http.trusted_proxies: [10.0.0.0/8] # the addresses of the ingress controller
+  limits.connections_per_address: 20000
+
+storage:
+  size: 20Gi
+  className: ""
+
+resources:
+  requests: { cpu: "2", memory: 4Gi }
+  limits: { memory: 4Gi }
+
+# Without a host there is no ingress.
+ingress:
+  host: ""
+  className: nginx
+  tlsSecret: resalehub-tls
+  annotations:
+    nginx.ingress.kubernetes.io/proxy-body-size: 16m

@@ -1,0 +1,123 @@
+# Rules for Prometheus. tests/process/test_monitoring_files.py fires each of them.
+groups:
+  - name: resalehub
+    rules:
+      - alert: NodeDown
+        expr: up{job="resalehub"} == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: Prometheus cannot reach the node.
+          action: Start it, and read its log.
+      - alert: NodeNotReady
+        expr: resalehub_ready == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: The node cannot reach the leaders of all partitions.
+          action: >-
+            Run `ctl nodes` at another node. If only this one has a problem, check its network and
+            its certificate. Otherwise start the nodes that `ctl partitions` names.
+      - alert: DiskAlmostFull
+        expr: resalehub_disk_space_level > 0
+        labels: { severity: critical }
+        annotations:
+          summary: The node gives up work because its disk is almost full.
+          action: Free some space, or move the data to a larger disk.
+      - alert: DiskFillsUp
+        expr: predict_linear(resalehub_disk_free_bytes[6h], 86400) < 0
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: At this rate the disk is full within a day.
+          action: Enlarge the disk, or add a node.
+      - alert: ReplicaUnreachable
+        expr: resalehub_members_unreachable > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: Another node does not respond. One more failure may stop partitions.
+          action: Start that node. If it is lost, run `ctl remove NODE --dead`.
+      - alert: ReplicaBehind
+        expr: resalehub_members_behind > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: A replica does not catch up.
+          action: >-
+            Wait if snapshots_received_total increases on its node. Otherwise check its disk,
+            network and log.
+      - alert: LeadersKeepChanging
+        expr: increase(resalehub_elections_won_total[5m]) > 0
+        for: 20m
+        labels: { severity: warning }
+        annotations:
+          summary: Leaders fail although the nodes run.
+          action: Look for a slow disk (`doctor`), lost packets, or too little processor time.
+      - alert: ForeignConnections
+        expr: >-
+          increase(resalehub_link_faults_total{fault=~"foreign_authority|wrong_name|no_certificate"}[5m])
+          > 0
+        labels: { severity: warning }
+        annotations:
+          summary: Something that is not a node connects to links.port.
+          action: The log contains its address. Block it.
+      - alert: CertificateInvalid
+        expr: >-
+          increase(resalehub_link_faults_total{fault="expired"}[5m]) > 0 or
+          increase(resalehub_link_certificate_reloads_failed_total[5m]) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: A certificate has expired, or its new file is invalid.
+          action: Create a new one with `resalehub cert node`. It is loaded without a restart.
+      - alert: ServerErrors
+        expr: >-
+          sum by (instance) (rate(resalehub_http_requests_total{status=~"5.."}[5m])) > 0.01 * sum by
+          (instance) (rate(resalehub_http_requests_total[5m]))
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: More than 1 % of the requests fail.
+          action: The log lines `request` show which routes fail.
+      - alert: PartitionOverloaded
+        expr: resalehub_entity_requests_queued_max > 2000
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: A partition gets more requests than it can process.
+          action: >-
+            Run `ctl top`. If only one node is busy, one entity gets too many requests. Otherwise
+            add a node.
+      - alert: RequestsExpire
+        expr: increase(resalehub_entity_requests_expired_total[5m]) > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: Responses take longer than limits.request_deadline_ms.
+          action: Check the disk with `doctor`, and the load with `ctl top`.
+      - alert: DeliveriesFail
+        expr: rate(resalehub_delivery_retries_total[5m]) > rate(resalehub_deliveries_total[5m])
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: Entities cannot reach other entities or an external service.
+          action: Look for partitions without a leader (`ctl partitions`), and check the providers.
+      - alert: EntityMemoryTooSmall
+        expr: rate(resalehub_entity_evictions_total[5m]) > rate(resalehub_reads_total[5m])
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: The entities in use do not fit into memory.
+          action: Increase entities.memory_bytes, or add a node.
+      - alert: EntityFailed
+        expr: increase(resalehub_entity_failures_total[5m]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: The code of an entity threw an exception. The request changed nothing.
+          action: Report this bug with the log line `entity_failed` and `ctl inspect ID --history`.
+      - alert: VersionsIncompatible
+        expr: increase(resalehub_peer_messages_malformed_total[5m]) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: The node cannot decode messages of another one.
+          action: Run the same version on all nodes.

@@ -1,0 +1,65 @@
+"""The alerts and the dashboard in deploy/monitoring/."""
+
+import json
+import re
+
+import yaml
+
+from harness.tools import DEPLOY, run_tool
+
+ALERTS = DEPLOY / "monitoring/alerts.yaml"
+DASHBOARD = DEPLOY / "monitoring/dashboard.json"
+# An hour of values, in promtool's notation.
+ZERO, ONE, GROWING, GROWING_FAST = "0x60", "1x60", "0+1x60", "0+2000x60"
+USUAL_TRAFFIC = dict.fromkeys(['resalehub_http_requests_total{status="200"}',
+                               "resalehub_deliveries_total", "resalehub_reads_total"], "0+1000x60")
+# For each alert: a series, its healthy values, and values that fire the alert.
+CASES = {
+    "NodeDown": ('up{job="resalehub"}', ONE, ZERO),
+    "NodeNotReady": ("resalehub_ready", ONE, ZERO),
+    "DiskAlmostFull": ("resalehub_disk_space_level", ZERO, ONE),
+    "DiskFillsUp": ("resalehub_disk_free_bytes", "9000-1x60", "9000-10x60"),
+    "ReplicaUnreachable": ("resalehub_members_unreachable", ZERO, ONE),
+    "ReplicaBehind": ("resalehub_members_behind", "0x55 1x5", ONE),
+    "LeadersKeepChanging": ("resalehub_elections_won_total", "0x57 20x3", GROWING),
+    "ForeignConnections": ('resalehub_link_faults_total{fault="wrong_name"}', ONE, GROWING),
+    "CertificateInvalid": ('resalehub_link_faults_total{fault="expired"}', ONE, GROWING),
+    "ServerErrors": ('resalehub_http_requests_total{status="503"}', GROWING, "0+20x60"),
+    "PartitionOverloaded": ("resalehub_entity_requests_queued_max", ONE, "4000x60"),
+    "RequestsExpire": ("resalehub_entity_requests_expired_total", ONE, GROWING),
+    "DeliveriesFail": ("resalehub_delivery_retries_total", GROWING, GROWING_FAST),
+    "EntityMemoryTooSmall": ("resalehub_entity_evictions_total", GROWING, GROWING_FAST),
+    "EntityFailed": ("resalehub_entity_failures_total", ONE, GROWING),
+    "VersionsIncompatible": ("resalehub_peer_messages_malformed_total", ONE, GROWING),
+}
+
+
+def test_each_alert_fires_for_its_fault_and_for_no_other(tmp_path):
+    healthy = USUAL_TRAFFIC | {series: values for series, values, _ in CASES.values()}
+    tests = []
+    for rule in yaml.safe_load(ALERTS.read_text())["groups"][0]["rules"]:
+        series, _, faulty = CASES[rule["alert"]]
+        tests.append({
+            "interval": "1m",
+            "input_series": [{"series": name, "values": values}
+                             for name, values in (healthy | {series: faulty}).items()],
+            "promql_expr_test": [{
+                "expr": 'count by (alertname) (ALERTS{alertstate="firing"})', "eval_time": "1h",
+                "exp_samples": [{"labels": f'{{alertname="{rule["alert"]}"}}', "value": 1}]}]})
+    (tmp_path / "tests.yaml").write_text(yaml.dump({"rule_files": [str(ALERTS)], "tests": tests}))
+    run_tool("promtool", "test", "rules", tmp_path / "tests.yaml")
+
+
+def test_prometheus_accepts_its_configuration_and_the_queries_of_the_dashboard(tmp_path):
+    run_tool("promtool", "check", "config", "--syntax-only", DEPLOY / "monitoring/prometheus.yaml")
+    panels = json.loads(DASHBOARD.read_text().replace("$__rate_interval", "5m"))["panels"]
+    rules = [{"record": f"panel{one['id']}", "expr": one["targets"][0]["expr"]} for one in panels]
+    (tmp_path / "rules.yaml").write_text(yaml.dump({"groups": [{"name": "all", "rules": rules}]}))
+    run_tool("promtool", "check", "rules", tmp_path / "rules.yaml")
+
+
+def test_a_node_has_every_metric_that_the_files_use(market):
+    market.person()
+    served = re.findall(r"^\w+", market.operator().get("/metrics").body.decode(), flags=re.M)
+    used = re.findall(r"resalehub_\w+", ALERTS.read_text() + DASHBOARD.read_text())
+    assert set(used) - set(served) == set()
