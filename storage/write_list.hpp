@@ -25,6 +25,7 @@ class write_list {
   void put(family column_family, std::string_view key, std::string_view value);
   void erase(family column_family, std::string_view key);
   void erase_range(family column_family, std::string_view from, std::string_view to);
+  void append(const write_list& other) { bytes_ += other.bytes_; }
 
   bool empty() const { return bytes_.empty(); }
   const std::string& bytes() const { return bytes_; }

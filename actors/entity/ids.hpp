@@ -13,6 +13,7 @@ namespace resalehub {
 
 using user_id = id<kind_prefix{"usr"}.packed>;
 using email_claim_id = id<kind_prefix{"eml"}.packed>;
+using deletion_id = id<kind_prefix{"del"}.packed>;
 using listing_id = id<kind_prefix{"lst"}.packed>;
 using picture_id = id<kind_prefix{"pic"}.packed>;
 using offer_id = id<kind_prefix{"off"}.packed>;

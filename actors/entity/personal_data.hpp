@@ -12,6 +12,9 @@
 ///   // Optional: true while the first owner's account must not be deleted.
 ///   bool has_open_money(const state&);
 ///
+/// An entity whose id has the slot and the ULID of an account need not store its owner: it returns
+/// no `data_owners`, and its `personal_rows_of` takes the account's id as a second argument.
+///
 /// The emptied events must give the emptied state. So `apply` only copies marked values, unless the
 /// entity's decision on `erase_person` clears everything that it has derived from them.
 
@@ -62,7 +65,7 @@ class personal_data_holder {
   virtual bool is_money_open() const = 0;
   virtual bool accepts_erase_person() const = 0;
   /// The result refers to the entity, and must not outlive it.
-  virtual std::vector<personal_rows> stored_rows() const = 0;
+  virtual std::vector<personal_rows> stored_rows(const user_id& person) const = 0;
 
   virtual void visit_state(const personal_field_visitor& visitor) = 0;
   /// These two return the encoding of the event or command after the visit.

@@ -157,8 +157,10 @@ class typed_personal_data final : public personal_data_holder {
   bool accepts_erase_person() const override {
     return boost::mp11::mp_contains<Command, erase_person>::value;
   }
-  std::vector<personal_rows> stored_rows() const override {
+  std::vector<personal_rows> stored_rows([[maybe_unused]] const user_id& person) const override {
     if constexpr (requires { personal_rows_of(state_); }) return personal_rows_of(state_);
+    else if constexpr (requires { personal_rows_of(state_, person); })
+      return personal_rows_of(state_, person);
     else return {};
   }
 

@@ -49,6 +49,7 @@ entity_response entity_actor::process(const entity_request& request) {
     case request_mode::keyed: decide(request, response); break;
     case request_mode::query: answer_query(request, response); break;
     case request_mode::inspect: inspect(response); break;
+    case request_mode::erase: fail("the entity host carries out erasures itself");
   }
   response.version = setup_.version;
   return response;

@@ -56,6 +56,7 @@ enum class request_mode : std::uint8_t {
   keyed,    ///< a command that is executed once; its response is stored for retries
   query,    ///< a linearizable read
   inspect,  ///< an operator's view of the entity (inspection.hpp)
+  erase,    ///< one step of the erasure of a person (erasure_step.hpp)
 };
 
 /// A request to one entity. Exactly one response arrives at `sink`: the entity's reply, its
