@@ -1,4 +1,4 @@
-include(${CMAKE_SOURCE_DIR}/cmake/raft_rs.cmake)
+include(${CMAKE_SOURCE_DIR}/cmake/rust.cmake)
 
 # Asio with its TLS part, compiled once for the links between nodes and for the gateway.
 add_library(resalehub_asio STATIC network/asio_parts.cpp)
@@ -52,4 +52,4 @@ add_library(resalehub_cluster STATIC
 )
 target_link_libraries(resalehub_cluster
   PUBLIC resalehub_runtime resalehub_placement resalehub_network
-  PRIVATE resalehub_raft_rs)
+  PRIVATE resalehub_rust)

@@ -32,7 +32,8 @@ LIBRARIES = [
     (r"boost/asio/(ip/|ssl|basic_\w*(socket|acceptor))", r"gateway/server/|cluster/network/"),
     (r"boost/asio", r"gateway/|cluster/network/"),
     (r"curl/", r"gateway/providers/|app/"),
-    (r"cluster/raft_rs/raft_rs\.h", r"cluster/raft/raft_group\.cpp"),
+    (r"rust/raft\.h", r"cluster/raft/raft_group\.cpp"),
+    (r"rust/picture\.h", r"gateway/routing/picture_decoder\.cpp"),
 ]
 SLOW_HEADERS = r"spdlog/|nlohmann/|rocksdb/|caf/all|toml\+\+/|CLI/|boost/beast\."
 MAY_LOCK = r"base/log\.|config/|storage/|cluster/network/|gateway/providers/|app/"
@@ -44,7 +45,7 @@ COLUMNS_MAX = 100
 def read_tree(root):
     """All sources of the project, by path."""
     files = [root / "CMakeLists.txt", *root.glob("cmake/*.cmake"), *root.glob("*.[hc]pp")]
-    for folder in sorted({name.split("/")[0] for name in FOLDERS} | {"tests", "bench"}):
+    for folder in sorted({name.split("/")[0] for name in FOLDERS} | {"rust", "tests", "bench"}):
         for pattern in ("*.hpp", "*.h", "*.cpp", "*.inc", "*.rs", "*.py", "CMakeLists.txt"):
             files += (root / folder).rglob(pattern)
     return {str(file.relative_to(root)): file.read_text() for file in sorted(files)}
@@ -106,7 +107,7 @@ def a_folder_includes_only_folders_above_it(tree):
 def every_folder_has_a_place_in_the_order(tree):
     for path in tree:
         if is_code(path) and not re.match(OUTSIDE, path) and folder_of(path) not in FOLDERS \
-                and not path.startswith("cluster/raft_rs/"):
+                and not path.startswith("rust/"):
             yield f"{path}:1: the folder is not listed in tests/tidy.py"
 
 

@@ -29,11 +29,11 @@ EXAMPLES = {
          {"cluster/node/node.cpp": "#include <rocksdb/db.h>\n"},
          {"gateway/api/carts.cpp": "#include <boost/asio/ip/tcp.hpp>\n"},
          {"cluster/network/tls_link.cpp": "#include <boost/beast/websocket.hpp>\n"},
-         {"cluster/node/node.cpp": '#include "cluster/raft_rs/raft_rs.h"\n'}],
+         {"cluster/node/node.cpp": '#include "rust/raft.h"\n'}],
         [{"actors/runtime/entity_host.cpp": "#include <caf/send.hpp>\n"},
          {"storage/log_store.cpp": "#include <rocksdb/db.h>\n"},
          {"gateway/api/carts.cpp": "#include <boost/asio/post.hpp>\n"},
-         {"cluster/raft/raft_group.cpp": '#include "cluster/raft_rs/raft_rs.h"\n'},
+         {"cluster/raft/raft_group.cpp": '#include "rust/raft.h"\n'},
          {"bench/bare_rocksdb.cpp": "#include <rocksdb/db.h>\n"}]),
     tidy.slow_headers_stay_out_of_headers: (
         [{"base/log.hpp": "#include <spdlog/spdlog.h>\n"}],
@@ -64,10 +64,10 @@ EXAMPLES = {
         [{"cluster/node/node.cpp": "if (running) return;\n"}]),
     tidy.the_root_holds_no_source_file: ([{"main.cpp": ""}], [{"app/main.cpp": ""}]),
     tidy.lines_are_short: (
-        [{"cluster/raft_rs/src/lib.rs": "ok\n" + "x" * 101}],
-        [{"cluster/raft_rs/src/lib.rs": "x" * 100 + "\n" + "x" * 100}]),
+        [{"rust/src/lib.rs": "ok\n" + "x" * 101}],
+        [{"rust/src/lib.rs": "x" * 100 + "\n" + "x" * 100}]),
     tidy.no_marker_stays: (
-        [{"base/id.hpp": "// TODO: later\n"}, {"cluster/raft_rs/src/lib.rs": "// FIXME\n"}],
+        [{"base/id.hpp": "// TODO: later\n"}, {"rust/src/lib.rs": "// FIXME\n"}],
         [{"base/id.hpp": "// to do or not to do\n"}]),
     tidy.a_header_begins_with_its_purpose: (
         [{"base/id.hpp": "#include <string>\n"}, {"base/id.hpp": "#pragma once\n\nstruct a;\n"}],
@@ -108,4 +108,4 @@ def test_the_project_follows_every_rule(rule):
 
 
 def test_project_files_are_found():
-    assert {"base/id.hpp", "cluster/raft_rs/src/lib.rs", "tests/tidy.py"} <= set(TREE)
+    assert {"base/id.hpp", "rust/src/lib.rs", "tests/tidy.py"} <= set(TREE)

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "base/check.hpp"
-#include "cluster/raft_rs/raft_rs.h"
+#include "rust/raft.h"
 
 namespace resalehub {
 namespace {
@@ -20,7 +20,7 @@ constexpr std::uint64_t inflight_messages_max = 256;
 
 // -- encoding ------------------------------------------------------------------------------------
 
-// The byte layouts are documented in cluster/raft_rs/raft_rs.h.
+// The byte layouts are documented in rust/raft.h.
 
 static_assert(std::endian::native == std::endian::little,
               "integers are copied as they are in memory");

@@ -1,5 +1,5 @@
 #pragma once
-/// One member of a Raft group: the interface to the consensus library raft-rs (cluster/raft_rs).
+/// One member of a Raft group: the interface to the consensus library raft-rs (rust/raft.h).
 /// `replica` owns one and calls it on its partition's actor. It has no thread, clock, random
 /// numbers or disk of its own, so the same calls always give the same results.
 ///

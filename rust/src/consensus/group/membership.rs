@@ -4,7 +4,7 @@ use raft::{ProgressState, SnapshotStatus, StateRole};
 
 use super::Group;
 use crate::bytes::{Reader, Writer};
-use crate::members::{change_between, read_members, write_members};
+use crate::consensus::members::{change_between, read_members, write_members};
 
 impl Group {
     /// Proposes new members. Returns false until the previous change is applied here and the leader

@@ -1,4 +1,4 @@
-//! Reads and writes the byte layouts of raft_rs.h: little-endian, no padding.
+//! Reads and writes the byte layouts of raft.h: little-endian, no padding.
 
 pub struct Reader<'a> {
     rest: &'a [u8],

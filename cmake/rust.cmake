@@ -1,4 +1,4 @@
-# Defines resalehub_raft_rs: the Rust crate in cluster/raft_rs/, through which C++ uses raft-rs.
+# Defines resalehub_rust: the Rust crate in rust/, through which C++ uses raft-rs and image.
 # cargo builds it as a static library with locked versions of its dependencies. It needs the
 # network only for the first build.
 
@@ -24,10 +24,12 @@ find_cargo(CARGO)
 set(RESALEHUB_CARGO_DIR ${CMAKE_BINARY_DIR}/cargo CACHE PATH
     "Where cargo builds. Other build folders may use the same one.")
 
-set(crate ${CMAKE_SOURCE_DIR}/cluster/raft_rs)
-set(crate_sources Cargo.toml Cargo.lock src/lib.rs src/group.rs src/group/membership.rs
-    src/group/ready.rs src/group/start.rs src/members.rs src/peers.rs src/tail.rs src/bytes.rs)
-set(archive ${RESALEHUB_CARGO_DIR}/release/libresalehub_raft_rs.a)
+set(crate ${CMAKE_SOURCE_DIR}/rust)
+set(crate_sources Cargo.toml Cargo.lock src/lib.rs src/bytes.rs src/consensus.rs
+    src/consensus/group.rs src/consensus/group/membership.rs src/consensus/group/ready.rs
+    src/consensus/group/start.rs src/consensus/members.rs src/consensus/peers.rs
+    src/consensus/tail.rs src/picture.rs src/picture/container.rs)
+set(archive ${RESALEHUB_CARGO_DIR}/release/libresalehub_rust.a)
 list(TRANSFORM crate_sources PREPEND ${crate}/)
 # A cargo that is given by its path must use the compiler next to it, not the one on the PATH.
 get_filename_component(cargo_folder ${CARGO} DIRECTORY)
@@ -42,10 +44,10 @@ add_custom_command(
           --manifest-path ${crate}/Cargo.toml --target-dir ${RESALEHUB_CARGO_DIR}
   COMMAND ${CMAKE_COMMAND} -E touch ${archive}
   DEPENDS ${crate_sources}
-  COMMENT "cargo: raft-rs"
+  COMMENT "cargo: consensus and pictures"
   VERBATIM)
-add_custom_target(resalehub_raft_rs_build DEPENDS ${archive})
+add_custom_target(resalehub_rust_build DEPENDS ${archive})
 
-add_library(resalehub_raft_rs INTERFACE)
-add_dependencies(resalehub_raft_rs resalehub_raft_rs_build)
-target_link_libraries(resalehub_raft_rs INTERFACE ${archive} Threads::Threads dl m)
+add_library(resalehub_rust INTERFACE)
+add_dependencies(resalehub_rust resalehub_rust_build)
+target_link_libraries(resalehub_rust INTERFACE ${archive} Threads::Threads dl m)

@@ -4,8 +4,8 @@
 use raft::prelude::{Message, MessageType, Raft};
 use raft::{ProgressState, StateRole, INVALID_ID, INVALID_INDEX};
 
-use crate::members::is_decodable;
-use crate::tail::Tail;
+use crate::consensus::members::is_decodable;
+use crate::consensus::tail::Tail;
 
 /// Larger terms and indexes are refused, so that no sum overflows.
 const NUMBER_MAX: u64 = 1 << 62;

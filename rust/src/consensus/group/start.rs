@@ -4,7 +4,7 @@ use raft::prelude::{ConfState, Config, Entry, HardState};
 use raft::ReadOnlyOption;
 
 use crate::bytes::Reader;
-use crate::members::read_members;
+use crate::consensus::members::read_members;
 
 pub struct Start {
     pub config: Config,

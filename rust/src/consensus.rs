@@ -1,45 +1,17 @@
-//! The C interface that raft_rs.h documents. Every function catches panics, because unwinding into
+//! The C interface that raft.h documents. Every function catches panics, because unwinding into
 //! C++ is undefined: the group then has failed, and keeps the panic's message.
 
-mod bytes;
 mod group;
 mod members;
 mod peers;
 mod tail;
 
-use std::cell::RefCell;
-use std::panic::{catch_unwind, set_hook, AssertUnwindSafe, PanicHookInfo};
-use std::sync::Once;
-
+use crate::{borrowed, catch_panic};
 use group::Group;
 
 pub struct Guarded {
     group: Option<Group>,
     failure: String,
-}
-
-thread_local! {
-    static LAST_PANIC: RefCell<String> = const { RefCell::new(String::new()) };
-}
-
-/// Keeps the message and place of a panic instead of printing it.
-fn store_panic(panic: &PanicHookInfo) {
-    let payload = panic.payload();
-    let sentence = match (payload.downcast_ref::<&str>(), payload.downcast_ref::<String>()) {
-        (Some(text), _) => text,
-        (_, Some(text)) => text.as_str(),
-        _ => "no reason given",
-    };
-    let place = panic.location().map_or(String::new(), |place| {
-        let file = place.file().rsplit('/').next().unwrap_or_default();
-        format!(" ({file}:{})", place.line())
-    });
-    LAST_PANIC.with(|last| *last.borrow_mut() = format!("{sentence}{place}"));
-}
-
-fn catch_panic<R>(act: impl FnOnce() -> R) -> Result<R, String> {
-    catch_unwind(AssertUnwindSafe(act))
-        .map_err(|_| LAST_PANIC.with(|last| std::mem::take(&mut *last.borrow_mut())))
 }
 
 /// Calls `act` unless the group has failed. If `act` panics, the group has failed from then on.
@@ -79,19 +51,8 @@ unsafe fn lend(
     start as *const u8
 }
 
-/// # Safety
-/// `bytes` must point to `size` bytes, unless `size` is 0.
-unsafe fn borrowed<'a>(bytes: *const u8, size: usize) -> &'a [u8] {
-    if size == 0 {
-        return &[];
-    }
-    std::slice::from_raw_parts(bytes, size)
-}
-
 #[no_mangle]
 pub unsafe extern "C" fn resalehub_raft_start(start: *const u8, size: usize) -> *mut Guarded {
-    static HOOK: Once = Once::new();
-    HOOK.call_once(|| set_hook(Box::new(store_panic)));
     let bytes = borrowed(start, size);
     let guarded = match catch_panic(|| Group::start(bytes)) {
         Ok(group) => Guarded { group: Some(group), failure: String::new() },

@@ -1,4 +1,4 @@
-//! The members of a group: conversion between raft-rs' ConfState and the lists of raft_rs.h, and
+//! The members of a group: conversion between raft-rs' ConfState and the lists of raft.h, and
 //! the change that leads from one set of members to another. Voters that become learners when a
 //! joint configuration ends are listed as learners from the beginning.
 

@@ -7,8 +7,8 @@ use raft::{Ready, StateRole, INVALID_ID};
 
 use super::Group;
 use crate::bytes::{Reader, Writer};
-use crate::members::{change_of, write_members};
-use crate::peers::promises_no_entries;
+use crate::consensus::members::{change_of, write_members};
+use crate::consensus::peers::promises_no_entries;
 
 const BUFFER_BYTES_KEPT: usize = 1 << 20;
 

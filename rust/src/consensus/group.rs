@@ -11,8 +11,8 @@ use prost::Message as _;
 use raft::prelude::{Message, MessageType, RawNode};
 use raft::StateRole;
 
-use crate::peers::{is_valid, keep_matched, may_campaign};
-use crate::tail::Tail;
+use crate::consensus::peers::{is_valid, keep_matched, may_campaign};
+use crate::consensus::tail::Tail;
 use start::{read_start, Start};
 
 pub struct Group {
