@@ -83,6 +83,7 @@ add_library(resalehub_gateway STATIC
   api/webhook_endpoints.cpp
   auth/access_token.cpp
   auth/base64url.cpp
+  auth/digest.cpp
   auth/guest_token.cpp
   auth/password_hasher.cpp
   auth/psp_signature.cpp

@@ -3,31 +3,24 @@
 #include <sodium.h>
 
 #include <array>
-#include <boost/asio/executor_work_guard.hpp>
-#include <boost/asio/post.hpp>
-#include <boost/asio/this_coro.hpp>
-#include <boost/asio/thread_pool.hpp>
-#include <boost/asio/use_awaitable.hpp>
-#include <functional>
 
 #include "base/check.hpp"
+#include "gateway/auth/worker_pool.hpp"
 
 namespace resalehub {
 namespace {
 
-using awaitable_token = boost::asio::use_awaitable_t<loop_executor>;
-
 class argon2_hasher final : public password_hasher {
  public:
   explicit argon2_hasher(const password_hashing_options& rules)
-      : rules_(rules), threads_(rules.threads) {
+      : rules_(rules), threads_(rules.threads, rules.queue_max) {
     check(sodium_init() >= 0, "libsodium starts");
     unknown_account_hash_ = compute_hash("a password that no account has");
   }
 
   task<result<std::string>> hash(std::string password) override {
     std::string out;
-    if (!co_await run_on_hashing_thread([&] { out = compute_hash(password); }))
+    if (!co_await threads_.run([&] { out = compute_hash(password); }))
       co_return queue_full_problem();
     if (out.empty()) co_return queue_full_problem();
     co_return out;
@@ -40,7 +33,7 @@ class argon2_hasher final : public password_hasher {
     const auto work = [&] {
       same = crypto_pwhash_str_verify(expected.c_str(), password.data(), password.size()) == 0;
     };
-    if (!co_await run_on_hashing_thread(work)) co_return queue_full_problem();
+    if (!co_await threads_.run(work)) co_return queue_full_problem();
     co_return same&& account_exists;
   }
 
@@ -59,34 +52,9 @@ class argon2_hasher final : public password_hasher {
     return failed == 0 ? std::string{out.data()} : std::string{};
   }
 
-  /// Runs `work` on a hashing thread and resumes the caller on its loop. Returns false without
-  /// running it if the queue is full.
-  task<bool> run_on_hashing_thread(std::function<void()> work) {
-    if (queued_.fetch_add(1) >= rules_.queue_max) {
-      queued_.fetch_sub(1);
-      co_return false;
-    }
-    const auto loop = co_await boost::asio::this_coro::executor;
-    awaitable_token awaited;
-    co_await boost::asio::async_initiate<awaitable_token, void()>(
-        [&](auto next) {
-          auto job = [this, &work, next = std::move(next),
-                      busy = boost::asio::make_work_guard(loop)]() mutable {
-            work();
-            queued_.fetch_sub(1);
-            boost::asio::post(busy.get_executor(),
-                              [next = std::move(next)]() mutable { std::move(next)(); });
-          };
-          boost::asio::post(threads_, std::move(job));
-        },
-        awaited);
-    co_return true;
-  }
-
   password_hashing_options rules_;
   std::string unknown_account_hash_;
-  std::atomic<std::size_t> queued_{0};
-  boost::asio::thread_pool threads_;
+  worker_pool threads_;
 };
 
 }  // namespace

@@ -1,11 +1,10 @@
 #include "gateway/auth/psp_signature.hpp"
 
-#include <sodium.h>
-
 #include <algorithm>
 #include <charconv>
 #include <vector>
 
+#include "gateway/auth/digest.hpp"
 #include "gateway/auth/secrets.hpp"
 
 namespace resalehub {
@@ -13,15 +12,7 @@ namespace {
 
 std::string psp_mac_of(std::string_view secret, std::int64_t seconds, std::string_view body) {
   const auto message = std::to_string(seconds).append(".").append(body);
-  crypto_auth_hmacsha256_state state;
-  crypto_auth_hmacsha256_init(&state, reinterpret_cast<const unsigned char*>(secret.data()),
-                              secret.size());
-  crypto_auth_hmacsha256_update(&state, reinterpret_cast<const unsigned char*>(message.data()),
-                                message.size());
-  unsigned char mac[crypto_auth_hmacsha256_BYTES];
-  crypto_auth_hmacsha256_final(&state, mac);
-  char hex[2 * sizeof mac + 1];
-  return sodium_bin2hex(hex, sizeof hex, mac, sizeof mac);
+  return to_hex(hmac_sha256(secret, message));
 }
 
 }  // namespace

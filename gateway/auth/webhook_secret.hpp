@@ -23,7 +23,7 @@ class webhook_secret {
                    const std::string& body) const;
 
  private:
-  secret_key key_;
+  std::string key_;
 };
 
 }  // namespace resalehub
