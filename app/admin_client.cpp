@@ -85,6 +85,10 @@ result<parsed_json<verify::verification>> admin_client::verify_market() {
   return fetch<verify::verification>({"GET", "/admin/verify", ""});
 }
 
+result<parsed_json<search::index_check>> admin_client::verify_index() {
+  return fetch<search::index_check>({"GET", "/admin/index/verify", ""});
+}
+
 result<inspected> admin_client::inspect_entity(const std::string& id) {
   auto found = fetch<inspected>({"GET", "/admin/entities/" + id, ""});
   if (!found) return std::move(found).problem();

@@ -13,6 +13,7 @@
 #include "actors/verify/report.hpp"
 #include "gateway/api/cluster_admin_views.hpp"
 #include "gateway/providers/http_client.hpp"
+#include "search/client.hpp"
 
 namespace resalehub {
 
@@ -39,6 +40,8 @@ class admin_client {
   result<parsed_json<std::vector<partition_summary>>> partitions();
   result<parsed_json<entity_location>> locate_entity(const std::string& id);
   result<parsed_json<verify::verification>> verify_market();
+  /// Checks only the node that responds.
+  result<parsed_json<search::index_check>> verify_index();
 
   result<inspected> inspect_entity(const std::string& id);
   /// Returns the entity with all its events, which are loaded page by page.

@@ -178,6 +178,11 @@ void add_ctl_actions(CLI::App& ctl, ctl_options& set) {
   auto* transfer =
       add("transfer", "Make another node the leader of a partition.", ctl_action::transfer);
   auto* top = add("top", "Show every second what the nodes are doing.", ctl_action::top);
+  auto* index = ctl.add_subcommand("index", "Check the search index.");
+  index->require_subcommand(1)->fallthrough();
+  index->add_subcommand("verify", "Compare the search index of each node with its listings.")
+      ->fallthrough()
+      ->callback(make_setter(set.action, ctl_action::verify_index));
 
   inspect->add_flag("--history", set.history, "Print its events, too.");
   remove->add_flag("--dead", set.dead,

@@ -107,6 +107,7 @@ class ctl_command {
   int transfer_leader();
   int wait_for_new_leader();
   int verify_market();
+  int verify_index();
   int run_top();
   std::vector<top_row> sample_node_metrics(const std::vector<node_summary>& nodes);
 
@@ -132,6 +133,7 @@ int ctl_command::run() {
       return print_node(options_.dead ? cluster_.remove_dead_node(name)
                                       : cluster_.remove_drained_node(name));
     case ctl_action::transfer: return transfer_leader();
+    case ctl_action::verify_index: return verify_index();
     case ctl_action::top: return run_top();
     case ctl_action::verify: return verify_market();
   }
@@ -244,6 +246,32 @@ int ctl_command::verify_market() {
   return found->value.violations.empty() ? 0 : exit_refused;
 }
 
+int ctl_command::verify_index() {
+  const auto nodes = cluster_.nodes();
+  if (!nodes) return print_refusal(nodes.problem().detail);
+  int exit_code = 0;
+  std::map<std::string, search::index_check> checks;
+  std::vector<text_row> rows;
+  for (const auto& node : nodes->value) {
+    if (node.state == "removed") continue;
+    admin_client client{
+        {.addresses = {node.admin}, .token = options_.token, .timeout = verify_timeout}};
+    // A single node may not know the address under which it is reached.
+    const auto found = (nodes->value.size() == 1 ? cluster_ : client).verify_index();
+    if (!found) {
+      exit_code = print_refusal(node.node + ": " + found.problem().detail);
+      continue;
+    }
+    std::vector<std::string> ids;
+    for (const auto& id : found->value.differences) ids.push_back(to_text(id));
+    if (!ids.empty()) exit_code = exit_refused;
+    rows.push_back({node.node, std::to_string(found->value.listings_checked), join_names(ids)});
+    checks[node.node] = found->value;
+  }
+  print(options_.json ? to_json(checks) : format_table({"NODE", "LISTINGS", "DIFFERENCES"}, rows));
+  return exit_code;
+}
+
 // -- top ------------------------------------------------------------------------------------------
 
 int ctl_command::run_top() {
@@ -306,7 +334,8 @@ int run_ctl(const ctl_options& options, const clock_port& clock, stop_signals& s
   auto addresses = admin_addresses(options);
   if (!addresses) return print_error(addresses.problem().detail);
   admin_client_options client{.addresses = *std::move(addresses), .token = options.token};
-  if (options.action == ctl_action::verify) client.timeout = verify_timeout;
+  if (options.action == ctl_action::verify || options.action == ctl_action::verify_index)
+    client.timeout = verify_timeout;
   admin_client cluster{std::move(client)};
   return ctl_command{options, cluster, clock, signals}.run();
 }

@@ -20,6 +20,7 @@ enum class ctl_action {
   remove,
   transfer,
   top,
+  verify_index,
   verify
 };
 

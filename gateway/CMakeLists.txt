@@ -77,6 +77,7 @@ add_library(resalehub_gateway STATIC
   api/routes.cpp
   api/sandbox_outbox.cpp
   api/sandbox_payments.cpp
+  api/search.cpp
   api/sessions.cpp
   api/users.cpp
   api/vacations.cpp
@@ -106,6 +107,7 @@ add_library(resalehub_gateway STATIC
   routing/gateway_settings.cpp
   routing/idempotency.cpp
   routing/listing_quotes.cpp
+  routing/listing_search.cpp
   routing/live_channels.cpp
   routing/loop_state.cpp
   routing/message_renderer.cpp

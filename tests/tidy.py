@@ -17,6 +17,7 @@ FOLDERS = [
     "actors/entity", "actors/ports", "actors/runtime", "actors/moderation",
     "actors/accounts", "actors/catalog", "actors/trade", "actors/money", "actors/community",
     "actors/promotion", "actors/feed", "actors/verify", "actors",
+    "search",
     "cluster/network", "cluster/raft", "cluster/placement", "cluster/node",
     "gateway/server", "gateway/auth", "gateway/routing", "gateway/api", "gateway/providers",
     "app",

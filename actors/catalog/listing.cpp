@@ -4,6 +4,7 @@
 
 #include "actors/accounts/picture_use.hpp"
 #include "actors/catalog/listing_batch.hpp"
+#include "actors/catalog/search.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
@@ -547,9 +548,6 @@ result<answer> ask(const state& s, const query& q, const context& ctx) {
 
 // -- index ----------------------------------------------------------------------------------------
 
-std::string category_index_group(std::string_view category) {
-  return "category/" + std::string{category};
-}
 std::string seller_index_group(const user_id& seller) { return "seller/" + to_text(seller); }
 
 std::string publication_time_index(std::string_view group) {
@@ -565,33 +563,20 @@ void add_index_rows(const state& s, std::vector<index_row>& rows) {
   const auto& price = s.details.price.value;
   const auto value = packed(filter_fields{.category = s.details.category.value,
                                           .condition = s.details.condition,
-                                          .seller_id = s.seller,
                                           .price = price,
                                           .status = s.phase});
-  const auto published = row_key::newest_first(s.published_at.value_or(s.created_at), s.id);
-  const auto created = row_key::newest_first(s.created_at, s.id);
-  const auto lowest_amount_first = row_key::lowest_amount_first(price.amount, s.id);
   const auto add = [&](std::string index, const std::string& key) {
     rows.push_back({.index = std::move(index), .key = key, .value = value});
   };
-  const auto add_group = [&](std::string_view group) {
-    add(publication_time_index(group), published);
-    add(price_index(group, price.currency), lowest_amount_first);
-  };
   const auto own = seller_index_group(s.seller);
-  add_group(own);
-  add(creation_time_index(own), created);
-  if (s.phase != phase::published) return;
-  add_group(published_listings);
-  add(creation_time_index(published_listings), created);
-  // The id of a subcategory begins with the id of its parent: bikes.city.
-  std::string_view category = s.details.category.value;
-  while (true) {
-    add_group(category_index_group(category));
-    const auto dot = category.rfind('.');
-    if (dot == std::string_view::npos) break;
-    category = category.substr(0, dot);
-  }
+  add(publication_time_index(own),
+      row_key::newest_first(s.published_at.value_or(s.created_at), s.id));
+  add(creation_time_index(own), row_key::newest_first(s.created_at, s.id));
+  add(price_index(own, price.currency), row_key::lowest_amount_first(price.amount, s.id));
+  if (s.phase == phase::published)
+    rows.push_back({.index = std::string{search::documents_index},
+                    .key = row_key::of_id(s.id),
+                    .value = packed(search::make_document(s))});
 }
 
 // -- public events --------------------------------------------------------------------------------

@@ -375,18 +375,14 @@ RESALEHUB_DESCRIBE(availability, available)
 
 // -- index rows -----------------------------------------------------------------------------------
 
-/// Listings are indexed in groups: all published ones, the published ones of a category (with those
-/// of its subcategories), and all of a seller except removed ones. Each group has an index for each
-/// of its sort orders.
-inline constexpr std::string_view published_listings = "listings";
-std::string category_index_group(std::string_view category);
+/// All listings of a seller except removed ones are a group, which has an index for each sort
+/// order. Other people find listings through search.hpp.
 std::string seller_index_group(const user_id& seller);
 
 /// Returns the name of the index that sorts a group's listings by publication time, newest first.
-/// In a seller's group, a listing that was never published counts with the time of its creation.
+/// A listing that was never published counts with the time of its creation.
 std::string publication_time_index(std::string_view group);
 /// Returns the name of the index that sorts a group's listings by creation time, newest first.
-/// Groups of categories do not have this index.
 std::string creation_time_index(std::string_view group);
 /// Returns the name of the index of a group's listings in this currency, cheapest first.
 std::string price_index(std::string_view group, const currency& of);
@@ -395,10 +391,9 @@ std::string price_index(std::string_view group, const currency& of);
 struct filter_fields {
   std::string category;
   listing::condition condition;
-  user_id seller_id;
   money price;
   phase status;
 };
-RESALEHUB_DESCRIBE(filter_fields, category, condition, seller_id, price, status)
+RESALEHUB_DESCRIBE(filter_fields, category, condition, price, status)
 
 }  // namespace resalehub::listing

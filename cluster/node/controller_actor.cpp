@@ -9,6 +9,7 @@
 #include "base/message_pack.hpp"
 #include "cluster/node/partition_actor.hpp"
 #include "cluster/node/peer_router_actor.hpp"
+#include "search/index_service.hpp"
 
 namespace resalehub {
 namespace {
@@ -107,6 +108,7 @@ void controller_actor::tick() {
 void controller_actor::send_node_report() {
   update_metrics();
   own_report_.stopping = stopping_;
+  own_report_.indexing = !node_.search_index->is_built();
   own_report_.disk_low = !has_disk_space(node_.host, disk_space_level::enough);
   if (partition_zero_leader_ != 0)
     caf::anon_send(node_.peer_router, message_to_node{.to = partition_zero_leader_,
@@ -251,7 +253,8 @@ placement::cluster_view controller_actor::cluster_view_of(const controller::view
                                        silent_ms <= node_.options.unreachable_after.count() &&
                                        !found->second.report.stopping,
                           .dead = silent_ms > node_.options.replace_after.count(),
-                          .disk_low = reported && found->second.report.disk_low});
+                          .disk_low = reported && found->second.report.disk_low,
+                          .indexing = reported && found->second.report.indexing});
   }
   const auto reports = newest_report_by_partition();
   for (const auto& [partition, group] : reports) view.groups.push_back(group_view_of(*group));

@@ -300,6 +300,7 @@ node_actors_ports real_node::actor_ports() {
   ports.make_reader = [this](const state_store& store) {
     return make_state_reader(store, options_.reader_threads);
   };
+  ports.make_search_worker = [](const state_store& store) { return make_state_reader(store, 1); };
   ports.known = known_;
   ports.save_roster = [this](const roster& known) { on_roster(known); };
   ports.on_refused = [on_removed = ports_.on_removed](const problem& why) {

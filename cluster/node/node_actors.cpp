@@ -12,6 +12,7 @@
 #include "cluster/node/partition_actor.hpp"
 #include "cluster/node/peer_router_actor.hpp"
 #include "cluster/node/ticker_actor.hpp"
+#include "search/index_service.hpp"
 
 namespace resalehub {
 namespace {
@@ -109,6 +110,7 @@ void node_actors::tick() {
   for (const auto& partition : context_.partitions) caf::anon_send(partition, partition_tick{});
   caf::anon_send(context_.peer_router, peer_router_tick{});
   caf::anon_send(context_.controller, controller_tick{});
+  context_.search_index->wake();
 }
 
 void node_actors::hand_over_leadership(std::shared_ptr<handover_progress> progress) {
@@ -132,6 +134,7 @@ void node_actors::stop() {
   context_.reader.reset();
   context_.writer.reset();
   context_.state_applier.reset();
+  context_.search_worker.reset();  // last, because the applier wakes it
 }
 
 bool node_actors::ready() const {
@@ -167,6 +170,8 @@ void node_actors::send(request_envelope request) {
 }
 
 void node_actors::list(scan request) {
+  if (request.index == search::verification_index)
+    return context_.search_index->verify(std::move(request));
   const bool here =
       request.slot && context_.leads[partition_of(*request.slot, context_.options.partitions)].load(
                           std::memory_order_relaxed);

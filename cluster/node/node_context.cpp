@@ -6,6 +6,7 @@
 #include "cluster/node/leader_directory.hpp"
 #include "cluster/node/local_list.hpp"
 #include "cluster/node/partition_actor.hpp"
+#include "search/index_service.hpp"
 
 namespace resalehub {
 namespace {
@@ -35,6 +36,7 @@ node_context::node_context(const node_actors_options& given_options,
       ports(given_ports),
       sender(*ports.node_links, counters),
       account_events(entities),
+      search_port(std::make_unique<search::search_port>(entities)),
       host{.clock = ports.clock,
            .entropy = ports.entropy,
            .entities = &entities,
@@ -50,11 +52,22 @@ node_context::node_context(const node_actors_options& given_options,
       leads(options.partitions),
       readable(options.partitions) {
   host.external_ports.emplace(events_port, &account_events);
+  host.external_ports.emplace(search::port_name, search_port.get());
   limits.memory_bytes = options.entities_memory_bytes / options.partitions;
 }
 
+node_context::~node_context() = default;
+
 void node_context::start_storage_workers() {
   reader = ports.make_reader(*ports.state);
+  if (ports.make_search_worker) search_worker = ports.make_search_worker(*ports.state);
+  search_index = std::make_unique<search::index_service>(
+      search::index_ports{.store = *ports.state,
+                          .worker = search_worker ? *search_worker : *reader,
+                          .clock = *ports.clock,
+                          .readable = readable,
+                          .metrics = counters.all},
+      limits.pending_requests_max);
   writer = ports.make_writer(*ports.log, [this](std::vector<durable_append_notice> appends) {
     for (const auto& append : appends)
       if (append.ready != 0) caf::anon_send(partitions[append.group], append);
@@ -63,6 +76,7 @@ void node_context::start_storage_workers() {
                                      [this](std::vector<applied_notice> notices) {
                                        for (const auto& notice : notices)
                                          caf::anon_send(partitions[notice.partition], notice);
+                                       search_index->wake();
                                      });
 }
 
@@ -87,6 +101,18 @@ void node_context::send_to_peer_router(scan request) {
 }
 
 void node_context::list_local_rows(remote_scan request, std::shared_ptr<scan_sink> sink) {
+  if (!request.search.empty()) {
+    search::request wanted;
+    if (!unpack(request.search, wanted))
+      return sink->deliver_scan(
+          {request.ticket, problem{code::internal, "the search cannot be read"}});
+    return search_index->search(
+        {.wanted = std::move(wanted),
+         .partitions = std::move(request.partitions),
+         .deadline = ports.clock->steady_now() + milliseconds{request.remaining_ms},
+         .ticket = request.ticket,
+         .sink = std::move(sink)});
+  }
   if (list_queue.load() >= limits.pending_requests_max)
     return sink->deliver_scan(
         {request.ticket, problem{code::overloaded, "too many lists wait for the disk"}});

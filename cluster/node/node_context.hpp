@@ -26,6 +26,9 @@
 #include "storage/state_reader.hpp"
 
 namespace resalehub {
+namespace search {
+class index_service;
+}
 
 /// Interfaces to the outside for the actors of a node: `node` passes the real clock, disk and
 /// network, the simulator its own. All of it must outlive the actors.
@@ -42,6 +45,8 @@ struct node_actors_ports {
   std::function<std::unique_ptr<log_writer>(log_store&, durable_callback)> make_writer;
   std::function<std::unique_ptr<applier>(state_store&, std::size_t, applied_callback)> make_applier;
   std::function<std::unique_ptr<state_reader>(const state_store&)> make_reader;
+  /// Makes the single thread of the search index. It may be empty if `make_reader` has only one.
+  std::function<std::unique_ptr<state_reader>(const state_store&)> make_search_worker;
   roster known;  ///< the nodes of the cluster, as stored by `save_roster`
   /// Called on an actor's thread with each new list of nodes; must not block.
   std::function<void(const roster&)> save_roster;
@@ -53,8 +58,9 @@ struct node_actors_ports {
 struct node_context {
   node_context(const node_actors_options& given_options, const node_actors_ports& given_ports,
                entity_router& entities);
+  ~node_context();
 
-  /// Creates the log writer, the applier and the state reader. They report to the partition actors.
+  /// Creates the log writer, the applier, the state reader and the search index.
   void start_storage_workers();
 
   // -- sending requests to actors of this node ----------------------------------------------------
@@ -70,7 +76,7 @@ struct node_context {
   /// it.
   void send_to_peer_router(request_envelope request);
   void send_to_peer_router(scan request);
-  /// Lists rows of this node's own replicas; see local_list.hpp.
+  /// Lists rows of this node's own replicas (local_list.hpp), or searches them.
   void list_local_rows(remote_scan request, std::shared_ptr<scan_sink> sink);
 
   const node_actors_options options;
@@ -79,6 +85,7 @@ struct node_context {
   const message_sender sender;
   std::atomic<disk_space_level> disk_space{disk_space_level::enough};
   account_events_port account_events;
+  std::unique_ptr<external_port> search_port;
   host_ports host;     ///< the ports that the entity hosts of all partitions share
   host_limits limits;  ///< the limits for one partition
 
@@ -98,6 +105,8 @@ struct node_context {
   std::vector<caf::actor> partitions;
   caf::actor peer_router;
   caf::actor controller;
+  std::unique_ptr<search::index_service> search_index;
+  std::unique_ptr<state_reader> search_worker;
   std::unique_ptr<log_writer> writer;
   std::unique_ptr<resalehub::applier> state_applier;
   std::unique_ptr<state_reader> reader;

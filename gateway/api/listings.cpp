@@ -2,7 +2,9 @@
 #include "actors/catalog/listing.hpp"
 #include "actors/entity/row_key.hpp"
 #include "gateway/routing/entity_lists.hpp"
+#include "gateway/routing/listing_search.hpp"
 #include "gateway/routing/route_templates.hpp"
+#include "search/matcher.hpp"
 
 namespace resalehub {
 namespace {
@@ -49,143 +51,68 @@ handler_result list_categories(request_context& context) {
 
 // -- lists ----------------------------------------------------------------------------------------
 
-/// The filters in the query parameters of a list. Each listing is checked twice: by its index row,
-/// which may be slightly outdated, and by its current state.
-struct listing_filter {
-  /// Matches the listings of this category and of its subcategories.
-  std::optional<std::string> category;
-  std::optional<listing::condition> condition;
-  std::optional<user_id> seller;
-  std::optional<resalehub::currency> currency;
-  std::optional<std::int64_t> price_min;
-  std::optional<std::int64_t> price_max;
-  /// Without a status filter, all listings match except removed ones.
-  std::optional<listing::phase> status;
-
-  bool matches(const listing::filter_fields& one) const {
-    return (!category || is_in_category(one.category)) &&
-           (!condition || one.condition == *condition) && (!seller || one.seller_id == *seller) &&
-           (!currency || one.price.currency == *currency) &&
-           (!price_min || one.price.amount >= *price_min) &&
-           (!price_max || one.price.amount <= *price_max) &&
-           (status ? one.status == *status : one.status != listing::phase::removed);
-  }
-
- private:
-  bool is_in_category(std::string_view id) const {
-    return id.starts_with(*category) &&
-           (id.size() == category->size() || id[category->size()] == '.');
-  }
-};
-
-bool is_sorted_by_price(std::string_view sort) { return sort == "price" || sort == "-price"; }
-
-result<listing_filter> read_listing_filter(const request_context& context) {
-  const auto& given = context.query_parameters;
-  listing_filter out;
-  if (const auto category = given.text_value("category")) out.category = std::string{*category};
-  if (const auto condition = given.text_value("condition"))
-    out.condition = enum_from_name<listing::condition>(*condition);
-  if (const auto seller = given.text_value("seller_id")) {
-    out.seller = id_from_text<user_id>(*seller);
-    if (!out.seller)
-      return problem{code::invalid_parameter, "The parameter seller_id must be the id of a user."}
-          .at("?seller_id", code::invalid_parameter, "This is not the id of a user.");
-  }
-  if (const auto name = given.text_value("currency")) {
-    out.currency = currency::from_text(*name);
-    if (!out.currency)
-      return problem{code::invalid_parameter, "The parameter currency must be a currency."}.at(
-          "?currency", code::invalid_parameter, "This is not a currency of ISO 4217, as EUR is.");
-  }
-  out.price_min = given.integer_value("price[gte]");
-  out.price_max = given.integer_value("price[lte]");
-  // Amounts of different currencies cannot be compared.
-  const bool needs_currency =
-      out.price_min || out.price_max || is_sorted_by_price(*given.text_value("sort"));
-  if (needs_currency && !out.currency) out.currency = context.services().options.main_currency;
-  return out;
-}
-
-/// Chooses the smallest index that has the requested sort order.
-list_query choose_list_query(const listing_filter& filter, std::string_view sort) {
-  list_query out{.index = {}};
-  std::string group{listing::published_listings};
-  if (filter.seller) {
-    group = listing::seller_index_group(*filter.seller);
-    out.slot = filter.seller->slot;
-  } else if (filter.category && sort != "-created_at") {
-    group = listing::category_index_group(*filter.category);
-  }
-  if (!is_sorted_by_price(sort)) {
-    out.index = sort == "-created_at" ? listing::creation_time_index(group)
-                                      : listing::publication_time_index(group);
-    return out;
-  }
-  out.index = listing::price_index(group, *filter.currency);
-  out.descending = sort == "-price";
-  if (filter.price_min)
-    out.from = row_key::ascending(static_cast<std::uint64_t>(*filter.price_min));
-  if (filter.price_max)
-    out.to = row_key::ascending(static_cast<std::uint64_t>(*filter.price_max) + 1);
-  return out;
-}
-
-handler_result respond_with_listings(const request_context& context, listing_filter filter) {
-  auto listings = choose_list_query(filter, *context.query_parameters.text_value("sort"));
+/// Responds with the listings of a list whose current state matches, because the list may be
+/// slightly outdated. Without a status, all match except removed ones.
+handler_result respond_with_listings(const request_context& context, list_query listings,
+                                     const search::matcher& filter,
+                                     std::optional<listing::phase> status) {
   listings.kind = listing_id::kind;
   listings.query = packed_as<listing::query>(listing::read{});
-  listings.matches_row = [filter](std::string_view value) {
-    listing::filter_fields row{};
-    return unpack(value, row) && filter.matches(row);
-  };
-  listings.matches_entity = [filter](const std::string& json) {
+  listings.matches_entity = [&filter, status](const std::string& json) {
     const auto now = from_own_json<listing::view>(json);
-    return now && filter.matches({.category = now->details.category.value,
-                                  .condition = now->details.condition,
-                                  .seller_id = now->seller_id,
-                                  .price = now->details.price.value,
-                                  .status = now->status});
+    return now && (status ? now->status == *status : now->status != listing::phase::removed) &&
+           filter.passes_filters(search::make_document(*now).card);
   };
-  co_return co_await respond_with_entity_list(context, std::move(listings));
+  return respond_with_entity_list(context, std::move(listings));
 }
 
 handler_result browse_listings(request_context& context) {
-  auto filter = read_listing_filter(context);
-  if (!filter) co_return std::move(filter).problem();
-  filter->status = listing::phase::published;
-  co_return co_await respond_with_listings(context, *std::move(filter));
+  auto wanted = read_search_request(context);
+  if (!wanted) co_return std::move(wanted).problem();
+  const search::matcher filter{*wanted};
+  list_query listings{.index = {}, .search = &*wanted};
+  co_return co_await respond_with_listings(context, std::move(listings), filter,
+                                           listing::phase::published);
+}
+
+/// Chooses the seller's index that has the requested sort order.
+list_query choose_own_index(const user_id& seller, const search::request& wanted) {
+  using enum search::sort_order;
+  const auto group = listing::seller_index_group(seller);
+  list_query out{.index = listing::publication_time_index(group), .slot = seller.slot};
+  if (wanted.sort == last_created) out.index = listing::creation_time_index(group);
+  if (wanted.sort != cheapest && wanted.sort != dearest) return out;
+  const auto& only = wanted.criteria;
+  out.index = listing::price_index(group, *only.currency);
+  out.descending = wanted.sort == dearest;
+  if (only.price_min) out.from = row_key::ascending(only.price_min->value);
+  if (only.price_max) out.to = row_key::ascending(only.price_max->value + 1);
+  return out;
 }
 
 handler_result list_own_listings(request_context& context) {
-  auto filter = read_listing_filter(context);
-  if (!filter) co_return std::move(filter).problem();
-  filter->seller = context.user();
-  if (const auto status = context.query_parameters.text_value("status"))
-    filter->status = enum_from_name<listing::phase>(*status);
-  co_return co_await respond_with_listings(context, *std::move(filter));
+  auto wanted = read_search_request(context);
+  if (!wanted) co_return std::move(wanted).problem();
+  const search::matcher filter{*wanted};
+  const auto status =
+      enum_from_name<listing::phase>(context.query_parameters.text_value("status").value_or(""));
+  auto listings = choose_own_index(context.user(), *wanted);
+  listings.matches_row = [&](std::string_view value) {
+    listing::filter_fields row{};
+    if (!unpack(value, row) || (status && row.status != *status)) return false;
+    search::card card{};
+    card.category = row.category;
+    card.condition = row.condition;
+    card.price = row.price;
+    return filter.passes_filters(card);
+  };
+  co_return co_await respond_with_listings(context, std::move(listings), filter, status);
 }
 
 /// Returns the query parameters that the public list and the seller's own list of listings share,
 /// followed by `more`.
 parameter_specs listing_list_query_parameters(parameter_specs more) {
-  const auto amount = [](std::string_view name, std::string_view description) {
-    return parameter_spec{.name = name,
-                          .kind = parameter_kind::integer,
-                          .description = description,
-                          .high = money_amount_max};
-  };
   parameter_specs out{
-      {.name = "category", .description = "Only listings of this category and its subcategories."},
-      {.name = "condition",
-       .kind = parameter_kind::choice,
-       .description = "Only things in this condition.",
-       .choices = "new|like_new|good|fair|poor"},
-      {.name = "currency",
-       .description = "Only prices in this currency, such as EUR. Without it, a filter or an order "
-                      "by price takes the main currency of the market."},
-      amount("price[gte]", "Only prices from this amount, in minor units."),
-      amount("price[lte]", "Only prices up to this amount, in minor units."),
       {.name = "sort",
        .kind = parameter_kind::choice,
        .description = "Latest publication first, newest first, cheapest first or most expensive "
@@ -195,7 +122,7 @@ parameter_specs listing_list_query_parameters(parameter_specs more) {
       limit_parameter,
       cursor_parameter};
   out.insert(out.end(), more.begin(), more.end());
-  return out;
+  return search_filter_parameters(out);
 }
 
 }  // namespace
@@ -253,10 +180,10 @@ api_resource listing_routes() {
            .summary = "Lists the published listings of all sellers.",
            .description = "A change of a listing appears here within a second.",
            .caller = access::optional_sign_in,
-           .parameters = listing_list_query_parameters(
-               {{.name = "seller_id", .description = "Only listings of this user."}}),
+           .parameters = listing_list_query_parameters({seller_parameter}),
            .handler = browse_listings,
-           .responses = {page_response_spec<listing::view>()}},
+           .responses = {page_response_spec<listing::view>()},
+           .problems = {code::index_building, code::projection_lagging}},
           {.method = get,
            .pattern = "/v1/me/listings",
            .summary = "Lists your own listings.",

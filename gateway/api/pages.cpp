@@ -1,7 +1,6 @@
 #include "gateway/api/pages.hpp"
 
 #include "actors/catalog/listing.hpp"
-#include "actors/entity/row_key.hpp"
 #include "base/check.hpp"
 #include "base/json.hpp"
 #include "base/message_pack.hpp"
@@ -9,6 +8,7 @@
 #include "gateway/api/web_files.hpp"
 #include "gateway/routing/content_negotiation.hpp"
 #include "gateway/routing/html.hpp"
+#include "gateway/routing/listing_search.hpp"
 
 namespace resalehub {
 namespace {
@@ -139,13 +139,11 @@ task<http_response> listing_page_response(loop_state& loop, const http_request& 
 
 /// Lists the newest listings for search engines, which read this file again and again.
 task<http_response> sitemap_response(loop_state& loop, const http_request& request) {
-  scan newest;
-  newest.index = listing::publication_time_index(listing::published_listings);
-  newest.to = std::string(64, '\xff');
-  newest.limit = sitemap_listings_max;
-  newest.deadline = loop.shared.deadline();
-  auto rows = co_await loop.entities->scan_index(std::move(newest));
-  if (!rows) co_return to_response(rows.problem(), request);
+  const search::request newest{.limit = sitemap_listings_max,
+                               .with_counts = false,
+                               .with_json = false};
+  const auto found = co_await run_search(loop, newest, loop.shared.deadline());
+  if (!found) co_return to_response(found.problem(), request);
   const auto site = escape_html(site_base_url(request));
   http_response out{.content_type = "application/xml; charset=utf-8", .route = "pages"};
   out.fields = {{"Cache-Control", "public, max-age=3600"}};
@@ -154,9 +152,9 @@ task<http_response> sitemap_response(loop_state& loop, const http_request& reque
       "<urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n"
       "<url><loc>" +
       site + "/</loc></url>\n";
-  for (const auto& row : *rows)
-    if (const auto id = row_key::id_at_end(row.key, listing_id::kind))
-      out.body += "<url><loc>" + site + std::string{listing_path} + to_text(*id) + "</loc></url>\n";
+  for (const auto& hit : found->hits)
+    out.body +=
+        "<url><loc>" + site + std::string{listing_path} + to_text(hit.id) + "</loc></url>\n";
   out.body += "</urlset>\n";
   co_return out;
 }

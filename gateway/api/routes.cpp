@@ -7,6 +7,7 @@ namespace resalehub {
 #include "actors/entity_kinds.inc"
 #undef ENTITY_KIND
 api_resource session_routes();
+api_resource search_routes();
 api_resource book_routes();
 api_resource live_channel_routes();
 api_resource documentation_routes();
@@ -20,12 +21,13 @@ api_resource no_routes() { return {.name = {}, .description = {}}; }
 const std::vector<api_resource>& api_resources() {
   static const std::vector<api_resource> all = [] {
     std::vector<api_resource> out;
-    for (auto* const function : {session_routes,
+    for (auto* const function :
+         {session_routes,
 #define ENTITY_KIND(kind, routes_function) routes_function,
 #include "actors/entity_kinds.inc"
 #undef ENTITY_KIND
-                                 live_channel_routes, documentation_routes, monitoring_routes,
-                                 cluster_admin_routes, book_routes, sandbox_payment_routes})
+          search_routes, live_channel_routes, documentation_routes, monitoring_routes,
+          cluster_admin_routes, book_routes, sandbox_payment_routes})
       if (auto one = function(); !one.routes.empty()) out.push_back(std::move(one));
     return out;
   }();

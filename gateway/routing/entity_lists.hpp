@@ -12,6 +12,9 @@
 #include "gateway/routing/request_context.hpp"
 
 namespace resalehub {
+namespace search {
+struct request;
+}
 
 /// The query parameters that every route with a list has.
 inline constexpr parameter_spec limit_parameter{.name = "limit",
@@ -44,6 +47,8 @@ struct list_query {
   /// Return whether an index row, or an entity's JSON, belongs to the list. Empty: all do.
   std::function<bool(std::string_view value)> matches_row{};
   std::function<bool(const std::string& json)> matches_entity{};
+  /// If set, the keys of the hits of this search take the place of the index rows.
+  const resalehub::search::request* search = nullptr;
 };
 
 /// Returns a scan of the `rows` rows after `last_key` in the index, or of its first rows if there

@@ -124,6 +124,11 @@ std::string parameters_of(const route& row, const api_resource& group) {
         out, R"({"in":"header","name":"If-Match","description":)"
              R"("The ETag of the version that you have seen. If the resource has changed since, )"
              R"(nothing happens and the response is 412.","schema":{"type":"string"}})");
+  if (std::count(row.problems.begin(), row.problems.end(), code::projection_lagging) > 0)
+    append_comma_separated(
+        out, R"({"in":"header","name":"Min-Commit-Token","description":)"
+             R"("The header Commit-Token of the response to a change. The results then include )"
+             R"(that change.","schema":{"type":"string"}})");
   if (row.supports_if_none_match)
     append_comma_separated(
         out, R"({"in":"header","name":"If-None-Match","description":)"

@@ -18,11 +18,6 @@ int value_of_hex_digit(char digit) {
   return -1;
 }
 
-problem parameter_problem(std::string_view name, std::string sentence) {
-  return problem{code::invalid_parameter, sentence}.at("?" + std::string{name},
-                                                       code::invalid_parameter, sentence);
-}
-
 std::optional<std::int64_t> integer_from(std::string_view text) {
   std::int64_t value = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
@@ -84,6 +79,11 @@ std::optional<problem> check_parameter(const parameter_spec& row, std::string_vi
 }
 
 }  // namespace
+
+problem parameter_problem(std::string_view name, std::string sentence) {
+  return problem{code::invalid_parameter, sentence}.at("?" + std::string{name},
+                                                       code::invalid_parameter, sentence);
+}
 
 std::optional<std::string> percent_decode(std::string_view text, url_part where) {
   const auto is_plain = [](unsigned char c) { return c != '%' && c != '+' && c < 0x80; };

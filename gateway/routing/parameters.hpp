@@ -51,6 +51,7 @@ class parameters {
   std::vector<std::pair<std::string, std::string>> given_;
 };
 
+problem parameter_problem(std::string_view name, std::string sentence);
 result<parameters> read_parameters(std::string_view query, const parameter_specs& rows);
 
 /// The part of a URL from which a text comes: a '+' stands for a space in a query, and for itself

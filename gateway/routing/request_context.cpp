@@ -116,8 +116,8 @@ result<page_request> page_request_of(const request_context& context) {
 }
 
 http_response list_response(const request_context& context, const std::vector<std::string>& items,
-                            std::string_view last_key) {
-  std::string body = R"({"data":[)";
+                            std::string_view last_key, std::string_view items_name) {
+  auto body = "{\"" + std::string{items_name} + "\":[";
   for (std::size_t i = 0; i < items.size(); ++i) {
     if (i > 0) body += ',';
     body += items[i];

@@ -134,6 +134,6 @@ result<page_request> page_request_of(const request_context& context);
 /// Returns {"data":[...],"page":{...}} with a Link header to the next page. `last_key` is the key
 /// of the last row that was read; empty if there is no next page.
 http_response list_response(const request_context& context, const std::vector<std::string>& items,
-                            std::string_view last_key);
+                            std::string_view last_key, std::string_view items_name = "data");
 
 }  // namespace resalehub

@@ -9,6 +9,7 @@
 #include "actors/catalog/listing.hpp"
 #include "actors/entity/row_key.hpp"
 #include "base/json.hpp"
+#include "search/client.hpp"
 #include "tests/simulation/client_workload.hpp"
 #include "tests/simulation/workloads.hpp"
 
@@ -144,27 +145,43 @@ class list_workload final : public client_workload {
     read_next_page(one);
   }
 
-  scan page_of(const walk& one) const {
+  scan page_of(const walk& one, std::uint32_t limit) const {
+    if (!one.own)
+      return search::make_scan({.criteria = {.category = category},
+                                .sort = one.descending ? search::sort_order::dearest
+                                                       : search::sort_order::last_published,
+                                .after = one.last_key,
+                                .limit = limit,
+                                .with_json = false});
     scan out;
     const auto& seller = sellers_[one.client];
-    out.index = one.own ? listing::creation_time_index(listing::seller_index_group(seller))
-                        : listing::publication_time_index(listing::category_index_group(category));
-    if (one.own) out.slot = seller.slot;
+    out.index = listing::creation_time_index(listing::seller_index_group(seller));
+    out.slot = seller.slot;
     out.to = above_all_keys;
-    out.limit = page;
+    out.limit = limit;
     out.descending = one.descending;
     if (!one.last_key.empty() && one.descending) out.to = one.last_key;
     if (!one.last_key.empty() && !one.descending) out.from = one.last_key + '\0';
     return out;
   }
 
+  static std::vector<listed_row> rows_in(const walk& one, std::vector<listed_row> response,
+                                         std::uint32_t limit) {
+    if (one.own) return response;
+    const auto found = search::merge_results(response, limit);
+    std::vector<listed_row> rows;
+    for (const auto& hit : found->hits) rows.emplace_back().key = hit.key;
+    return rows;
+  }
+
   void read_next_page(const std::shared_ptr<walk>& one) {
-    list(page_of(*one), [this, one](const client_rows& response) {
+    list(page_of(*one, page), [this, one](const client_rows& response) {
       // An incomplete walk is not checked.
       if (!response || !*response) return schedule_next(one->client);
-      for (const auto& row : **response) check_row(*one, row);
+      const auto rows = rows_in(*one, **response, page);
+      for (const auto& row : rows) check_row(*one, row);
       if (cluster_.first_violation()) return;
-      if ((*response)->size() == page) return read_next_page(one);
+      if (rows.size() == page) return read_next_page(one);
       check_walk(*one);
       schedule_next(one->client);
     });
@@ -177,7 +194,8 @@ class list_workload final : public client_workload {
     if (!one.found.insert(*id).second)
       report_violation("lists", "a list contains " + to_text(*id) + " twice");
     const bool in_order =
-        one.last_key.empty() || (one.descending ? row.key < one.last_key : one.last_key < row.key);
+        one.last_key.empty() ||
+        (one.own && one.descending ? row.key < one.last_key : one.last_key < row.key);
     if (!in_order) report_violation("lists", "a list is not sorted at " + to_text(*id));
     one.last_key = row.key;
   }
@@ -239,10 +257,8 @@ class list_workload final : public client_workload {
   }
 
   std::string difference(machine_number at, const walk& what) {
-    auto request = page_of(what);
-    request.limit = all_rows;
     std::set<listing_id> there;
-    for (const auto& row : rows_of(at, request))
+    for (const auto& row : rows_in(what, rows_of(at, page_of(what, all_rows)), all_rows))
       if (const auto id = row_key::id_at_end<listing_id>(row.key)) there.insert(*id);
     for (const auto& [id, one] : listings_)
       if (!cluster_.first_violation() && should_be_listed(what, one) != there.contains(id))

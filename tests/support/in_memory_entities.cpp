@@ -8,6 +8,8 @@
 #include "actors/ports/sandbox_payout.hpp"
 #include "actors/runtime/event_scan.hpp"
 #include "base/check.hpp"
+#include "search/client.hpp"
+#include "search/listing_index.hpp"
 
 namespace resalehub::testing {
 
@@ -101,6 +103,12 @@ void in_memory_entities::carry_out(const entity_id& self, std::vector<effect>& e
       outbox_.push_back({self, std::move(*what), request});
     } else if (auto* read = std::get_if<call_port>(&one); read && read->port == events_port) {
       read_events(self, *read);
+    } else if (auto* query = std::get_if<call_port>(&one);
+               query && query->port == search::port_name) {
+      search::search_port{*this}.perform(query->key, query->request, {},
+                                         [&](result<std::string> found) {
+                                           send_reply(self, query->tag, answer{.bytes = *found});
+                                         });
     } else if (auto* pay = std::get_if<call_port>(&one); pay && pay->port == payout_port::name) {
       const auto bank = sandbox_bank::command_for_call(pay->key, pay->request);
       outbox_.push_back({self, {bank.to, bank.command, pay->tag}, request});
@@ -220,9 +228,24 @@ void in_memory_entities::fire_timers() {
   deliver_all();
 }
 
+listed_row in_memory_entities::search_listings(const std::string& packed_request) const {
+  search::listing_index index;
+  std::map<listing_id, search::document> listings;
+  for (const auto& [place, row] : rows_)
+    if (search::document one{}; place.first == search::documents_index && unpack(row.value, one))
+      index.put(0, listings[one.card.id] = one);
+  search::request wanted;
+  check(unpack(packed_request, wanted), "a search can be read");
+  const auto read = [&](auto, const listing_id& id) { return listings.at(id); };
+  return {.value = packed(index.search(wanted, {0}, read))};
+}
+
 void in_memory_entities::list(scan request) {
   if (auto first = std::exchange(before_rows, nullptr)) first();
   std::vector<listed_row> found;
+  if (!request.search.empty()) found.push_back(search_listings(request.search));
+  if (request.index == search::verification_index)
+    found.push_back({.value = packed(search::index_check{})});
   for (const auto& [place, row] : rows_)
     if (place.first == request.index && place.second >= request.from && place.second < request.to &&
         (!request.slot || row.partition == *request.slot))

@@ -59,6 +59,7 @@ class in_memory_entities final : public entity_router {
   void complete_deferred(std::vector<deferred_reply>& deferred_replies, std::uint64_t version);
   void append_to_feed(std::vector<feed_event> events);
   void read_events(const entity_id& sender, const call_port& call);
+  listed_row search_listings(const std::string& packed_request) const;
   void deliver_all();
   void deliver(delivery next);
   void send_reply(const entity_id& sender, const std::string& tag, result<answer> outcome);

@@ -275,21 +275,10 @@ TEST_CASE("public lists have published listings; the seller's list all but remov
   const auto count = [](const given_listing& g) { return g.rows().size(); };
   CHECK(count(nothing()) == 0);
   CHECK(count(draft()) == 3);
-  CHECK(count(on_sale()) == 8);
+  CHECK(count(on_sale()) == 4);
   CHECK(count(sold_out()) == 3);
   CHECK(count(removed_one()) == 0);
   for (const auto& r : on_sale().rows()) CHECK(row_key::id_at_end<listing_id>(r.key) == bike);
-}
-
-TEST_CASE("a listing is found in its category and in the parents of that") {
-  auto in_subcategory = made(2);
-  in_subcategory.details.category = "bikes.city";
-  std::set<std::string> indexes;
-  for (const auto& r : with({in_subcategory, published{noon}}).rows()) indexes.insert(r.index);
-  for (const auto* category : {"bikes", "bikes.city"}) {
-    CHECK(indexes.contains(publication_time_index(category_index_group(category))));
-    CHECK(indexes.contains(price_index(category_index_group(category), ten.currency)));
-  }
 }
 
 TEST_CASE("reservations and purchases do not change the version that a seller names") {

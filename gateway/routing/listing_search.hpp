@@ -1,0 +1,22 @@
+#pragma once
+/// Reads searches for listings from HTTP requests and sends them to the cluster. Used by the
+/// request's coroutine only.
+
+#include "actors/catalog/search.hpp"
+#include "gateway/routing/request_context.hpp"
+
+namespace resalehub {
+
+inline constexpr parameter_spec seller_parameter{.name = "seller_id",
+                                                 .description = "Only listings of this user."};
+
+/// Returns the query parameters that all lists of listings have, followed by `more`.
+parameter_specs search_filter_parameters(const parameter_specs& more);
+
+/// Reads the words, filters, order and limit that the route accepts, and Min-Commit-Token.
+result<search::request> read_search_request(const request_context& context);
+
+task<result<search::results>> run_search(loop_state& loop, const search::request& wanted,
+                                         steady_instant deadline);
+
+}  // namespace resalehub

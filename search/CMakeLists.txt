@@ -1,0 +1,9 @@
+add_library(resalehub_search STATIC
+  client.cpp
+  dictionary.cpp
+  index_service.cpp
+  listing_index.cpp
+  matcher.cpp
+  words.cpp
+)
+target_link_libraries(resalehub_search PUBLIC resalehub_entity resalehub_storage PRIVATE stemmer)

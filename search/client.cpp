@@ -1,0 +1,68 @@
+#include "search/client.hpp"
+
+#include <algorithm>
+
+#include "base/check.hpp"
+
+namespace resalehub::search {
+namespace {
+
+void merge_counts(counts& sum, counts& part) {
+  sum.merge(part);  // leaves the names that both have in `part`
+  for (const auto& [name, count] : part) sum[name] += count;
+}
+
+class results_sink final : public scan_sink {
+ public:
+  results_sink(std::size_t limit, external_port::callback done)
+      : limit_(limit), done_(std::move(done)) {}
+  void deliver_scan(scan_response response) override {
+    if (const auto found = merge_results(response.outcome, limit_)) done_(packed(*found));
+    else done_(found.problem());
+  }
+
+ private:
+  std::size_t limit_;
+  external_port::callback done_;
+};
+
+}  // namespace
+
+scan make_scan(const request& wanted) {
+  scan out;
+  out.limit = slots_max;  // at most one row for each partition
+  out.search = packed(wanted);
+  return out;
+}
+
+result<results> merge_results(const result<std::vector<listed_row>>& rows, std::size_t limit) {
+  if (!rows) return rows.problem();
+  results all;
+  for (const auto& row : *rows) {
+    results part;
+    if (!unpack(row.value, part))
+      return problem{code::internal, "The search results of a node could not be read."};
+    std::move(part.hits.begin(), part.hits.end(), std::back_inserter(all.hits));
+    all.has_more = all.has_more || part.has_more || all.hits.size() > limit;
+    all.total += part.total;
+    all.index_seq += part.index_seq;
+    merge_counts(all.facets.category, part.facets.category);
+    merge_counts(all.facets.condition, part.facets.condition);
+    merge_counts(all.completions, part.completions);
+  }
+  std::ranges::sort(all.hits, {}, &hit::key);
+  all.hits.resize(std::min(limit, all.hits.size()));
+  return all;
+}
+
+void search_port::perform(const std::string&, const std::string& packed_request,
+                          steady_instant deadline, callback done) {
+  request wanted;
+  check(unpack(packed_request, wanted), "a rule's search can be read");
+  auto rows = make_scan(wanted);
+  rows.deadline = deadline;
+  rows.sink = std::make_shared<results_sink>(wanted.limit, std::move(done));
+  entities_.list(std::move(rows));
+}
+
+}  // namespace resalehub::search

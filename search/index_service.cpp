@@ -1,0 +1,214 @@
+#include "search/index_service.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "actors/entity/row_key.hpp"
+#include "base/check.hpp"
+#include "base/log.hpp"
+
+namespace resalehub::search {
+namespace {
+
+constexpr std::size_t page_rows = 1000;
+/// A search may have to wait for one step, so this should take about a millisecond.
+constexpr std::size_t changes_per_step = 64;
+
+std::string documents_prefix(keys::partition_number partition) {
+  return keys::index_row_key(partition, documents_index, "");
+}
+std::string document_key(keys::partition_number partition, const listing_id& id) {
+  return keys::index_row_key(partition, documents_index, row_key::of_id(id));
+}
+
+document decode_document(std::string_view row) {
+  document listing{};
+  check(unpack(row, listing), "a stored search document can be read");
+  return listing;
+}
+
+}  // namespace
+
+index_service::index_service(const index_ports& ports, std::size_t searches_max)
+    : ports_(ports), searches_max_(searches_max), build_from_(documents_prefix(0)) {
+  ports_.store.watch_index(documents_index);
+  schedule_step();
+}
+
+// -- following the store --------------------------------------------------------------------------
+
+void index_service::wake() {
+  if (searches_ > 0 || ports_.store.has_changed_keys()) schedule_step();
+}
+
+void index_service::schedule_step() {
+  if (!is_step_scheduled_.exchange(true))
+    ports_.worker.submit([this](const state_store&) { step(); });
+}
+
+void index_service::step() {
+  is_step_scheduled_ = false;
+  if (!is_built()) {
+    build_from_ = read_page(build_from_, [this](auto partition, const document& listing) {
+      index_.put(partition, listing);
+    });
+    built_percent_ = build_from_.empty() ? 100
+                                         : 100 * std::size_t{keys::partition_of_key(build_from_)} /
+                                               ports_.readable.size();
+    if (is_built() && index_.size() > 0)
+      log_event(log_level::info, "search_index_built", {{"listings", index_.size()}});
+  }
+  take_changes();
+  if (!changed_.empty()) refresh(changed_.begin()->first);
+  for (auto& one : std::exchange(waiting_, {})) respond_or_wait(std::move(one));
+  listings_ = index_.size();
+  dead_entries_ = index_.dead_entries();
+  if (!is_built()) schedule_step();
+}
+
+/// Visits the next documents of all partitions. Returns the key of the following one, if any.
+std::string index_service::read_page(const std::string& from, const row_visitor& visit) const {
+  std::string next;
+  std::size_t rows = 0;
+  for (auto partition = keys::partition_of_key(from);
+       partition < ports_.readable.size() && next.empty(); ++partition) {
+    const auto prefix = documents_prefix(partition);
+    ports_.store.scan({family::rows, std::max(from, prefix), keys::prefix_end_key(prefix)},
+                      [&](std::string_view key, std::string_view value) {
+                        if (++rows > page_rows) next = key;
+                        else visit(partition, decode_document(value));
+                        return next.empty();
+                      });
+  }
+  return next;
+}
+
+std::optional<document> index_service::read_document(const std::string& key) const {
+  const auto row = ports_.store.get(family::rows, key);
+  return row ? std::optional{decode_document(*row)} : std::nullopt;
+}
+
+void index_service::take_changes() {
+  for (auto& key : ports_.store.take_changed_keys())
+    changed_[keys::partition_of_key(key)].insert(std::move(key));
+  if (!changed_.empty()) schedule_step();
+}
+
+/// Indexes some of the changed rows of a partition.
+void index_service::refresh(keys::partition_number partition) {
+  const auto found = changed_.find(partition);
+  if (found == changed_.end()) return;
+  auto& rows = found->second;
+  for (std::size_t count = 0; count < changes_per_step && !rows.empty(); ++count) {
+    const auto key = rows.extract(rows.begin());
+    if (const auto listing = read_document(key.value())) index_.put(partition, *listing);
+    else index_.erase(*row_key::id_at_end<listing_id>(key.value()));
+  }
+  if (rows.empty()) changed_.erase(found);
+}
+
+// -- searches -------------------------------------------------------------------------------------
+
+void index_service::search(local_search part) {
+  if (searches_ >= searches_max_)
+    return part.sink->deliver_scan(
+        {part.ticket, problem{code::overloaded, "too many searches wait for the index"}});
+  ++searches_;
+  waiting_search waiting{.part = std::move(part), .until = ports_.clock.steady_now() + lag_wait};
+  ports_.worker.submit([this, waiting = std::move(waiting)](const state_store&) mutable {
+    respond_or_wait(std::move(waiting));
+  });
+}
+
+void index_service::respond_or_wait(waiting_search waiting) {
+  const auto& part = waiting.part;
+  const auto found = try_search(part);
+  const bool is_behind = !found && (found.problem().code == code::index_building ||
+                                    found.problem().code == code::projection_lagging);
+  // Clients can invent commit tokens, so waiting searches must leave room for the others.
+  if (is_behind && ports_.clock.steady_now() < waiting.until && waiting_.size() < searches_max_ / 4)
+    return waiting_.push_back(std::move(waiting));
+  --searches_;
+  if (!found) return part.sink->deliver_scan({part.ticket, found.problem()});
+  std::vector<listed_row> rows(1);
+  rows.front().value = packed(*found);
+  part.sink->deliver_scan({part.ticket, std::move(rows)});
+}
+
+result<results> index_service::try_search(const local_search& part) {
+  const auto is_leader = [&] {
+    return std::ranges::all_of(part.partitions, [&](keys::partition_number partition) {
+      return partition < ports_.readable.size() && ports_.readable[partition];
+    });
+  };
+  const problem not_leading{code::shard_unavailable,
+                            "this node does not lead a partition any more"};
+  if (part.deadline <= ports_.clock.steady_now())
+    return problem{code::deadline_exceeded, "the search was not served in time"};
+  if (!is_leader()) return not_leading;
+  if (!is_built()) return building_problem();
+  // Read the positions before taking the changes, which then reach at least as far.
+  std::uint64_t index_seq = 0;
+  std::uint64_t lag = 0;
+  for (const auto partition : part.partitions) {
+    const auto applied = ports_.store.applied(partition).index;
+    index_seq += applied;
+    for (const auto& commit : part.wanted.min_commits)
+      if (commit.partition == partition && commit.index > applied)
+        lag = std::max(lag, commit.index - applied);
+  }
+  take_changes();
+  for (const auto partition : part.partitions) {
+    refresh(partition);
+    if (changed_.contains(partition)) lag += changed_[partition].size();
+  }
+  if (lag > 0)
+    return problem{code::projection_lagging, "The search index has not caught up yet."}.with(
+        "lag", static_cast<std::int64_t>(lag));
+  auto found =
+      index_.search(part.wanted, part.partitions, [this](auto partition, const listing_id& id) {
+        return read_document(document_key(partition, id));
+      });
+  if (!is_leader()) return not_leading;  // a snapshot may have replaced some of the rows
+  found.index_seq = index_seq;
+  return found;
+}
+
+problem index_service::building_problem() const {
+  const auto percent = static_cast<std::int64_t>(built_percent_);
+  return problem{code::index_building,
+                 "The search index is " + std::to_string(percent) + " % built."}
+      .with("percent", percent);
+}
+
+// -- verification ---------------------------------------------------------------------------------
+
+void index_service::verify(scan page) {
+  ports_.worker.submit([this, page = std::move(page)](const state_store&) {
+    page.sink->deliver_scan({page.ticket, verify_page(std::max(page.from, documents_prefix(0)))});
+  });
+}
+
+result<std::vector<listed_row>> index_service::verify_page(const std::string& from) {
+  if (!is_built()) return building_problem();
+  std::map<std::string, bool> is_equal;
+  const auto next = read_page(from, [&](auto partition, const document& listing) {
+    is_equal[document_key(partition, listing.card.id)] = index_.contains(partition, listing);
+  });
+  const auto end = next.empty() ? documents_prefix(ports_.readable.size()) : next;
+  for (auto partition = keys::partition_of_key(from); documents_prefix(partition) < end;
+       ++partition)
+    for (const auto& id : index_.ids_in(partition))
+      if (const auto key = document_key(partition, id); key >= from && key < end)
+        is_equal.emplace(key, false);
+  take_changes();  // a row that has just changed may differ
+  index_check found{.listings_checked = is_equal.size(), .differences = {}};
+  for (const auto& [key, equal] : is_equal) {
+    const auto changes = changed_.find(keys::partition_of_key(key));
+    if (!equal && (changes == changed_.end() || !changes->second.contains(key)))
+      found.differences.push_back(*row_key::id_at_end<listing_id>(key));
+  }
+  return std::vector<listed_row>{{.partition = 0, .key = next, .value = packed(found)}};
+}
+
+}  // namespace resalehub::search

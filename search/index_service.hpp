@@ -1,0 +1,91 @@
+#pragma once
+/// Keeps a node's listing_index equal to the document rows in its state store, and answers searches
+/// from it. It reads all rows at the start, and then each row again whose key the store reports as
+/// changed. So log entries, snapshots and dropped replicas need no code of their own here.
+///
+/// Any thread may call it, and no call waits. The work runs in short steps on `worker`, which alone
+/// touches the index.
+
+#include <atomic>
+#include <set>
+
+#include "base/ports.hpp"
+#include "config/metric.hpp"
+#include "search/client.hpp"
+#include "search/listing_index.hpp"
+#include "storage/state_reader.hpp"
+
+namespace resalehub::search {
+
+struct index_ports {
+  state_store& store;
+  state_reader& worker;  ///< must run one read at a time, and stop before the service is destroyed
+  const clock_port& clock;
+  /// For each partition: true while this node may answer for it.
+  const std::vector<std::atomic<bool>>& readable;
+  metric_list& metrics;
+};
+
+/// The part of a search that one node answers.
+struct local_search {
+  request wanted;
+  partition_list partitions;
+  steady_instant deadline;
+  std::uint64_t ticket;
+  std::shared_ptr<scan_sink> sink;
+};
+
+class index_service {
+ public:
+  /// A search waits this long for changes that the index lacks.
+  static constexpr milliseconds lag_wait{500};
+
+  /// Starts to build the index. Construct it before the store is written.
+  index_service(const index_ports& ports, std::size_t searches_max);
+
+  /// Responds as client.hpp describes, with all changes that were applied before the call, or with
+  /// index_building, projection_lagging, shard_unavailable, overloaded or deadline_exceeded.
+  void search(local_search part);
+  /// Answers a scan of `verification_index`.
+  void verify(scan page);
+  /// Call this after each round of the applier, and with each tick.
+  void wake();
+  bool is_built() const { return built_percent_ == 100; }
+
+ private:
+  struct waiting_search {
+    local_search part;
+    steady_instant until;
+  };
+  using row_visitor = std::function<void(keys::partition_number, const document&)>;
+
+  void schedule_step();
+  void step();
+  std::string read_page(const std::string& from, const row_visitor& visit) const;
+  std::optional<document> read_document(const std::string& key) const;
+  void take_changes();
+  void refresh(keys::partition_number partition);
+  result<results> try_search(const local_search& part);
+  void respond_or_wait(waiting_search waiting);
+  result<std::vector<listed_row>> verify_page(const std::string& from);
+  problem building_problem() const;
+
+  const index_ports ports_;
+  const std::size_t searches_max_;
+  std::atomic<bool> is_step_scheduled_{false};
+  gauge searches_{ports_.metrics, "resalehub_searches_queued", "Searches that wait or run."};
+  gauge built_percent_{ports_.metrics, "resalehub_search_built_percent",
+                       "Share of the partitions that the search index has read since the start."};
+  gauge listings_{ports_.metrics, "resalehub_search_listings", "Listings in the search index."};
+  gauge dead_entries_{ports_.metrics, "resalehub_search_dead_entries",
+                      "Old versions of listings that the search index still holds."};
+
+  // Only the worker uses these.
+  listing_index index_;
+  std::string build_from_;  ///< key of the next row that the build reads
+  /// The keys of the rows to read again. A partition without any has no element.
+  std::map<keys::partition_number, std::set<std::string>> changed_;
+  std::vector<waiting_search> waiting_;
+};
+
+}  // namespace resalehub::search

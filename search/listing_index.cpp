@@ -1,0 +1,292 @@
+#include "search/listing_index.hpp"
+
+#include <algorithm>
+#include <queue>
+#include <span>
+
+#include "actors/entity/row_key.hpp"
+#include "base/json.hpp"
+
+namespace resalehub::search {
+namespace {
+
+constexpr std::size_t block_entries = 64;
+constexpr std::size_t completed_bytes_min = 2;
+
+/// Postings of which an entry must be in at least one.
+using alternatives = std::vector<dictionary::occurrences>;
+
+std::size_t count_postings(const alternatives& lists) {
+  std::size_t sum = 0;
+  for (const auto& list : lists) sum += list.entries->size();
+  return sum;
+}
+
+}  // namespace
+
+std::vector<std::pair<std::string, std::uint64_t>> most_frequent(const counts& words,
+                                                                 std::size_t limit) {
+  std::vector<std::pair<std::string, std::uint64_t>> sorted(words.begin(), words.end());
+  std::stable_sort(sorted.begin(), sorted.end(),
+                   [](const auto& a, const auto& b) { return a.second > b.second; });
+  sorted.resize(std::min(limit, sorted.size()));
+  return sorted;
+}
+
+// -- changes --------------------------------------------------------------------------------------
+
+void listing_index::put(keys::partition_number partition, const document& listing) {
+  erase(listing.card.id);
+  auto category = std::ranges::find(categories_, listing.card.category, &category_entries::id);
+  if (category == categories_.end())
+    category = categories_.insert(category, {.id = listing.card.category, .entries = {}});
+  const auto number = static_cast<std::uint32_t>(entries_.size());
+  numbers_.emplace(listing.card.id, number);
+  words_.add(number, listing);
+  category->entries.push_back(number);
+  sellers_[listing.card.seller_id].push_back(number);
+  entries_.push_back({.listing = attributes_of(listing.card, listing.created_at),
+                      .category = static_cast<std::uint32_t>(category - categories_.begin()),
+                      .partition = partition,
+                      .is_dead = false});
+  add_to_last_block(number);
+}
+
+void listing_index::add_to_last_block(std::uint32_t number) {
+  latest_in_block_.resize(number / block_entries + 1);
+  latest_in_block_.back() =
+      std::max(latest_in_block_.back(), entries_[number].listing.published_at);
+}
+
+void listing_index::erase(const listing_id& id) {
+  const auto found = numbers_.find(id);
+  if (found == numbers_.end()) return;
+  entries_[found->second].is_dead = true;
+  numbers_.erase(found);
+  if (4 * dead_entries() > entries_.size()) drop_dead_entries();
+}
+
+void listing_index::drop_dead_entries() {
+  std::vector<std::uint32_t> new_numbers;
+  std::uint32_t alive = 0;
+  for (const auto& one : entries_) new_numbers.push_back(one.is_dead ? no_entry : alive++);
+  std::erase_if(entries_, [](const entry& one) { return one.is_dead; });
+  latest_in_block_.clear();
+  for (std::uint32_t number = 0; number < alive; ++number) add_to_last_block(number);
+  for (auto& [id, number] : numbers_) number = new_numbers[number];
+  words_.renumber(new_numbers);
+  for (auto& category : categories_) renumber_postings(category.entries, new_numbers);
+  for (auto& [seller, entries] : sellers_) renumber_postings(entries, new_numbers);
+  std::erase_if(sellers_, [](const auto& seller) { return seller.second.empty(); });
+}
+
+// -- verification ---------------------------------------------------------------------------------
+
+bool listing_index::contains(keys::partition_number partition, const document& listing) const {
+  const auto found = numbers_.find(listing.card.id);
+  if (found == numbers_.end()) return false;
+  const auto& one = entries_[found->second];
+  return !one.is_dead && one.partition == partition &&
+         one.listing == attributes_of(listing.card, listing.created_at) &&
+         categories_[one.category].id == listing.card.category &&
+         words_.has_all_words(found->second, listing);
+}
+
+std::vector<listing_id> listing_index::ids_in(keys::partition_number partition) const {
+  std::vector<listing_id> ids;
+  for (const auto& one : entries_)
+    if (!one.is_dead && one.partition == partition) ids.push_back(one.listing.id);
+  return ids;
+}
+
+// -- searching ------------------------------------------------------------------------------------
+
+/// One search. The shortest postings that all matches must be in give the candidates, the words
+/// give them points, and the filters decide.
+class listing_index::query_run {
+ public:
+  query_run(const listing_index& index, const request& wanted, const partition_list& partitions)
+      : index_(index), wanted_(wanted), matcher_(wanted), by_category_(index.categories_.size()) {
+    if (!partitions.empty()) is_wanted_partition_.resize(std::ranges::max(partitions) + 1);
+    for (const auto partition : partitions) is_wanted_partition_[partition] = true;
+    for (const auto& one : index.categories_)
+      is_wanted_category_.push_back(matcher_.accepts_category(one.id));
+    for (const auto& terms : matcher_.words())
+      words_.push_back(index.words_.find(terms, wanted.words));
+    if (const auto id = row_key::id_at_end<listing_id>(wanted.after))
+      after_ = {*row_key::leading_number(wanted.after), *id};
+  }
+
+  results find_hits(const document_reader& read) {
+    if (const auto candidates = find_candidates()) {
+      for (const auto& one : *candidates) collect_if_matching(one);
+    } else {
+      collect_from_all_entries();
+    }
+    results found;
+    found.has_more = is_page_full();
+    if (found.has_more) best_.pop();
+    for (; !best_.empty(); best_.pop()) found.hits.push_back(make_hit(best_.top(), read));
+    std::reverse(found.hits.begin(), found.hits.end());
+    if (wanted_.with_counts) add_counts(found);
+    return found;
+  }
+
+  results find_completions() {
+    if (words_.empty() || matcher_.words().back().front().size() < completed_bytes_min) return {};
+    words_.pop_back();
+    const auto candidates = find_candidates();
+    std::vector<bool> is_candidate(index_.entries_.size(), !candidates);
+    if (candidates)
+      for (const auto& one : *candidates) is_candidate[one.number] = true;
+    counts all;
+    for (const auto& [word, titles] : index_.words_.complete(matcher_.words().back().front())) {
+      const auto count = std::ranges::count_if(*titles, [&](std::uint32_t number) {
+        return is_candidate[number] && passes_filters(index_.entries_[number]);
+      });
+      if (count > 0) all[std::string{word}] += count;
+    }
+    results found;
+    for (auto& word : most_frequent(all, wanted_.limit)) found.completions.insert(std::move(word));
+    return found;
+  }
+
+ private:
+  struct candidate {
+    std::uint32_t number;
+    int score;
+  };
+  using position = std::pair<std::uint64_t, listing_id>;  ///< rank and id
+
+  std::vector<alternatives> required_postings() const {
+    std::vector<alternatives> required;
+    if (wanted_.words != word_mode::optional) required = words_;
+    if (const auto& seller = wanted_.criteria.seller_id) {
+      required.emplace_back();
+      if (const auto found = index_.sellers_.find(*seller); found != index_.sellers_.end())
+        required.back().push_back({.entries = &found->second, .points = 0});
+    }
+    // Optional words need candidates, too, if only those of all categories.
+    if (wanted_.criteria.category || wanted_.words == word_mode::optional) {
+      required.emplace_back();
+      for (std::size_t i = 0; i < is_wanted_category_.size(); ++i)
+        if (is_wanted_category_[i])
+          required.back().push_back({.entries = &index_.categories_[i].entries, .points = 0});
+    }
+    return required;
+  }
+
+  /// Returns nothing if every entry is a candidate.
+  std::optional<std::vector<candidate>> find_candidates() const {
+    const auto required = required_postings();
+    if (required.empty()) return std::nullopt;
+    std::vector<candidate> candidates;
+    std::vector<std::uint8_t> points(index_.entries_.size());
+    for (const auto& list : *std::ranges::min_element(required, {}, count_postings))
+      for (const auto number : *list.entries)
+        if (std::exchange(points[number], 1) == 0)
+          candidates.push_back({.number = number, .score = 0});
+    for (const auto& word : words_) {
+      for (const auto& one : candidates) points[one.number] = 0;
+      for (const auto& list : word) raise_points(list, candidates, points);
+      for (auto& one : candidates) one.score += points[one.number];
+      if (wanted_.words != word_mode::optional)
+        std::erase_if(candidates, [&](const candidate& one) { return points[one.number] == 0; });
+    }
+    return candidates;
+  }
+
+  /// Gives the candidates that are in the list at least its points. Other entries may get them too.
+  static void raise_points(const dictionary::occurrences& list,
+                           const std::vector<candidate>& candidates,
+                           std::span<std::uint8_t> points) {
+    constexpr std::size_t postings_per_binary_search = 64;  // about the same time
+    const auto raise = [points,
+                        least = static_cast<std::uint8_t>(list.points)](std::uint32_t number) {
+      points[number] = std::max(points[number], least);
+    };
+    if (list.entries->size() < postings_per_binary_search * candidates.size()) {
+      for (const auto number : *list.entries) raise(number);
+    } else {
+      for (const auto& one : candidates)
+        if (std::ranges::binary_search(*list.entries, one.number)) raise(one.number);
+    }
+  }
+
+  void collect_from_all_entries() {
+    const bool may_skip = !wanted_.with_counts && (wanted_.sort == sort_order::relevance ||
+                                                   wanted_.sort == sort_order::last_published);
+    attributes latest{};
+    for (auto block = index_.latest_in_block_.size(); block-- > 0;) {
+      latest.published_at = index_.latest_in_block_[block];
+      if (may_skip && is_page_full() && matcher_.rank(latest, 0) > best_.top().first) continue;
+      const auto end = std::min((block + 1) * block_entries, index_.entries_.size());
+      for (auto number = block * block_entries; number < end; ++number)
+        collect_if_matching({.number = static_cast<std::uint32_t>(number), .score = 0});
+    }
+  }
+
+  bool passes_filters(const entry& one) const {
+    return !one.is_dead && one.partition < is_wanted_partition_.size() &&
+           is_wanted_partition_[one.partition] && is_wanted_category_[one.category] &&
+           matcher_.accepts(one.listing);
+  }
+
+  void collect_if_matching(const candidate& found) {
+    const auto& one = index_.entries_[found.number];
+    if (!passes_filters(one)) return;
+    ++by_category_[one.category];
+    ++by_condition_[static_cast<std::size_t>(one.listing.condition)];
+    const position at{matcher_.rank(one.listing, found.score), one.listing.id};
+    if ((after_ && at <= *after_) || (is_page_full() && at > best_.top())) return;
+    if (is_page_full()) best_.pop();
+    best_.push(at);
+  }
+
+  /// One hit beyond the limit shows that there is a next page.
+  bool is_page_full() const { return best_.size() > wanted_.limit; }
+
+  hit make_hit(const position& at, const document_reader& read) const {
+    const auto& [rank, id] = at;
+    hit made{.key = row_key::ascending(rank) + row_key::of_id(id), .id = id};
+    if (!wanted_.with_json) return made;
+    // The stored listing may be newer than its entry.
+    const auto listing = read(index_.entries_[index_.numbers_.at(id)].partition, id);
+    if (listing && matcher_.passes_filters(listing->card))
+      made.json = to_json(matcher_.make_view(*listing));
+    return made;
+  }
+
+  void add_counts(results& found) const {
+    for (std::size_t i = 0; i < by_category_.size(); ++i) {
+      if (by_category_[i] == 0) continue;
+      found.total += by_category_[i];
+      const auto& id = index_.categories_[i].id;
+      found.facets.category[id] += by_category_[i];
+      for (auto dot = id.find('.'); dot != std::string::npos; dot = id.find('.', dot + 1))
+        found.facets.category[id.substr(0, dot)] += by_category_[i];
+    }
+    for (std::size_t i = 0; i < by_condition_.size(); ++i)
+      if (by_condition_[i] > 0)
+        found.facets.condition.emplace(enum_names<listing::condition>[i], by_condition_[i]);
+  }
+
+  const listing_index& index_;
+  const request& wanted_;
+  const matcher matcher_;
+  std::vector<bool> is_wanted_partition_;
+  std::vector<bool> is_wanted_category_;
+  std::vector<alternatives> words_;
+  std::optional<position> after_;
+  std::priority_queue<position> best_;  ///< the worst one is on top
+  std::vector<std::uint64_t> by_category_;
+  std::array<std::uint64_t, enum_names<listing::condition>.size()> by_condition_{};
+};
+
+results listing_index::search(const request& wanted, const partition_list& partitions,
+                              const document_reader& read) const {
+  query_run run{*this, wanted, partitions};
+  return wanted.words == word_mode::complete ? run.find_completions() : run.find_hits(read);
+}
+
+}  // namespace resalehub::search

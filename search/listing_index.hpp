@@ -1,0 +1,65 @@
+#pragma once
+/// The inverted index of the published listings of all partitions on one node, in memory. It holds
+/// no texts. A change appends a new entry and marks the old one as dead; dead entries are dropped
+/// when they are a quarter of all. Results do not depend on the order of the changes. One thread.
+
+#include <boost/unordered/unordered_flat_map.hpp>
+#include <functional>
+#include <map>
+#include <vector>
+
+#include "search/dictionary.hpp"
+#include "search/matcher.hpp"
+#include "storage/keys.hpp"
+
+namespace resalehub::search {
+
+using partition_list = std::vector<keys::partition_number>;
+using document_reader =
+    std::function<std::optional<document>(keys::partition_number, const listing_id&)>;
+
+/// Returns the `limit` words with the highest counts, the highest first.
+std::vector<std::pair<std::string, std::uint64_t>> most_frequent(const counts& words,
+                                                                 std::size_t limit);
+
+class listing_index {
+ public:
+  void put(keys::partition_number partition, const document& listing);
+  void erase(const listing_id& id);
+
+  /// Searches the listings of these partitions. Calls `read` for each hit that needs JSON.
+  results search(const request& wanted, const partition_list& partitions,
+                 const document_reader& read) const;
+
+  /// Returns true if the index has this listing with its attributes and all its words.
+  bool contains(keys::partition_number partition, const document& listing) const;
+  std::vector<listing_id> ids_in(keys::partition_number partition) const;
+  std::size_t size() const { return numbers_.size(); }
+  std::size_t dead_entries() const { return entries_.size() - size(); }
+
+ private:
+  struct entry {
+    attributes listing;
+    std::uint32_t category;  ///< position in `categories_`
+    keys::partition_number partition;
+    bool is_dead;
+  };
+  struct category_entries {
+    std::string id;
+    postings entries;
+  };
+  class query_run;
+
+  void add_to_last_block(std::uint32_t number);
+  void drop_dead_entries();
+
+  std::vector<entry> entries_;
+  /// The latest publication in each block of entries. Browsing skips blocks that are too old.
+  std::vector<instant> latest_in_block_;
+  boost::unordered_flat_map<listing_id, std::uint32_t, std::hash<listing_id>> numbers_;
+  dictionary words_;
+  std::vector<category_entries> categories_;
+  std::map<user_id, postings> sellers_;
+};
+
+}  // namespace resalehub::search

@@ -1,0 +1,65 @@
+#pragma once
+/// Defines what a request means for one listing: whether it matches, its rank, and how it is shown.
+/// The index must find exactly the listings that `score` accepts. A rank depends on no other
+/// listing, so results of different nodes can be merged and cursors stay valid. Pure, any thread.
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "actors/catalog/search.hpp"
+
+namespace resalehub::search {
+
+/// The points for a word of the query. Only its best occurrence in a listing counts.
+inline constexpr int same_word_points = 3;
+inline constexpr int same_stem_points = 2;
+inline constexpr int approximate_points = 1;
+inline constexpr int title_factor = 4;
+
+/// The fields by which listings are filtered and sorted, except the category. The index holds one
+/// for each listing, so it is compact.
+struct attributes {
+  instant published_at;
+  instant created_at;
+  std::int64_t amount;
+  std::int32_t latitude_e6;
+  std::int32_t longitude_e6;
+  listing::condition condition;
+  listing_id id;
+  user_id seller;
+  resalehub::currency currency;
+  bool has_coordinates;
+  friend bool operator==(const attributes&, const attributes&) = default;
+};
+attributes attributes_of(const card& listing, instant created_at);
+
+class matcher {
+ public:
+  explicit matcher(request wanted);
+
+  /// Returns terms_of() of each word of the query.
+  const std::vector<std::vector<std::string>>& words() const { return words_; }
+  bool accepts_category(std::string_view category) const;
+  bool accepts(const attributes& listing) const;
+  /// Checks all filters, but not the words.
+  bool passes_filters(const card& listing) const;
+
+  /// Returns the points of a listing for all words, or nothing if it does not match the request.
+  std::optional<int> score(const document& listing) const;
+  /// Hits are sorted by this number, then by their id.
+  std::uint64_t rank(const attributes& listing, int score) const;
+  hit_view make_view(const document& listing) const;
+
+ private:
+  int points_for(const std::vector<std::string>& wanted, std::string_view word,
+                 std::optional<listing::language> language) const;
+  std::vector<snippet_part> make_snippet(std::string_view text,
+                                         std::optional<listing::language> language) const;
+
+  request request_;
+  std::vector<std::vector<std::string>> words_;
+};
+
+}  // namespace resalehub::search
