@@ -53,7 +53,10 @@ const std::string_view built_in_categories = R"json(@BUILT_IN_CATEGORIES@)json";
 # The rules of the market.
 add_library(resalehub_actors STATIC
   accounts/email_claim.cpp
+  accounts/one_time_code.cpp
+  accounts/quota.cpp
   accounts/user.cpp
+  accounts/user_sign_in_rules.cpp
   catalog/category_tree.cpp
   catalog/listing.cpp
   catalog/listing_batch.cpp

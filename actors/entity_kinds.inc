@@ -2,6 +2,8 @@
 // its resource (`no_routes` if clients cannot reach it).
 ENTITY_KIND(user, user_routes)
 ENTITY_KIND(email_claim, no_routes)
+ENTITY_KIND(one_time_code, no_routes)
+ENTITY_KIND(quota, no_routes)
 ENTITY_KIND(listing, listing_routes)
 ENTITY_KIND(vacation, vacation_routes)
 ENTITY_KIND(listing_batch, no_routes)

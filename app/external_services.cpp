@@ -11,6 +11,7 @@
 #include "actors/runtime/sandbox_payout_port.hpp"
 #include "gateway/providers/messaging_drivers.hpp"
 #include "gateway/providers/webhook_sender.hpp"
+#include "gateway/routing/sign_in_options.hpp"
 
 namespace resalehub {
 namespace {
@@ -28,6 +29,7 @@ constexpr std::string_view external_port_names[] = {
 }  // namespace
 
 result<done> external_services::configure() {
+  if (const auto sign_in = sign_in_options_of(options_); !sign_in) return sign_in.problem();
   auto loaded = stripe::load_settings(options_);
   if (!loaded) return loaded.problem();
   stripe_ = *std::move(loaded);
@@ -63,6 +65,12 @@ void external_services::start(entity_router& entities, const secret_key& cluster
 std::optional<psp::webhook_reader> external_services::provider_webhooks() const {
   if (!stripe_) return std::nullopt;
   return stripe::make_webhook_reader(*stripe_);
+}
+
+std::function<void(client_request, async_client::callback)>
+external_services::make_sign_in_client() {
+  if (options_.signup_hook_url->empty() && options_.oidc_issuer->empty()) return {};
+  return std::bind_front(&async_client::send, &add_client());
 }
 
 /// Passes calls from the node's actors to a driver that is attached while they already run.

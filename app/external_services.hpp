@@ -32,6 +32,8 @@ class external_services {
   void start(entity_router& entities, const secret_key& cluster_secret);
   /// Returns the reader of the payment provider's webhooks; nothing for the sandbox.
   std::optional<psp::webhook_reader> provider_webhooks() const;
+  /// Returns the function for `gateway_ports::fetch`.
+  std::function<void(client_request, async_client::callback)> make_sign_in_client();
   /// Ends the running calls. Call this before the node stops, because they report to its actors.
   void stop();
 

@@ -192,7 +192,8 @@ void server::start_gateway(const secret_key& key) {
                             .node = monitor_,
                             .cluster = &node_->admin(),
                             .partitions = node_->partitions(),
-                            .broadcast = &node_->broadcast()};
+                            .broadcast = &node_->broadcast(),
+                            .fetch = services_.make_sign_in_client()};
   auto settings = gateway_options_of(options_);
   if (auto reader = services_.provider_webhooks()) settings.psp_webhooks = *std::move(reader);
   gateway_ = std::make_unique<gateway>(std::move(settings), ports, key, executors);

@@ -67,8 +67,11 @@ add_library(resalehub_gateway STATIC
   api/node_monitor.cpp
   api/notifications.cpp
   api/offers.cpp
+  api/one_time_codes.cpp
+  api/openid_connect.cpp
   api/orders.cpp
   api/pages.cpp
+  api/passkeys.cpp
   api/payments.cpp
   api/provider_events.cpp
   api/payouts.cpp
@@ -79,6 +82,8 @@ add_library(resalehub_gateway STATIC
   api/sandbox_payments.cpp
   api/search.cpp
   api/sessions.cpp
+  api/sign_in.cpp
+  api/sign_up.cpp
   api/users.cpp
   api/vacations.cpp
   api/webhook_endpoints.cpp
@@ -86,14 +91,17 @@ add_library(resalehub_gateway STATIC
   auth/base64url.cpp
   auth/digest.cpp
   auth/guest_token.cpp
+  auth/id_token.cpp
   auth/password_hasher.cpp
   auth/psp_signature.cpp
+  auth/public_key.cpp
   auth/rate_limiter.cpp
   auth/refresh_token.cpp
   auth/secrets.cpp
   auth/session_cache.cpp
   auth/session_cookies.cpp
   auth/ticket.cpp
+  auth/webauthn.cpp
   auth/web_push_crypto.cpp
   ${CMAKE_CURRENT_BINARY_DIR}/built_in_messages.cpp
   auth/webhook_secret.cpp
@@ -104,6 +112,7 @@ add_library(resalehub_gateway STATIC
   routing/cursor.cpp
   routing/entity_client.cpp
   routing/entity_lists.cpp
+  routing/fresh_proof.cpp
   routing/gateway_settings.cpp
   routing/idempotency.cpp
   routing/listing_quotes.cpp
@@ -119,6 +128,7 @@ add_library(resalehub_gateway STATIC
   routing/request_context.cpp
   routing/request_dispatcher.cpp
   routing/route_matcher.cpp
+  routing/sign_in_options.cpp
   routing/screening.cpp
 )
 target_link_libraries(resalehub_gateway

@@ -77,8 +77,8 @@ result<std::string> normalize_email(std::string_view written) {
   return mail;
 }
 
-email_claim_id derive_id(std::string_view normalized_email) {
-  return {derive_slot("email", normalized_email), derive_ulid("email", normalized_email)};
+email_claim_id derive_id(std::string_view normalized) {
+  return {derive_slot("email", normalized), derive_ulid("email", normalized)};
 }
 
 // -- decide ---------------------------------------------------------------------------------------
@@ -95,13 +95,13 @@ constexpr auto table = make_state_machine<phase>({
 using decision_result = result<decision<event>>;
 
 decision_result handle(const state& s, const claim& c, const context& ctx) {
-  if (s.phase != phase::free && s.owner == ctx.caller)
+  if (s.phase != phase::free && s.owner == ctx.caller && c.owner_version <= s.owner_version)
     return decision<event>{.reply = empty_reply()};
-  if (s.phase != phase::free)
-    return problem{code::already_exists, "an account with this e-mail exists already"};
-  if (auto to = table.next(s.phase, c, role::saga); !to) return to.problem();
-  return decision<event>{.events = {claimed{.email = c.email, .owner = user_id{ctx.caller}}},
-                         .reply = empty_reply()};
+  if (s.phase != phase::free && s.owner != ctx.caller)
+    return problem{code::already_exists, "this belongs to another account already"};
+  return decision<event>{
+      .events = {claimed{.owner_version = c.owner_version, .owner = user_id{ctx.caller}}},
+      .reply = empty_reply()};
 }
 
 decision_result handle(const state& s, const confirm& c, const context& ctx) {
@@ -112,7 +112,8 @@ decision_result handle(const state& s, const confirm& c, const context& ctx) {
 }
 
 decision_result handle(const state& s, const release& c, const context& ctx) {
-  if (s.phase == phase::free) return decision<event>{.reply = empty_reply()};
+  if (s.phase == phase::free || c.owner_version < s.owner_version)
+    return decision<event>{.reply = empty_reply()};
   if (s.owner != ctx.caller) return entity_not_found();
   if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
   return decision<event>{.events = {released{}}, .reply = empty_reply()};
@@ -130,9 +131,9 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
 namespace {
 
 void apply_event(state& s, const claimed& e) {
-  s.email = e.email;
+  s.owner_version = e.owner_version;
   s.owner = e.owner;
-  s.phase = phase::claimed;
+  if (s.phase == phase::free) s.phase = phase::claimed;
 }
 void apply_event(state& s, const confirmed&) { s.phase = phase::confirmed; }
 void apply_event(state& s, const released&) {

@@ -1,7 +1,7 @@
 #pragma once
-/// Makes sure that an e-mail address belongs to only one account. The id of the entity is derived
-/// from the address, so all claims of an address reach the same entity. User entities claim,
-/// confirm and release addresses; the gateway looks up the owner at login.
+/// Makes sure that an e-mail address, a phone number or an identity at the sign-in provider belongs
+/// to only one account. The id of the entity is derived from that value, which is not stored. User
+/// entities claim, confirm and release values; the gateway looks up the owner at login.
 
 #include <string>
 #include <string_view>
@@ -16,7 +16,7 @@ namespace resalehub::email_claim {
 /// at /email: addresses that are not ASCII, longer than 254 characters, or without a domain that
 /// has a dot.
 result<std::string> normalize_email(std::string_view written);
-email_claim_id derive_id(std::string_view normalized_email);
+email_claim_id derive_id(std::string_view normalized);
 
 // -- state ----------------------------------------------------------------------------------------
 
@@ -24,37 +24,40 @@ enum class phase { free, claimed, confirmed };
 BOOST_DESCRIBE_ENUM(phase, free, claimed, confirmed)
 
 struct state {
-  std::string email;
+  std::uint64_t owner_version = 0;  ///< of the owner's latest claim
   user_id owner;
   email_claim::phase phase = phase::free;
   std::uint64_t version = 0;
 };
-RESALEHUB_DESCRIBE(state, email, owner, phase, version)
+RESALEHUB_DESCRIBE(state, owner_version, owner, phase, version)
 
 // -- commands of user entities: the reply is empty ------------------------------------------------
 
 /// Sent by a user entity. The reply is empty. Refused with already_exists if another account has
 /// the address.
 struct claim {
-  std::string email;
+  std::uint64_t owner_version;
 };
 struct confirm {};
-struct release {};
+/// Deliveries are not ordered, so a release that is older than the owner's claim changes nothing.
+struct release {
+  std::uint64_t owner_version = UINT64_MAX;
+};
 using command = std::variant<claim, confirm, release>;
-RESALEHUB_DESCRIBE(claim, email)
+RESALEHUB_DESCRIBE(claim, owner_version)
 RESALEHUB_DESCRIBE(confirm)
-RESALEHUB_DESCRIBE(release)
+RESALEHUB_DESCRIBE(release, owner_version)
 
 // -- events ---------------------------------------------------------------------------------------
 
 struct claimed {
-  std::string email;
+  std::uint64_t owner_version;
   user_id owner;
 };
 struct confirmed {};
 struct released {};
 using event = std::variant<claimed, confirmed, released>;
-RESALEHUB_DESCRIBE(claimed, email, owner)
+RESALEHUB_DESCRIBE(claimed, owner_version, owner)
 RESALEHUB_DESCRIBE(confirmed)
 RESALEHUB_DESCRIBE(released)
 

@@ -4,9 +4,9 @@
 
 #include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/picture_use.hpp"
+#include "actors/accounts/user_sign_in_rules.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"
-#include "actors/ports/messaging.hpp"
 #include "base/json.hpp"
 
 namespace resalehub::user {
@@ -95,22 +95,17 @@ decision_result handle(const state& s, const sign_up& c, const context& ctx) {
                                                                      .by = ctx.caller,
                                                                      .tag = tag,
                                                                      .client = c.client,
-                                                                     .merge = c.merge}}},
+                                                                     .merge = c.merge},
+                                                         .sign_in = c.sign_in}},
                          .reply = {.content = reply_deferred{}},
                          .effects = {send_to<email_claim::command>(
-                             email_claim::derive_id(email), email_claim::claim{email}, tag)}};
-}
-
-/// Returns the effect that gives the inbox the address and the language for notifications.
-send report_contact(const state& s, const std::optional<language_tag>& locale) {
-  return send_to<std::variant<messaging::update_contact>>(
-      messaging::inbox_of(s.id), messaging::update_contact{.email = s.profile.email.value,
-                                                           .locale = locale.value_or("").value,
-                                                           .user_version = s.version});
+                             email_claim::derive_id(email), email_claim::claim{s.version}, tag)}};
 }
 
 /// Handles the answer of the entity email_claim.
 decision_result handle(const state& s, const receive_answer& c, const context& ctx) {
+  if (s.sign_in.pending && c.tag == to_text(s.sign_in.pending->claim))
+    return finish_claim(s, c, ctx);
   if (s.phase != phase::registering || c.tag != s.waiting.tag)  // a repeated or outdated answer
     return decision<event>{.reply = empty_reply()};
   if (c.refused) {
@@ -130,7 +125,11 @@ decision_result handle(const state& s, const receive_answer& c, const context& c
       .events = {e, session_opened{.session = number, .at = ctx.now, .client = s.waiting.client}},
       .reply = empty_reply(),
       .effects = {send_to<email_claim::command>(claim, email_claim::confirm{}),
-                  report_contact(s, s.profile.locale)}};
+                  report_contact(s, {})}};
+  // If another account has claimed this identity meanwhile, sign-ins reach that account.
+  if (const auto& identity = s.sign_in.provider)
+    d.effects.push_back(send_to<email_claim::command>(email_claim::derive_id(*identity),
+                                                      email_claim::claim{s.version}));
   if (s.waiting.merge) start_merge(s, *s.waiting.merge, ctx, d);
   d.deferred_replies.push_back(
       {.request = s.waiting.request,
@@ -142,10 +141,6 @@ decision_result handle(const state& s, const receive_answer& c, const context& c
 
 // -- decide: sessions -----------------------------------------------------------------------------
 
-problem session_ended_problem() {
-  return {code::session_revoked, "this session has ended: sign in again"};
-}
-
 decision_result reply_with_session_grant(const state& s, std::vector<event> events,
                                          std::uint64_t number) {
   auto bytes = packed(session_grant_after_events(s, events, number));
@@ -156,10 +151,10 @@ decision_result reply_with_session_grant(const state& s, std::vector<event> even
 decision_result handle(const state& s, const open_session& c, const context& ctx) {
   if (!ctx.caller.is_none()) return entity_not_found();
   const auto number = s.sessions_started + 1;
-  decision<event> d{
-      .events = {session_opened{.session = number, .at = ctx.now, .client = c.client}}};
-  if (c.merge) start_merge(s, *c.merge, ctx, d);
-  d.reply.content = reply_bytes{packed(session_grant_after_events(s, d.events, number))};
+  auto d = admit_session(s, c, ctx);
+  if (!d) return d;
+  if (c.merge) start_merge(s, *c.merge, ctx, *d);
+  d->reply.content = reply_bytes{packed(session_grant_after_events(s, d->events, number))};
   return d;
 }
 
@@ -210,7 +205,7 @@ decision_result handle(const state& s, const edit& c, const context& ctx) {
   if (e.changes.locale == s.profile.locale) e.changes.locale.reset();
   if (!e.changes.display_name && !e.changes.locale) return decision<event>{};
   decision<event> d{.events = {e}};
-  if (e.changes.locale) d.effects.push_back(report_contact(s, e.changes.locale));
+  if (e.changes.locale) d.effects.push_back(report_contact(s, d.events));
   return d;
 }
 
@@ -309,6 +304,7 @@ void apply_event(state& s, const registration_started& e) {
   s.profile = e.profile;
   s.password_hash = e.password_hash;
   s.waiting = e.waiting;
+  s.sign_in = e.sign_in;
   s.phase = phase::registering;
 }
 void apply_event(state& s, const registered& e) {
@@ -333,7 +329,8 @@ void apply_event(state& s, const session_opened& e) {
   s.sessions[e.session] = {.generation = 1,
                            .started_at = e.at,
                            .refreshed_at = e.at,
-                           .user_agent = e.client.user_agent};
+                           .user_agent = e.client.user_agent,
+                           .proved_at = e.is_proof ? e.at : instant{}};
   if (s.sessions.size() > sessions_max) s.sessions.erase(s.sessions.begin());
   remember_device(s, e.client.device);
 }
@@ -351,6 +348,7 @@ void apply_event(state& s, const edited& e) {
   if (e.changes.locale) s.profile.locale = e.changes.locale;
 }
 void apply_event(state& s, const password_changed& e) {
+  ++s.sign_in.epoch;
   s.password_hash = e.password_hash;
   std::erase_if(s.sessions, [&](const auto& one) { return one.first != e.session; });
 }
@@ -383,10 +381,14 @@ result<answer> answer_query(const state& s, const read&, const context& ctx) {
 result<answer> answer_query(const state& s, const read_credentials& q, const context& ctx) {
   if (!ctx.caller.is_none()) return entity_not_found();
   const bool is_known = std::find(s.devices.begin(), s.devices.end(), q.device) != s.devices.end();
+  const auto own = s.sessions.find(q.session);
   const credentials found{.user_id = s.id,
                           .email = s.profile.email.value,
                           .password_hash = s.password_hash,
-                          .is_known_device = is_known};
+                          .is_known_device = is_known,
+                          .sign_in = s.sign_in,
+                          .locale = s.profile.locale.value_or("").value,
+                          .proved_at = own != s.sessions.end() ? own->second.proved_at : instant{}};
   return answer{.bytes = packed(found), .version = s.version};
 }
 result<answer> answer_query(const state& s, const read_session& q, const context& ctx) {
@@ -405,7 +407,8 @@ result<answer> answer_query(const state& s, const read_public_profile&, const co
                              .display_name = s.profile.display_name.value,
                              .created_at = s.created_at,
                              .seller = s.is_seller,
-                             .avatar = s.avatar};
+                             .avatar = s.avatar,
+                             .verification = verification_of(s.sign_in)};
   return answer{.bytes = to_json(known), .version = s.version};
 }
 result<answer> answer_query(const state& s, const list_sessions& q, const context& ctx) {
@@ -443,7 +446,8 @@ std::string view_json(const state& s, const entity_id& viewer) {
          .created_at = s.created_at,
          .version = s.version,
          .allowed_actions = {},
-         .avatar = s.avatar};
+         .avatar = s.avatar,
+         .verification = verification_of(s.sign_in)};
   if (s.is_seller) v.capabilities.push_back("seller");
   if (viewer == s.id && !s.is_seller)
     v.allowed_actions = table.allowed_actions(s.phase, role::owner);
@@ -456,6 +460,9 @@ constexpr auto user_events = make_event_types<event_data>({
     {"user.registered", "A person created an account."},
     {"user.updated", "A person edited their profile."},
     {"user.password_changed", "A person changed their password."},
+    {"user.password_reset", "A person reset their password with a one-time code."},
+    {"user.verified", "A person verified their e-mail address."},
+    {"user.sign_in_changed", "A person changed their e-mail address, phone or ways to sign in."},
     {"seller.activated", "A person opened their seller account."},
 });
 
@@ -466,6 +473,11 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
   if (std::holds_alternative<registered>(e)) add(user_events["user.registered"]);
   if (std::holds_alternative<edited>(e)) add(user_events["user.updated"]);
   if (std::holds_alternative<password_changed>(e)) add(user_events["user.password_changed"]);
+  if (std::holds_alternative<password_reset>(e)) add(user_events["user.password_reset"]);
+  if (std::holds_alternative<email_verified>(e)) add(user_events["user.verified"]);
+  if (std::holds_alternative<identifier_changed>(e) || std::holds_alternative<two_steps_set>(e) ||
+      std::holds_alternative<passkey_added>(e) || std::holds_alternative<passkey_removed>(e))
+    add(user_events["user.sign_in_changed"]);
   if (std::holds_alternative<seller_opened>(e)) add(user_events["seller.activated"]);
 }
 

@@ -12,6 +12,7 @@
 #include <variant>
 #include <vector>
 
+#include "actors/accounts/user_sign_in.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
 #include "base/bounded.hpp"
@@ -76,18 +77,6 @@ using guest_token_text = text<1, 512, text_form::secret>;
 
 // -- request bodies -------------------------------------------------------------------------------
 
-struct signup_body {
-  user::profile profile;
-  text<8, 200, text_form::secret> password;
-  std::optional<bool> cookie = {};  ///< true: send the tokens as cookies
-  std::optional<guest_token_text> guest_token = {};
-};
-struct login_body {
-  text<1, 254, text_form::secret> email;
-  text<1, 200, text_form::secret> password;
-  std::optional<bool> cookie = {};
-  std::optional<guest_token_text> guest_token = {};
-};
 /// If the body has no refresh token, the gateway takes the token from the cookies.
 struct refresh_body {
   std::optional<text<1, 4096, text_form::secret>> refresh_token = {};
@@ -104,8 +93,6 @@ struct edit_body {
 struct address_body {
   user::address address;
 };
-RESALEHUB_DESCRIBE(signup_body, profile, password, cookie, guest_token)
-RESALEHUB_DESCRIBE(login_body, email, password, cookie, guest_token)
 RESALEHUB_DESCRIBE(refresh_body, refresh_token)
 RESALEHUB_DESCRIBE(password_body, current_password, new_password)
 RESALEHUB_DESCRIBE(edit_body, display_name, locale)
@@ -121,8 +108,9 @@ struct session {
   instant started_at;
   instant refreshed_at;
   std::string user_agent;
+  instant proved_at = {};  ///< time of the last proof of identity; 1970 if there was none
 };
-RESALEHUB_DESCRIBE(session, generation, started_at, refreshed_at, user_agent)
+RESALEHUB_DESCRIBE(session, generation, started_at, refreshed_at, user_agent, proved_at)
 
 /// The `sign_up` request whose reply waits until the e-mail address is claimed.
 struct deferred_request {
@@ -152,9 +140,10 @@ struct state {
   std::optional<cart_id> cart;               ///< the open cart, if there is one
   std::uint64_t version = 0;
   std::optional<picture_id> avatar = {};
+  sign_in_state sign_in = {};
 };
 RESALEHUB_DESCRIBE(state, id, phase, profile, password_hash, is_seller, created_at, waiting,
-                   sessions, sessions_started, devices, addresses, cart, version, avatar)
+                   sessions, sessions_started, devices, addresses, cart, version, avatar, sign_in)
 
 // -- commands of the gateway ----------------------------------------------------------------------
 
@@ -165,11 +154,13 @@ struct sign_up {
   std::string password_hash;
   user::client client = {};
   std::optional<merge_guest_cart> merge = {};
+  sign_in_state sign_in = {};
 };
-/// Sent by the gateway after it has checked the password. The reply is an encoded `session_grant`.
+/// Sent by the gateway for a sign-in. The reply is an encoded `session_grant`.
 struct open_session {
   user::client client = {};
   std::optional<merge_guest_cart> merge = {};
+  sign_in_evidence evidence = {};
 };
 /// Sent by the gateway to exchange a refresh token. The reply is an encoded `session_grant` with
 /// the next generation. If the token is used again within `refresh_repeat_time`, the reply is the
@@ -233,11 +224,13 @@ struct open_cart {};
 struct close_cart {
   resalehub::cart_id cart_id;
 };
-using command = std::variant<sign_up, open_session, refresh, end_session, open_seller, open_cart,
-                             close_cart, receive_answer, use_ticket, edit, change_password,
-                             save_address, remove_address, merge_guest_cart, set_avatar>;
-RESALEHUB_DESCRIBE(sign_up, profile, password_hash, client, merge)
-RESALEHUB_DESCRIBE(open_session, client, merge)
+using command =
+    boost::mp11::mp_push_front<sign_in_command, sign_up, open_session, refresh, end_session,
+                               open_seller, open_cart, close_cart, receive_answer, use_ticket, edit,
+                               change_password, save_address, remove_address, merge_guest_cart,
+                               set_avatar>;
+RESALEHUB_DESCRIBE(sign_up, profile, password_hash, client, merge, sign_in)
+RESALEHUB_DESCRIBE(open_session, client, merge, evidence)
 RESALEHUB_DESCRIBE(refresh, session, generation, device)
 RESALEHUB_DESCRIBE(edit, body)
 RESALEHUB_DESCRIBE(change_password, checked_hash, password_hash, session)
@@ -257,6 +250,7 @@ struct registration_started {
   user::profile profile;
   std::string password_hash;
   deferred_request waiting;
+  sign_in_state sign_in = {};
 };
 struct registered {
   instant at;
@@ -266,6 +260,7 @@ struct session_opened {
   std::uint64_t session;
   instant at;
   user::client client = {};
+  bool is_proof = true;  ///< the sign-in counts as a fresh proof of identity
 };
 struct session_refreshed {
   std::uint64_t session;
@@ -300,14 +295,14 @@ struct cart_opened {
   resalehub::cart_id cart_id;
 };
 struct cart_closed {};
-using event =
-    std::variant<registration_started, registered, registration_refused, session_opened,
-                 session_refreshed, session_ended, session_revoked, seller_opened, cart_opened,
-                 cart_closed, edited, password_changed, address_saved, address_removed, avatar_set>;
-RESALEHUB_DESCRIBE(registration_started, id, profile, password_hash, waiting)
+using event = boost::mp11::mp_push_front<
+    sign_in_event, registration_started, registered, registration_refused, session_opened,
+    session_refreshed, session_ended, session_revoked, seller_opened, cart_opened, cart_closed,
+    edited, password_changed, address_saved, address_removed, avatar_set>;
+RESALEHUB_DESCRIBE(registration_started, id, profile, password_hash, waiting, sign_in)
 RESALEHUB_DESCRIBE(registered, at)
 RESALEHUB_DESCRIBE(registration_refused)
-RESALEHUB_DESCRIBE(session_opened, session, at, client)
+RESALEHUB_DESCRIBE(session_opened, session, at, client, is_proof)
 RESALEHUB_DESCRIBE(session_refreshed, session, at, device)
 RESALEHUB_DESCRIBE(edited, changes)
 RESALEHUB_DESCRIBE(password_changed, password_hash, session)
@@ -333,6 +328,7 @@ struct read {};  ///< Sent by the user. The reply is the `view` of the account.
 /// Sent by the gateway. The reply is an encoded `credentials`.
 struct read_credentials {
   std::uint64_t device = 0;  ///< hash of the network address of the client that signs in
+  std::uint64_t session = 0;
 };
 /// Sent by the gateway or the user. The reply is an encoded `session_validity`.
 struct read_session {
@@ -349,7 +345,7 @@ struct list_addresses {};  ///< Sent by the user. The reply is the `address_list
 using query = std::variant<read, read_credentials, read_session, read_seller_status,
                            read_public_profile, list_sessions, list_addresses>;
 RESALEHUB_DESCRIBE(read)
-RESALEHUB_DESCRIBE(read_credentials, device)
+RESALEHUB_DESCRIBE(read_credentials, device, session)
 RESALEHUB_DESCRIBE(read_public_profile)
 RESALEHUB_DESCRIBE(list_sessions, current)
 RESALEHUB_DESCRIBE(list_addresses)
@@ -367,6 +363,7 @@ struct view {
   std::uint64_t version;
   std::vector<std::string> allowed_actions;
   std::optional<picture_id> avatar = {};
+  user::verification verification = {};
 };
 /// The public fields of a person.
 struct public_profile {
@@ -375,6 +372,7 @@ struct public_profile {
   instant created_at;
   bool seller;
   std::optional<picture_id> avatar = {};
+  user::verification verification = {};
 };
 struct session_view {
   std::string id;
@@ -410,6 +408,9 @@ struct credentials {
   std::string password_hash;
   /// True if the person has signed in from the client's network address before.
   bool is_known_device = false;
+  sign_in_state sign_in = {};
+  std::string locale = {};
+  instant proved_at = {};  ///< of the session in the query
 };
 struct ended_sessions {
   std::vector<std::uint64_t> sessions;
@@ -428,8 +429,8 @@ struct open_cart_response {
   bool created;
 };
 RESALEHUB_DESCRIBE(view, id, profile, capabilities, status, created_at, version, allowed_actions,
-                   avatar)
-RESALEHUB_DESCRIBE(public_profile, id, display_name, created_at, seller, avatar)
+                   avatar, verification)
+RESALEHUB_DESCRIBE(public_profile, id, display_name, created_at, seller, avatar, verification)
 RESALEHUB_DESCRIBE(session_view, id, created_at, last_used_at, user_agent, current)
 RESALEHUB_DESCRIBE(session_list, data)
 RESALEHUB_DESCRIBE(address_view, id, address)
@@ -437,7 +438,8 @@ RESALEHUB_DESCRIBE(address_list, data)
 RESALEHUB_DESCRIBE(seller_view, status, user_id)
 RESALEHUB_DESCRIBE(ended_sessions, sessions)
 RESALEHUB_DESCRIBE(session_grant, user_json, user_id, session, generation, issued_at)
-RESALEHUB_DESCRIBE(credentials, user_id, email, password_hash, is_known_device)
+RESALEHUB_DESCRIBE(credentials, user_id, email, password_hash, is_known_device, sign_in, locale,
+                   proved_at)
 RESALEHUB_DESCRIBE(session_validity, alive, generation)
 RESALEHUB_DESCRIBE(seller_status, user_id, is_seller)
 RESALEHUB_DESCRIBE(open_cart_response, cart_id, created)

@@ -107,7 +107,8 @@ const device* find_device(const state& s, const std::string& endpoint) {
 std::vector<std::string> addresses_of(const state& s, channel way) {
   std::vector<std::string> addresses;
   if (way == channel::email && !s.contact.email.empty()) addresses.push_back(s.contact.email);
-  if (way == channel::sms && s.preferences.phone) addresses.push_back(s.preferences.phone->value);
+  if (way == channel::sms && s.preferences.phone && s.preferences.phone->value == s.contact.phone)
+    addresses.push_back(s.contact.phone);
   if (way == channel::push)
     for (const auto& one : s.devices) addresses.push_back(one.subscription.endpoint.value);
   return addresses;
@@ -123,6 +124,22 @@ bool try_count_sms(draft& d) {
 
 call_port attempt(outgoing_message message) {
   return messaging::send_message(std::move(message), "receipt");
+}
+
+constexpr std::string_view removal_notice = "contact.removed";
+
+/// Warns an address that no longer belongs to the account. It ignores the preferences, because an
+/// intruder may have changed them.
+void report_removal(draft& d, channel way, const std::string& before, const std::string& after) {
+  if (before.empty() || before == after) return;
+  d.add(
+      attempt({.id = d.ctx.make_id<messaging::outgoing_id>(d.ctx.self.slot, d.made.effects.size()),
+               .channel = way,
+               .to = before,
+               .locale = d.s.contact.locale,
+               .at = d.ctx.now,
+               .notices = {{.name = std::string{removal_notice}, .values = "{}", .link = {}}},
+               .recipient = owner_of(d.ctx)}));
 }
 
 void send_batch(draft& d, channel way, const notice_batch& batch) {
@@ -196,7 +213,7 @@ result<done> handle(draft& d, const receive_events& c) {
   for (const auto& one : c.events) {
     if (const auto news = notice_of(one, owner_of(d.ctx))) notify(d, one, *news);
     // Any device may belong to somebody who knew the old password.
-    if (one.type == "user.password_changed")
+    if (one.type == "user.password_changed" || one.type == "user.password_reset")
       while (!d.s.devices.empty()) d.record(device_removed{d.s.devices.back().id});
   }
   return done{};
@@ -232,6 +249,10 @@ result<done> handle(draft& d, const receive_answer& c) {
 
 result<done> handle(draft& d, const retry_message& c) {
   d.record(retry_started{});
+  if (std::ranges::count(c.message.notices, removal_notice, &notice::name) > 0) {
+    d.add(attempt(c.message));
+    return done{};
+  }
   auto message = c.message;
   remove_unwanted(d.s, message.channel, message.notices);
   const auto addresses = addresses_of(d.s, message.channel);
@@ -245,6 +266,8 @@ result<done> handle(draft& d, const retry_message& c) {
 result<done> handle(draft& d, const update_contact& c) {
   if (c.user_version <= d.s.contact.user_version) return done{};
   const bool was_awaited = awaits_contact(d.s, channel::email);
+  report_removal(d, channel::email, d.s.contact.email, c.email);
+  report_removal(d, channel::sms, d.s.contact.phone, c.phone);
   d.record(contact_updated{c});
   if (was_awaited) schedule_held(d, channel::email);
   return done{};

@@ -19,11 +19,6 @@ instant next_occurrence(const preferences& chosen, const time_of_day& time, inst
   return now + one_day - (now + offset - *parse_time_of_day(time)) % one_day;
 }
 
-bool is_phone_number(std::string_view number) {
-  return number.starts_with('+') && !number.starts_with("+0") &&
-         number.find_first_not_of("0123456789", 1) == std::string_view::npos;
-}
-
 }  // namespace
 
 std::optional<problem> check_preferences(const preferences& chosen) {
@@ -35,7 +30,7 @@ std::optional<problem> check_preferences(const preferences& chosen) {
     if (std::set(channels.begin(), channels.end()).size() != channels.size())
       return invalid("/channels", "names a channel twice");
   }
-  if (chosen.phone && !is_phone_number(chosen.phone->value))
+  if (chosen.phone && !messaging::is_phone_number(chosen.phone->value))
     return invalid("/phone", "must be an international number such as +4915112345678");
   if (const auto& quiet = chosen.quiet_hours)
     if (!parse_time_of_day(quiet->from) || !parse_time_of_day(quiet->until) ||

@@ -78,6 +78,8 @@ constexpr notification_rule rules[] = {
     {"question.rejected", audience::buyer, "updates", "/listings/{listing_id}"},
     {"question.answered", audience::buyer, "questions", "/listings/{listing_id}"},
     {"room.unread", audience::everybody, "chat", "/messages/{id}"},
+    {"user.password_reset", audience::everybody, "account", "/account/security"},
+    {"user.sign_in_changed", audience::everybody, "account", "/account/security"},
     {"user.password_changed", audience::everybody, "account", "/account"},
     {"webhook_endpoint.delivery_exhausted", audience::everybody, "account",
      "/sell/integration/{id}"},

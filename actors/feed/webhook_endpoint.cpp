@@ -34,6 +34,7 @@ constexpr auto table = make_state_machine<phase>({
     {phase::active, action<disable>, role::owner, phase::disabled},
     {phase::active, action<delete_>, role::owner, phase::deleted},
     {phase::active, action<started_failing>, role::system, phase::failing},
+    {phase::active, action<disabled>, role::system, phase::disabled},
 
     {phase::failing, action<update>, role::owner, phase::failing},
     {phase::failing, action<rotate_secret>, role::owner, phase::failing},
@@ -434,6 +435,11 @@ result<done> handle(draft& d, const create& c) {
 result<done> handle(draft& d, const receive_events& c) {
   if (!exists(d.s) || d.ctx.caller != event_log_of(d.s.owner)) return entity_not_found();
   if (c.events.empty()) return done{};
+  // An intruder may have added the endpoint, or changed its URL.
+  if (std::ranges::count(c.events, "user.password_reset", &feed_event::type) > 0) {
+    on_subscribe_answer(d, {});  // the events may overtake that answer
+    if (d.s.phase != phase::disabled) d.add(disabled{disabled_reason::password_reset});
+  }
   auto cursor = d.s.cursor;
   if (cursor.backlog.end == 0) cursor.backlog.next = c.events.front().seq;
   cursor.backlog.end = std::max(cursor.backlog.end, c.events.back().seq + 1);
@@ -498,7 +504,9 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
     feed.add(type, {.url = origin_of_url(s.details.settings.url.value)}, {s.owner});
   };
   if (std::holds_alternative<pinged>(e)) add(ping_event);
-  if (std::holds_alternative<disabled>(e) && s.details.disabled_reason != disabled_reason::by_owner)
+  if (std::holds_alternative<disabled>(e) &&
+      s.details.disabled_reason != disabled_reason::by_owner &&
+      s.details.disabled_reason != disabled_reason::password_reset)
     add(endpoint_events["webhook_endpoint.disabled"]);
   const auto* changed = std::get_if<delivery_changed>(&e);
   if (changed != nullptr && changed->delivery.failures >= attempts_max &&

@@ -69,8 +69,8 @@ RESALEHUB_DESCRIBE(log_cursor, backlog, replay, is_reading)
 enum class phase { absent, subscribing, active, failing, disabled, deleted };
 BOOST_DESCRIBE_ENUM(phase, absent, subscribing, active, failing, disabled, deleted)
 
-enum class disabled_reason { by_owner, gone, retries_exhausted };
-BOOST_DESCRIBE_ENUM(disabled_reason, by_owner, gone, retries_exhausted)
+enum class disabled_reason { by_owner, gone, retries_exhausted, password_reset };
+BOOST_DESCRIBE_ENUM(disabled_reason, by_owner, gone, retries_exhausted, password_reset)
 
 /// The fields that the state and the view have in common.
 struct details {

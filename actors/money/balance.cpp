@@ -43,6 +43,7 @@ void apply_event(state& s, const destination_set& e) {
   s.id = e.id;
   s.destination = e.destination;
 }
+void apply_event(state& s, const held& e) { s.held_until = e.until; }
 void apply_event(state& s, const scheduled& e) {
   s.phase = phase::payable;
   s.next_payout_at = e.at;
@@ -88,7 +89,7 @@ decision<event> with_schedule(state s, decision<event> d, const context& ctx) {
   const bool has_payable = std::any_of(s.currencies.begin(), s.currencies.end(),
                                        [&](const auto& one) { return is_payable(s, one); });
   if (has_payable && s.phase == phase::collecting) {
-    const auto at = next_payout_time(s.destination.schedule, ctx);
+    const auto at = std::max(next_payout_time(s.destination.schedule, ctx), s.held_until);
     d.events.emplace_back(scheduled{at});
     d.effects.emplace_back(set_timer_at<command>("payout", at, pay_out{}));
   } else if (!has_payable && s.phase == phase::payable) {
@@ -138,10 +139,22 @@ result<decision<event>> handle(const state& s, const set_destination& c, const c
   return with_schedule(s, std::move(d), ctx);
 }
 
+decision<event> with_new_schedule(const state& s, decision<event> d, const context& ctx) {
+  if (s.phase == phase::payable) d.events.emplace_back(unscheduled{});
+  return with_schedule(s, std::move(d), ctx);
+}
+
+result<decision<event>> handle(const state& s, const hold& c, const context& ctx) {
+  if (ctx.caller != seller_of(ctx.self)) return entity_not_found();
+  return with_new_schedule(
+      s, {.events = {held{std::max(c.until, s.held_until)}}, .reply = empty_reply()}, ctx);
+}
+
 result<decision<event>> handle(const state& s, const pay_out&, const context& ctx) {
   if (ctx.caller != ctx.self && !ctx.caller.is_none()) return entity_not_found();
   const auto seller = seller_of(ctx.self);
   decision<event> d{.reply = empty_reply()};
+  if (ctx.now < s.held_until) return with_new_schedule(s, std::move(d), ctx);
   for (const auto& one : s.currencies) {
     if (!is_payable(s, one)) continue;
     const auto id = next_payout_id(ctx.self, one);

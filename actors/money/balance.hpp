@@ -72,9 +72,10 @@ struct state {
   balance::destination destination;
   std::optional<instant> next_payout_at;
   std::uint64_t version = 0;
+  instant held_until = {};  ///< no payout starts before this time
 };
 RESALEHUB_DESCRIBE(currency_balance, currency, sums, payouts)
-RESALEHUB_DESCRIBE(state, id, phase, currencies, destination, next_payout_at, version)
+RESALEHUB_DESCRIBE(state, id, phase, currencies, destination, next_payout_at, version, held_until)
 
 payout_id next_payout_id(const entity_id& balance, const currency_balance& one);
 
@@ -94,11 +95,15 @@ struct reopen {
 struct set_destination {  ///< Sent by the payout account. The reply is empty.
   balance::destination destination;
 };
+struct hold {  ///< Sent by the seller's user entity to delay all payouts. The reply is empty.
+  instant until;
+};
 struct pay_out {};  ///< Sent by the timer or an operator. The reply is empty.
-using command = std::variant<book, reopen, set_destination, pay_out>;
+using command = std::variant<book, reopen, set_destination, pay_out, hold>;
 RESALEHUB_DESCRIBE(book, order, currency, change)
 RESALEHUB_DESCRIBE(reopen, amount)
 RESALEHUB_DESCRIBE(set_destination, destination)
+RESALEHUB_DESCRIBE(hold, until)
 RESALEHUB_DESCRIBE(pay_out)
 
 // -- events ---------------------------------------------------------------------------------------
@@ -115,14 +120,18 @@ struct destination_set {
   balance_id id;
   balance::destination destination;
 };
+struct held {
+  instant until;
+};
 struct scheduled {
   instant at;
 };
 struct unscheduled {};
-using event = std::variant<booked, claimed, destination_set, scheduled, unscheduled>;
+using event = std::variant<booked, claimed, destination_set, scheduled, unscheduled, held>;
 RESALEHUB_DESCRIBE(booked, currency, change)
 RESALEHUB_DESCRIBE(claimed, payout, amount)
 RESALEHUB_DESCRIBE(destination_set, id, destination)
+RESALEHUB_DESCRIBE(held, until)
 RESALEHUB_DESCRIBE(scheduled, at)
 RESALEHUB_DESCRIBE(unscheduled)
 

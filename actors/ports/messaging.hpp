@@ -79,6 +79,9 @@ struct receipt {
 };
 RESALEHUB_DESCRIBE(receipt, outcome, returned)
 
+/// Returns true for a plus sign and digits, as in E.164.
+bool is_phone_number(std::string_view number);
+
 /// Returns the effect that sends a message.
 call_port send_message(outgoing_message message, std::string tag);
 
@@ -91,8 +94,9 @@ inline inbox_id inbox_of(const user_id& user) { return {user.slot, user.unique};
 struct update_contact {
   std::string email;
   std::string locale;
-  std::uint64_t user_version = 0;  ///< an older update than the last one changes nothing
+  std::uint64_t user_version = 0;    ///< an older update than the last one changes nothing
+  personal<std::string> phone = {};  ///< the verified number, if there is one
 };
-RESALEHUB_DESCRIBE(update_contact, email, locale, user_version)
+RESALEHUB_DESCRIBE(update_contact, email, locale, user_version, phone)
 
 }  // namespace resalehub::messaging

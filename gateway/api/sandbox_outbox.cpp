@@ -25,7 +25,7 @@ handler_result list_sandbox_messages(request_context& context, messaging::channe
     messaging::outgoing_message message{};
     if (!unpack(row.value, message))
       co_return problem{code::internal, "The server could not read a stored message."};
-    items.push_back(to_json(services.options.messages->render(message, services.keys.unsubscribe)));
+    items.push_back(to_json(services.options.messages->render(message, services.keys)));
   }
   co_return list_response(context, items, page->last_key);
 }

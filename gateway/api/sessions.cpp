@@ -1,4 +1,4 @@
-// Routes for signing up, signing in and out, and for a user's sessions. Programs get their tokens
+// Starts, refreshes, lists and ends the sessions of a user. Programs get their tokens
 // in the response; browsers ask for cookies instead.
 
 #include <arpa/inet.h>
@@ -7,9 +7,9 @@
 #include <array>
 #include <charconv>
 
-#include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/user.hpp"
 #include "actors/trade/cart.hpp"
+#include "gateway/api/sign_in.hpp"
 #include "gateway/auth/guest_token.hpp"
 #include "gateway/auth/refresh_token.hpp"
 #include "gateway/auth/session_cookies.hpp"
@@ -44,17 +44,6 @@ struct guest_view {
 };
 BOOST_DESCRIBE_STRUCT(guest_view, (), (access_token, token_type, expires_in))
 
-/// Describes a response that is a `session_view` or a `cookie_session_view`.
-success_response_spec session_response_spec(int status, std::string_view description) {
-  return {.status = status,
-          .schema =
-              [](schema_registry& schemas) {
-                return R"({"anyOf":[)" + schemas.of<session_view>(schema_use::response) + "," +
-                       schemas.of<cookie_session_view>(schema_use::response) + "]}";
-              },
-          .description = description};
-}
-
 /// The body of requests that may take the refresh token from a cookie. It may be absent.
 constexpr body_type refresh_body = [] {
   auto out = json_body<user::refresh_body>;
@@ -77,25 +66,8 @@ struct key_set_view {
 BOOST_DESCRIBE_STRUCT(key_view, (), (kty, crv, use, alg, kid, x))
 BOOST_DESCRIBE_STRUCT(key_set_view, (), (keys))
 
-problem wrong_credentials_problem() {
-  return {code::unauthenticated, "The e-mail address or the password is wrong."};
-}
 problem invalid_refresh_token_problem() {
   return {code::unauthenticated, "The refresh token is not valid. Sign in again."};
-}
-
-/// Returns what the user entity stores about the client that signs in.
-user::client client_info_of_request(const request_context& context) {
-  constexpr std::size_t user_agent_size_max = 200;
-  user::client out;
-  for (const char c : context.request.field("user-agent").value_or(""))
-    if (c >= 0x20 && c <= 0x7e && out.user_agent.size() < user_agent_size_max) out.user_agent += c;
-  std::string network = context.request.remote_address;
-  // The last 64 bits of an IPv6 address change often; the first ones name the network.
-  std::array<char, 16> bytes{};
-  if (inet_pton(AF_INET6, network.c_str(), bytes.data()) == 1) network.assign(bytes.data(), 8);
-  out.device = u64_at(mac_of(context.services().keys.device, network), 0);
-  return out;
 }
 
 enum class token_transport { response_body, cookies };
@@ -174,7 +146,7 @@ result<http_response> refuse_refresh_token(const request_context& context, probl
   return out;
 }
 
-// -- signing up and in ----------------------------------------------------------------------------
+// -- guests ---------------------------------------------------------------------------------------
 
 handler_result start_as_guest(request_context& context) {
   const auto& shared = context.services();
@@ -198,71 +170,6 @@ std::optional<user::merge_guest_cart> merge_at_sign_in(
   if (!guest) return std::nullopt;
   return user::merge_guest_cart{.guest_cart = cart::guest_cart_of(guest->user),
                                 .main_currency = shared.options.main_currency};
-}
-
-handler_result sign_up(request_context& context) {
-  const auto& body = context.body<user::signup_body>();
-  auto profile = body.profile;
-  auto email = email_claim::normalize_email(profile.email.value);
-  if (!email) co_return std::move(email).problem();
-  profile.email = *std::move(email);
-  auto hash = co_await context.services().passwords->hash(body.password.value);
-  if (!hash) co_return std::move(hash).problem();
-  const auto address = profile.email.value;
-  user::sign_up command{.profile = std::move(profile),
-                        .password_hash = *std::move(hash),
-                        .client = client_info_of_request(context),
-                        .merge = merge_at_sign_in(context, body.guest_token)};
-  auto request = context.command<user::command>(user::id_for_signup(context.key, address), command);
-  // Two people who sign up are both anonymous and may have chosen the same key.
-  request.id = derive_request_id("signup", context.key, address);
-  auto response = co_await context.send(std::move(request));
-  co_return make_session_response(context, std::move(response), 201,
-                                  choose_token_transport(body.cookie));
-}
-
-/// Returns the credentials of the account with this e-mail address. If there is no such account,
-/// they have no password hash, and checking a password takes as long as for a real account.
-task<result<user::credentials>> fetch_credentials(const request_context& context,
-                                                  std::string_view address, std::uint64_t device) {
-  const auto email = email_claim::normalize_email(address);
-  if (!email) co_return user::credentials{};
-  auto owner = unpack_answer<email_claim::owner>(
-      co_await context.send(context.internal_query<email_claim::query>(
-          email_claim::derive_id(*email), email_claim::read_owner{})));
-  if (!owner && owner.problem().code != code::not_found) co_return std::move(owner).problem();
-  if (!owner) co_return user::credentials{};
-  auto found = unpack_answer<user::credentials>(co_await context.send(
-      context.internal_query<user::query>(owner->user_id, user::read_credentials{device})));
-  if (!found && found.problem().code == code::not_found) co_return user::credentials{};
-  co_return found;
-}
-
-handler_result login(request_context& context) {
-  const auto& body = context.body<user::login_body>();
-  const auto client = client_info_of_request(context);
-  auto account = co_await fetch_credentials(context, body.email.value, client.device);
-  if (!account) co_return std::move(account).problem();
-  // The route's own rate limit counts requests by client address. This one counts attempts to sign
-  // in to one account, from all addresses. Where the person has signed in before, it does not
-  // apply: others who guess the password must not keep the person out.
-  if (!account->is_known_device) {
-    const auto email = email_claim::normalize_email(body.email.value);
-    // The prefix '=' keeps rate limit keys of e-mail addresses apart from those of IP addresses.
-    const auto bucket = "=" + (email ? *email : body.email.value);
-    const auto limit = co_await take_rate_limit_permit(context.loop, rate_class::login, bucket);
-    if (!limit.allowed) co_return rate_limited_problem(limit);
-  }
-  auto matches =
-      co_await context.services().passwords->matches(body.password.value, account->password_hash);
-  if (!matches) co_return std::move(matches).problem();
-  if (!*matches) co_return wrong_credentials_problem();
-  auto request = context.command<user::command>(
-      account->user_id,
-      user::open_session{.client = client, .merge = merge_at_sign_in(context, body.guest_token)});
-  auto response = co_await context.send(std::move(request));
-  co_return make_session_response(context, std::move(response), 200,
-                                  choose_token_transport(body.cookie));
 }
 
 // -- tokens ---------------------------------------------------------------------------------------
@@ -335,22 +242,80 @@ handler_result read_key_set(request_context& context) {
 
 }  // namespace
 
+/// Describes a response that is a `session_view` or a `cookie_session_view`.
+success_response_spec session_response_spec(int status, std::string_view description) {
+  return {.status = status,
+          .schema =
+              [](schema_registry& schemas) {
+                return R"({"anyOf":[)" + schemas.of<session_view>(schema_use::response) + "," +
+                       schemas.of<cookie_session_view>(schema_use::response) + "]}";
+              },
+          .description = description};
+}
+
+/// Returns what the user entity stores about the client that signs in.
+user::client client_info_of_request(const request_context& context) {
+  constexpr std::size_t user_agent_size_max = 200;
+  user::client out;
+  for (const char c : context.request.field("user-agent").value_or(""))
+    if (c >= 0x20 && c <= 0x7e && out.user_agent.size() < user_agent_size_max) out.user_agent += c;
+  std::string network = context.request.remote_address;
+  // The last 64 bits of an IPv6 address change often; the first ones name the network.
+  std::array<char, 16> bytes{};
+  if (inet_pton(AF_INET6, network.c_str(), bytes.data()) == 1) network.assign(bytes.data(), 8);
+  out.device = u64_at(mac_of(context.services().keys.device, network), 0);
+  return out;
+}
+
+handler_result start_session(const request_context& context, const user_id& account,
+                             const user::sign_in_evidence& evidence,
+                             const session_choices& choices) {
+  auto request = context.command<user::command>(
+      account, user::open_session{.client = client_info_of_request(context),
+                                  .merge = merge_at_sign_in(context, choices.guest_token),
+                                  .evidence = evidence});
+  auto response = co_await context.send(std::move(request));
+  co_return make_session_response(context, std::move(response), 200,
+                                  choose_token_transport(choices.cookie));
+}
+
+handler_result start_first_session(const request_context& context, const user_id& account,
+                                   std::string_view key, user::sign_up& command,
+                                   const session_choices& choices) {
+  command.client = client_info_of_request(context);
+  command.merge = merge_at_sign_in(context, choices.guest_token);
+  auto request = context.command<user::command>(account, command);
+  // Two people who sign up are both anonymous and may have chosen the same key.
+  request.id = derive_request_id("signup", key, command.profile.email.value);
+  auto response = co_await context.send(std::move(request));
+  co_return make_session_response(context, std::move(response), 201,
+                                  choose_token_transport(choices.cookie));
+}
+
 api_resource session_routes() {
   using enum http_method;
-  return {
+  api_resource resource{
       .name = "Sessions",
       .description =
           "Signing up, signing in and the tokens of a session. Programs get tokens and send them "
           "in the header Authorization. Pages in a browser ask for `\"cookie\": true`: the tokens "
           "are then set as cookies, and each request except GET must repeat `csrf_token` in the "
           "header X-CSRF-Token.",
-      .path_parameters = {{"id", "The id of the session."}},
+      .path_parameters = {{"id", "The id of the session or the passkey."}},
       .example_values = R"({
         "email": "mara@example.com",
         "password": "correct horse battery staple",
         "display_name": "Mara",
         "locale": "en",
         "cookie": null,
+        "purpose": "change_email", "otp_id": "kqxjb2RlX3JlcXVlc3Q", "code": "402917",
+        "phone": null, "invitation": null, "new_password": "a bicycle for two",
+        "current_password": "correct horse battery staple",
+        "name": "Laptop", "passkey_origin": "https://shop.example", "rp_id": "shop.example",
+        "challenge": "krFwYXNza2V5", "exclude_credentials": [], "credential_id": "3q2-7w",
+        "client_data": "eyJ0eXBlIjoi", "authenticator_data": "SZYN5YgO", "public_key": "MFkwEwYH",
+        "signature": "MEUCIQDx", "user_handle": "dXNyX1ZGNDE", "provider_name": "Example ID",
+        "url": "https://id.example/authorize", "flow": "kqlvaWRjX2Zsb3c", "state": "Zm9yIHlvdQ",
         "id": "3",
         "user_agent": "Mozilla/5.0",
         "current": true,
@@ -366,29 +331,6 @@ api_resource session_routes() {
         "x": "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo"
       })",
       .routes = {
-          {.method = post,
-           .pattern = "/v1/auth/signup",
-           .summary = "Creates an account and signs in.",
-           .description = "An e-mail address can have one account: for another one the response is "
-                          "409 `already_exists`.",
-           .caller = access::anonymous,
-           .key = idempotency_key_rule::required,
-           .rate = rate_class::sign_up,
-           .body = &json_body<user::signup_body>,
-           .handler = sign_up,
-           .responses = {session_response_spec(201, "The new user and the tokens of a session.")},
-           .problems = {code::already_exists}},
-          {.method = post,
-           .pattern = "/v1/auth/login",
-           .summary = "Signs in with e-mail address and password.",
-           .description = "A wrong password and an unknown address give the same response. A user "
-                          "has at most 20 sessions; a further one ends the oldest.",
-           .caller = access::anonymous,
-           .rate = rate_class::login,
-           .body = &json_body<user::login_body>,
-           .handler = login,
-           .responses = {session_response_spec(200, "The user and the tokens of a new session.")},
-           .problems = {code::unauthenticated}},
           {.method = post,
            .pattern = "/v1/auth/guest",
            .summary = "Returns a token with which a visitor can fill a cart.",
@@ -444,6 +386,10 @@ api_resource session_routes() {
            .handler = read_key_set,
            .responses = {json_response_spec<key_set_view>(200, "The key set.")}},
       }};
+  for (const auto& more : {openid_connect_routes(), passkey_routes(), one_time_code_routes(),
+                           sign_in_routes(), sign_up_routes()})
+    resource.routes.insert(resource.routes.begin(), more.begin(), more.end());
+  return resource;
 }
 
 }  // namespace resalehub

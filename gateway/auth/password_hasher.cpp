@@ -37,6 +37,11 @@ class argon2_hasher final : public password_hasher {
     co_return same&& account_exists;
   }
 
+  bool is_outdated(const std::string& hash) const override {
+    return crypto_pwhash_str_needs_rehash(hash.c_str(), rules_.passes, rules_.memory_kib * 1024) !=
+           0;
+  }
+
  private:
   static problem queue_full_problem() {
     problem full{code::overloaded, "Too many users are signing in. Try again in a moment."};

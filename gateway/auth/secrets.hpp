@@ -23,6 +23,9 @@ struct secrets {
   secret_key upload;        ///< key for the MAC of upload addresses
   secret_key picture;       ///< key for the hash in the id of a picture
   secret_key guest;         ///< key for the MAC of guest tokens
+  secret_key code;          ///< key from which one-time codes and their hashes are derived
+  secret_key signed_value;  ///< key for the MAC of the values in signed_value.hpp
+  secret_key oidc;          ///< key from which the secrets of an OpenID Connect flow are derived
   secret_key csrf;          ///< key for CSRF tokens
   secret_key device;        ///< key for the hash of client addresses
   secret_key unsubscribe;   ///< key for the MAC of unsubscribe links

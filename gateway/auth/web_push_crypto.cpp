@@ -9,22 +9,13 @@
 
 #include "base/check.hpp"
 #include "gateway/auth/base64url.hpp"
+#include "gateway/auth/public_key.hpp"
 
 namespace resalehub {
 namespace {
 
-template <class T>
-using openssl_pointer = std::unique_ptr<T, void (*)(T*)>;
-
 constexpr int p256_number_bytes = 32;
 constexpr std::size_t p256_point_bytes = 65;
-
-const unsigned char* input_bytes(std::string_view text) {
-  return reinterpret_cast<const unsigned char*>(text.data());
-}
-unsigned char* output_bytes(std::string& text) {
-  return reinterpret_cast<unsigned char*>(text.data());
-}
 
 openssl_pointer<EVP_PKEY> load_p256_key(const secret_key& private_key) {
   // An ECPrivateKey in DER (RFC 5915): version 1, the scalar, and the name of the curve. OpenSSL

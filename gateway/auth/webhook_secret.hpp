@@ -4,6 +4,7 @@
 /// log entry or idempotency record contains it. Values, any thread.
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -15,6 +16,8 @@ namespace resalehub {
 class webhook_secret {
  public:
   webhook_secret(const secrets& keys, const entity_id& endpoint, std::uint64_t version);
+  /// Reads a secret that the operator has chosen, in the form of `text()`.
+  static std::optional<webhook_secret> from_text(std::string_view text);
 
   /// Returns the secret as its owner gets it: "whsec_" and base64.
   std::string text() const;
@@ -23,6 +26,8 @@ class webhook_secret {
                    const std::string& body) const;
 
  private:
+  webhook_secret() = default;
+
   std::string key_;
 };
 

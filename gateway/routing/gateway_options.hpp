@@ -13,6 +13,7 @@
 #include "gateway/auth/access_token.hpp"
 #include "gateway/auth/password_hasher.hpp"
 #include "gateway/auth/rate_limiter.hpp"
+#include "gateway/routing/sign_in_options.hpp"
 
 namespace resalehub {
 
@@ -26,6 +27,7 @@ struct gateway_options {
   std::int64_t session_recheck_ms;
   std::int64_t write_recheck_ms;
   password_hashing_options passwords;
+  sign_in_options sign_in;
 
   std::int64_t request_deadline_ms;
   milliseconds offer_response_ms;

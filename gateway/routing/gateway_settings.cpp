@@ -77,6 +77,7 @@ gateway_options gateway_options_of(const options& set) {
                     .memory_kib = static_cast<std::uint64_t>(*set.auth_argon2_memory_bytes) / 1024,
                     .threads = set.auth_argon2_threads,
                     .queue_max = set.auth_argon2_queue},
+      .sign_in = *sign_in_options_of(set),
       .request_deadline_ms = set.limits_request_deadline_ms->count(),
       .offer_response_ms = *set.offers_response_ms,
       .offer_reservation_ms = *set.offers_reservation_ms,

@@ -13,6 +13,7 @@
 #include "cluster/node/cluster_admin.hpp"
 #include "gateway/auth/secrets.hpp"
 #include "gateway/auth/session_cache.hpp"
+#include "gateway/providers/client_request.hpp"
 #include "gateway/routing/entity_client.hpp"
 #include "gateway/routing/gateway_options.hpp"
 #include "gateway/routing/live_channels.hpp"
@@ -43,6 +44,8 @@ struct gateway_ports {
   cluster_admin* cluster = nullptr;  ///< null: the node has no admin listener
   std::uint32_t partitions = 1;      ///< number of partitions of the cluster
   push_sink* broadcast = nullptr;    ///< reaches the clients of all nodes; null: only of this one
+  /// `async_client::send` for the sign-up hook and the OpenID Connect provider; empty without them.
+  std::function<void(client_request, std::function<void(result<client_response>)>)> fetch = {};
 };
 
 struct gateway_services {

@@ -78,10 +78,12 @@ result<message_renderer> message_renderer::from_options(const options& set) {
   return message_renderer{.texts = *std::move(loaded), .site_url = std::move(url)};
 }
 
-rendered_message message_renderer::render(const messaging::outgoing_message& message,
-                                          const secret_key& unsubscribe_key) const {
+rendered_message message_renderer::render(messaging::outgoing_message message,
+                                          const secrets& keys) const {
   const auto& words = texts.for_locale(message.locale);
-  const auto& first = message.notices.at(0);
+  auto& first = message.notices.at(0);
+  if (first.name.starts_with("code."))
+    first.values = R"({"code":")" + code_in_message(keys, message.id) + "\"}";
   auto shown = words.render(first);
   auto link = first.link;
   if (is_digest(message)) {
@@ -100,7 +102,7 @@ rendered_message message_renderer::render(const messaging::outgoing_message& mes
                        .url = site_url + link,
                        .created_at = message.at};
   if (message.channel == messaging::channel::email)
-    render_mail_body(*this, message, unsubscribe_key, out);
+    render_mail_body(*this, message, keys.unsubscribe, out);
   else if (message.channel == messaging::channel::sms)
     out.text = out.sender_name + ": " + out.subject + (link.empty() ? "" : " " + out.url);
   else out.text = shown.text;
@@ -118,6 +120,11 @@ std::string message_renderer::unsubscribe_page(std::string_view locale,
   if (!is_done)
     content += "<form method=\"post\"><button>" + escape_html(label) + "</button></form>";
   return html_in_layout(*this, words, label, std::move(content), {});
+}
+
+std::string code_in_message(const secrets& keys, const messaging::outgoing_id& message) {
+  constexpr std::uint64_t codes = 1'000'000;
+  return std::to_string(codes + u64_at(mac_of(keys.code, to_text(message)), 0) % codes).substr(1);
 }
 
 std::optional<messaging::mailing> read_unsubscribe_token(const secret_key& key,

@@ -31,12 +31,15 @@ struct message_renderer {
   /// The detail of an error is a sentence for the operator.
   static result<message_renderer> from_options(const options& set);
 
-  rendered_message render(const messaging::outgoing_message& message,
-                          const secret_key& unsubscribe_key) const;
+  rendered_message render(messaging::outgoing_message message, const secrets& keys) const;
   /// Returns the HTML page behind an unsubscribe link: the question, or the confirmation.
   std::string unsubscribe_page(std::string_view locale, const messaging::mailing& mailing,
                                bool is_done) const;
 };
+
+/// Returns the six digits in a message whose template is named "code.*". They are derived when they
+/// are needed, so no log entry or row contains them.
+std::string code_in_message(const secrets& keys, const messaging::outgoing_id& message);
 
 /// Returns what the token of an unsubscribe link turns off, or nothing if it is forged.
 std::optional<messaging::mailing> read_unsubscribe_token(const secret_key& key,

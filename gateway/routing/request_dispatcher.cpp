@@ -9,6 +9,7 @@
 #include "gateway/routing/compression.hpp"
 #include "gateway/routing/content_negotiation.hpp"
 #include "gateway/routing/cors.hpp"
+#include "gateway/routing/fresh_proof.hpp"
 #include "gateway/routing/idempotency.hpp"
 #include "gateway/server/client_address.hpp"
 
@@ -255,7 +256,9 @@ task<std::optional<problem>> request_dispatcher::check_request(request_context& 
   limit = co_await take_rate_limit_permit(context.loop, context.row.effective_rate_class(), bucket);
   if (!limit.allowed) co_return rate_limited_problem(limit);
   if (auto refusal = check_headers_and_parameters(context)) co_return refusal;
-  co_return parse_json_body(context);
+  if (auto refusal = parse_json_body(context)) co_return refusal;
+  if (context.row.needs_fresh_proof) co_return co_await check_fresh_proof(context);
+  co_return std::nullopt;
 }
 
 /// Checks the token that the admin listener requires for all its routes if the option `admin.token`

@@ -114,6 +114,8 @@ struct route {
   bool is_owner_only = false;
   /// A suspended account may call the route although it is no GET.
   bool allows_suspended = false;
+  /// The caller must have proved their identity recently (fresh_proof.hpp).
+  bool needs_fresh_proof = false;
   /// An operator moves money by hand. Refused if the option admin.moves_money is off.
   bool moves_money = false;
   /// Programs call this route of the admin listener all the time, so the audit log leaves it out.

@@ -19,8 +19,8 @@ const auto bob = nth<user_id>(2);
 
 given_claim with(std::vector<event> history) { return {self, history}; }
 given_claim free_one() { return with({}); }
-given_claim of_ann() { return with({claimed{mail, ann}}); }
-given_claim confirmed_one() { return with({claimed{mail, ann}, confirmed{}}); }
+given_claim of_ann() { return with({claimed{0, ann}}); }
+given_claim confirmed_one() { return with({claimed{0, ann}, confirmed{}}); }
 
 }  // namespace
 
@@ -67,25 +67,31 @@ TEST_CASE("the whole e-mail address is converted to lower case") {
 }
 
 TEST_CASE("a claimed address is refused to other accounts") {
-  of_ann().when(bob, claim{mail}).refused(code::already_exists);
+  of_ann().when(bob, claim{0}).refused(code::already_exists);
   of_ann().when(bob, confirm{}).refused(code::not_found);
   of_ann().when(bob, release{}).refused(code::not_found);
 }
 
 TEST_CASE("only accounts can claim an address") {
-  free_one().when({}, claim{mail}).refused(code::not_found);
-  free_one().when(nth<listing_id>(1), claim{mail}).refused(code::not_found);
+  free_one().when({}, claim{0}).refused(code::not_found);
+  free_one().when(nth<listing_id>(1), claim{0}).refused(code::not_found);
 }
 
 TEST_CASE("claiming, confirming and releasing an address are idempotent") {
-  free_one().when(ann, claim{mail}).then(claimed{mail, ann});
-  of_ann().when(ann, claim{mail}).then();
+  free_one().when(ann, claim{0}).then(claimed{0, ann});
+  of_ann().when(ann, claim{0}).then();
   of_ann().when(ann, confirm{}).then(confirmed{});
-  confirmed_one().when(ann, claim{mail}).then();
+  confirmed_one().when(ann, claim{0}).then();
   confirmed_one().when(ann, confirm{}).then();
   confirmed_one().when(ann, release{}).then(released{});
   free_one().when(ann, release{}).then();
-  with({claimed{mail, ann}, released{}}).when(bob, claim{mail}).then(claimed{mail, bob});
+  with({claimed{0, ann}, released{}}).when(bob, claim{0}).then(claimed{0, bob});
+}
+
+TEST_CASE("a late release does not undo the owner's next claim") {
+  auto again = confirmed_one().after(ann, claim{9});
+  again.when(ann, release{5}).then();
+  again.when(ann, release{11}).then(released{});
 }
 
 TEST_CASE("only the gateway can look up the owner of an address") {
@@ -98,7 +104,7 @@ TEST_CASE("only the gateway can look up the owner of an address") {
 
 TEST_CASE("an e-mail claim takes every transition of its table and no other") {
   const auto commands = [](const state&) -> std::vector<tried_command<command>> {
-    return {{role::saga, ann, claim{mail}},
+    return {{role::saga, ann, claim{0}},
             {role::owner, ann, confirm{}},
             {role::owner, ann, release{}}};
   };
@@ -109,7 +115,7 @@ TEST_CASE("an e-mail claim takes every transition of its table and no other") {
 TEST_CASE("every command in every phase of a claim is accepted or refused by name") {
   CHECK(matrix<given_claim, command>(
             {{"free", free_one()}, {"claimed", of_ann()}, {"confirmed", confirmed_one()}},
-            {{ann, claim{mail}}, {bob, claim{mail}}, {ann, confirm{}}, {ann, release{}}}) ==
+            {{ann, claim{0}}, {bob, claim{0}}, {ann, confirm{}}, {ann, release{}}}) ==
         "claim: ok - -\n"
         "claim: ok already_exists already_exists\n"
         "confirm: not_found ok -\n"
@@ -120,7 +126,7 @@ TEST_CASE("after any accepted sequence an address has at most one owner") {
   const auto draw = [](std::mt19937_64& random, const state&) -> std::pair<entity_id, command> {
     const auto who = random() % 2 == 0 ? ann : bob;
     switch (random() % 3) {
-      case 0: return {who, claim{mail}};
+      case 0: return {who, claim{0}};
       case 1: return {who, confirm{}};
       default: return {who, release{}};
     }
@@ -134,7 +140,7 @@ TEST_CASE("after any accepted sequence an address has at most one owner") {
 }
 
 TEST_CASE("golden bytes of email_claim events decode") {
-  check_golden<event>("email_claim", {claimed{mail, ann}, confirmed{}, released{}});
+  check_golden<event>("email_claim", {claimed{0, ann}, confirmed{}, released{}});
 }
 
 }  // namespace resalehub::email_claim

@@ -23,6 +23,7 @@ SECRETS = (".token", ".password", "secret")  # endings of options that no flag m
 TEST_OPTIONS = {
     "limits.signup_per_min": 1_000_000,
     "limits.login_per_min": 1_000_000,
+    "otp.client_per_h": 1_000_000,
     "limits.messages_per_min": 1_000_000,
     "limits.imports_per_h": 1_000_000,
     "limits.rooms_per_h": 1_000_000,

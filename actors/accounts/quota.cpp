@@ -1,0 +1,41 @@
+#include "actors/accounts/quota.hpp"
+
+#include "actors/entity/refusals.hpp"
+#include "actors/entity/typed_entity.hpp"
+
+namespace resalehub::quota {
+
+constexpr auto table = make_state_machine<phase>({
+    {phase::active, action<take>, role::anyone, phase::active},
+});
+
+result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+  if (!ctx.caller.is_none()) return entity_not_found();
+  const auto& rule = std::get<take>(c);
+  const auto next = ctx.now < s.window_end
+                        ? taken{.window_end = s.window_end, .used = s.used + 1}
+                        : taken{.window_end = ctx.now + rule.window_ms, .used = 1};
+  if (next.used <= rule.permits) return decision<event>{.events = {next}, .reply = empty_reply()};
+  problem refusal{code::rate_limited, "the limit for this kind of request is reached"};
+  refusal.retry_after_ms = (next.window_end - ctx.now).count();
+  return refusal;
+}
+
+void apply(state& s, const event& e) {
+  s.window_end = std::get<taken>(e).window_end;
+  s.used = std::get<taken>(e).used;
+  ++s.version;
+}
+
+result<answer> ask(const state&, const query&, const context&) { return entity_not_found(); }
+
+const entity_kind& kind() {
+  static const entity_kind made{.prefix = quota_id::kind,
+                                .name = "quota",
+                                .make_entity = make_entity<state, command, event, query>,
+                                .transitions = table.describe(),
+                                .personal_data = personal_data_use::none};
+  return made;
+}
+
+}  // namespace resalehub::quota

@@ -1,0 +1,43 @@
+#pragma once
+/// A limit that holds for the whole cluster and across restarts, unlike the gateway's rate limits.
+/// Each permit costs a log entry, so it suits rare and expensive actions such as sending an SMS.
+/// A window starts with its first permit. A refusal stores nothing.
+
+#include "actors/entity/entity.hpp"
+
+namespace resalehub::quota {
+
+using quota_id = id<kind_prefix{"quo"}.packed>;
+inline quota_id derive_id(std::string_view name) {
+  return {derive_slot("quota", name), derive_ulid("quota", name)};
+}
+
+enum class phase { active };
+BOOST_DESCRIBE_ENUM(phase, active)
+
+struct state {
+  instant window_end;
+  std::int64_t used = 0;
+  std::uint64_t version = 0;
+};
+RESALEHUB_DESCRIBE(state, window_end, used, version)
+
+/// Sent by the gateway to take one permit. The reply is empty. Refused with rate_limited.
+struct take {
+  std::int64_t permits;
+  milliseconds window_ms;
+};
+using command = std::variant<take>;
+RESALEHUB_DESCRIBE(take, permits, window_ms)
+
+struct taken {
+  instant window_end;
+  std::int64_t used;
+};
+using event = std::variant<taken>;
+RESALEHUB_DESCRIBE(taken, window_end, used)
+
+struct read {};  ///< Always refused.
+using query = std::variant<read>;
+
+}  // namespace resalehub::quota

@@ -1,0 +1,21 @@
+#pragma once
+/// The rules for the commands and events of user_sign_in.hpp. Only user.cpp calls them.
+
+#include "actors/accounts/user.hpp"
+
+namespace resalehub::user {
+
+result<decision<event>> handle(const state& s, const sign_in_command& c, const context& ctx);
+void apply_event(state& s, const sign_in_event& e);
+
+/// Completes the pending `set_identifier`.
+decision<event> finish_claim(const state& s, const receive_answer& c, const context& ctx);
+/// Returns the events that open the next session, or refuses outdated or replayed evidence.
+result<decision<event>> admit_session(const state& s, const open_session& c, const context& ctx);
+/// Returns the effect that gives the inbox the addresses and the language after `events`.
+send report_contact(state s, const std::vector<event>& events);
+/// Releases the claim of this identifier, if the account has one.
+void release_identifier(const state& s, identifier which, decision<event>& d);
+problem session_ended_problem();
+
+}  // namespace resalehub::user

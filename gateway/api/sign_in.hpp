@@ -1,0 +1,106 @@
+#pragma once
+/// The steps that the ways to sign up and in have in common (docs/sign-in.md). Call them from a
+/// request's coroutine, and await them at once: they keep references to their arguments.
+
+#include "actors/accounts/user.hpp"
+#include "actors/ports/messaging.hpp"
+#include "gateway/auth/signed_value.hpp"
+#include "gateway/routing/request_context.hpp"
+
+namespace resalehub {
+
+using email_text = text<1, 254, text_form::secret>;
+using new_password_text = text<8, 200, text_form::secret>;
+using code_text = text<1, 16, text_form::printable_ascii>;
+
+// -- sessions.cpp ---------------------------------------------------------------------------------
+
+/// The fields of every request body that starts a session.
+struct session_choices {
+  std::optional<bool> cookie;  ///< true: send the tokens as cookies
+  std::optional<user::guest_token_text> guest_token;
+};
+RESALEHUB_DESCRIBE_GROUP(session_choices, cookie, guest_token)
+
+success_response_spec session_response_spec(int status, std::string_view description);
+user::client client_info_of_request(const request_context& context);
+handler_result start_session(const request_context& context, const user_id& account,
+                             const user::sign_in_evidence& evidence,
+                             const session_choices& choices);
+/// Completes and sends `command`. A retry with the same `key` gets the same response.
+handler_result start_first_session(const request_context& context, const user_id& account,
+                                   std::string_view key, user::sign_up& command,
+                                   const session_choices& choices);
+
+// -- sign_in.cpp ----------------------------------------------------------------------------------
+
+/// Returns the credentials of the account with this normalised e-mail address or this identity at
+/// the provider. They are empty if there is no such account.
+task<result<user::credentials>> find_account(const request_context& context,
+                                             const std::string& identifier);
+/// Sends a command to the caller's account, and responds with 204.
+handler_result change_own_account(const request_context& context, std::string packed_command);
+/// Sends a request to a server that the operator has configured. The time that it takes is added to
+/// the deadline of `context`.
+task<result<client_response>> fetch_from_server(request_context& context,
+                                                const client_request& request);
+std::vector<route> sign_in_routes();
+
+// -- sign_up.cpp ----------------------------------------------------------------------------------
+
+std::optional<problem> check_email_domain(const sign_in_options& rules, std::string_view email);
+/// Runs the hooks before sign-up. Returns the id for the new account, or signup_denied.
+task<result<user_id>> admit_account(request_context& context, std::string_view key,
+                                    const user::profile& profile,
+                                    const std::optional<signed_value_text>& invitation);
+std::vector<route> sign_up_routes();
+
+// -- one_time_codes.cpp ---------------------------------------------------------------------------
+
+enum class code_purpose {
+  sign_up,
+  sign_in,
+  reset_password,
+  verify_email,
+  reauthenticate,
+  change_email,
+  change_phone
+};
+BOOST_DESCRIBE_ENUM(code_purpose, sign_up, sign_in, reset_password, verify_email, reauthenticate,
+                    change_email, change_phone)
+enum class code_channel { email, sms };
+BOOST_DESCRIBE_ENUM(code_channel, email, sms)
+
+/// The content of an `otp_id`, which binds a code to its purpose and its request.
+struct code_request {
+  code_purpose purpose;
+  std::string address;
+  user_id user = {};  ///< empty if the client must not learn whether the address has an account
+  std::uint64_t session = 0;
+  std::uint64_t epoch = 0;
+  messaging::outgoing_id id = {};
+  instant expires_at = {};
+};
+RESALEHUB_DESCRIBE(code_request, purpose, address, user, session, epoch, id, expires_at)
+
+struct code_entry {
+  signed_value_text otp_id;
+  code_text code;
+};
+RESALEHUB_DESCRIBE_GROUP(code_entry, otp_id, code)
+
+success_response_spec code_sent_response_spec();
+/// Sends a code to the e-mail address or the phone of the account, and responds with 202.
+handler_result send_code_to_owner(const request_context& context, code_purpose purpose,
+                                  code_channel channel, const user::credentials& account);
+/// Uses up a code, or one of its tries. Fails with invalid_otp or otp_locked.
+task<result<code_request>> redeem_code(const request_context& context, const code_entry& entry,
+                                       code_purpose purpose);
+std::vector<route> one_time_code_routes();
+
+// -- passkeys.cpp, openid_connect.cpp -------------------------------------------------------------
+
+std::vector<route> passkey_routes();
+std::vector<route> openid_connect_routes();
+
+}  // namespace resalehub

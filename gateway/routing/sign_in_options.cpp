@@ -1,0 +1,51 @@
+#include "gateway/routing/sign_in_options.hpp"
+
+#include "actors/accounts/email_claim.hpp"
+#include "config/options.hpp"
+
+namespace resalehub {
+
+result<sign_in_options> sign_in_options_of(const options& set) {
+  const auto invalid = [](const std::string& sentence) {
+    return problem{code::validation_failed, sentence};
+  };
+  sign_in_options out{.proof_lifetime = *set.auth_proof_ms,
+                      .payout_hold = *set.auth_payout_hold_ms,
+                      .client_codes_per_h = *set.otp_client_per_h,
+                      .account_codes_per_day = *set.otp_account_per_day,
+                      .prefix_sms_per_day = *set.otp_sms_prefix_per_day,
+                      .sms_per_day = *set.otp_sms_per_day,
+                      .sms_prefixes = *set.sms_prefixes,
+                      .requires_code = *set.signup_require_code,
+                      .requires_invitation = *set.signup_require_invitation};
+  for (const auto& domain : *set.signup_denied_domains) {
+    const auto address = email_claim::normalize_email("a@" + domain);
+    if (!address) return invalid("signup.denied_domains: " + domain + " is not a domain");
+    out.denied_domains.push_back(address->substr(2));
+  }
+  if (const auto& url = *set.signup_hook_url; !url.empty()) {
+    if (!is_confidential_url(url)) return invalid("signup.hook_url must start with https://");
+    const auto secret = webhook_secret::from_text(*set.signup_hook_secret);
+    if (!secret) return invalid("signup.hook_secret must be whsec_ and 32 bytes as base64");
+    out.hook = {.url = url,
+                .secret = *secret,
+                .timeout = *set.signup_hook_timeout_ms,
+                .allows_on_failure = *set.signup_hook_default == "allow"};
+  }
+  if (const auto& issuer = *set.oidc_issuer; !issuer.empty()) {
+    if (!is_confidential_url(issuer)) return invalid("oidc.issuer must start with https://");
+    if (set.oidc_client_id->empty()) return invalid("oidc.issuer needs oidc.client_id");
+    out.oidc = {.issuer = issuer,
+                .name = *set.oidc_name,
+                .client_id = *set.oidc_client_id,
+                .client_secret = *set.oidc_client_secret};
+  }
+  return out;
+}
+
+bool is_confidential_url(std::string_view url) {
+  return url.starts_with("https://") ||
+         (url.starts_with("http://127.0.0.1:") && url.find('@') == std::string_view::npos);
+}
+
+}  // namespace resalehub

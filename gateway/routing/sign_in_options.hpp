@@ -1,0 +1,51 @@
+#pragma once
+/// The gateway's settings for one-time codes, sign-up and OpenID Connect. config/options.hpp
+/// describes them.
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/result.hpp"
+#include "gateway/auth/webhook_secret.hpp"
+
+namespace resalehub {
+
+struct options;
+
+struct signup_hook_options {
+  std::string url;
+  webhook_secret secret;
+  milliseconds timeout;
+  bool allows_on_failure;
+};
+
+struct oidc_options {
+  std::string issuer;
+  std::string name;
+  std::string client_id;
+  std::string client_secret;
+};
+
+struct sign_in_options {
+  milliseconds proof_lifetime;
+  milliseconds payout_hold;
+  std::int64_t client_codes_per_h;
+  std::int64_t account_codes_per_day;
+  std::int64_t prefix_sms_per_day;
+  std::int64_t sms_per_day;
+  std::vector<std::string> sms_prefixes;  ///< empty: all numbers, which only the sandbox allows
+  bool requires_code;
+  bool requires_invitation;
+  std::vector<std::string> denied_domains = {};  ///< in lower case
+  std::optional<signup_hook_options> hook = {};
+  std::optional<oidc_options> oidc = {};
+};
+
+/// The detail of an error is a sentence for the operator.
+result<sign_in_options> sign_in_options_of(const options& set);
+
+/// Returns true for HTTPS, and for HTTP to a port of 127.0.0.1.
+bool is_confidential_url(std::string_view url);
+
+}  // namespace resalehub
