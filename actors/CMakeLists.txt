@@ -17,6 +17,7 @@ target_link_libraries(resalehub_entity PUBLIC resalehub_base)
 
 # How entities run: CAF, the log, deliveries, timers.
 add_library(resalehub_runtime STATIC
+  runtime/audit_log.cpp
   runtime/commit_rows.cpp
   runtime/disk_space.cpp
   runtime/entity_actor.cpp
@@ -57,6 +58,7 @@ add_library(resalehub_actors STATIC
   accounts/quota.cpp
   accounts/user.cpp
   accounts/user_sign_in_rules.cpp
+  accounts/user_access_rules.cpp
   catalog/category_tree.cpp
   catalog/listing.cpp
   catalog/listing_batch.cpp
@@ -77,6 +79,7 @@ add_library(resalehub_actors STATIC
   moderation/moderation.cpp
   moderation/rule_book.cpp
   moderation/rule_matcher.cpp
+  money/approval.cpp
   money/balance.cpp
   money/earning.cpp
   money/ledger.cpp

@@ -11,7 +11,7 @@ add_library(resalehub_commands STATIC
 )
 target_compile_definitions(resalehub_commands PRIVATE RESALEHUB_VERSION="${PROJECT_VERSION}")
 target_link_libraries(resalehub_commands
-  PUBLIC resalehub_config resalehub_network resalehub_providers)
+  PUBLIC resalehub_config resalehub_network resalehub_providers PRIVATE resalehub_gateway)
 
 add_executable(resalehub external_services.cpp main.cpp serve.cpp up_command.cpp)
 set_target_properties(resalehub PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})

@@ -1,6 +1,8 @@
 #include "app/admin_client.hpp"
 
+#include "actors/accounts/user.hpp"
 #include "base/json.hpp"
+#include "gateway/routing/parameters.hpp"
 
 namespace resalehub {
 namespace {
@@ -15,6 +17,12 @@ struct problem_response {
 BOOST_DESCRIBE_STRUCT(problem_response, (),
                       (type, title, detail, instance, code, request_id, effect, status,
                        retry_after_ms, retryable, meta, errors))
+
+struct found_accounts {
+  std::vector<user::view> data;
+  raw_json page;
+};
+BOOST_DESCRIBE_STRUCT(found_accounts, (), (data, page))
 
 constexpr std::size_t response_bytes_max = 64u << 20;
 
@@ -87,6 +95,23 @@ result<parsed_json<verify::verification>> admin_client::verify_market() {
 
 result<parsed_json<search::index_check>> admin_client::verify_index() {
   return fetch<search::index_check>({"GET", "/admin/index/verify", ""});
+}
+
+result<parsed_json<audit_log::verification>> admin_client::verify_audit_log(
+    const std::vector<audit_log::link>& earlier_heads) {
+  return fetch<audit_log::verification>(
+      {"POST", "/admin/audit-log/verify", R"({"heads":)" + to_json(earlier_heads) + "}"});
+}
+
+result<std::string> admin_client::set_roles(const std::string& email,
+                                            const std::vector<std::string>& roles) {
+  const auto found =
+      fetch<found_accounts>({"GET", "/admin/users?email=" + percent_encode(email), ""});
+  if (!found) return found.problem();
+  if (found->value.data.empty())
+    return problem{code::not_found, "no account has this e-mail address: sign up first"};
+  return send({"PUT", "/admin/users/" + to_text(found->value.data[0].id) + "/roles",
+               R"({"roles":)" + to_json(roles) + "}"});
 }
 
 result<inspected> admin_client::inspect_entity(const std::string& id) {

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "actors/runtime/audit_log.hpp"
 #include "actors/runtime/inspection.hpp"
 #include "actors/verify/report.hpp"
 #include "gateway/api/cluster_admin_views.hpp"
@@ -42,6 +43,10 @@ class admin_client {
   result<parsed_json<verify::verification>> verify_market();
   /// Checks only the node that responds.
   result<parsed_json<search::index_check>> verify_index();
+  result<parsed_json<audit_log::verification>> verify_audit_log(
+      const std::vector<audit_log::link>& earlier_heads);
+  /// Replaces the roles of an account, and returns the account as JSON.
+  result<std::string> set_roles(const std::string& email, const std::vector<std::string>& roles);
 
   result<inspected> inspect_entity(const std::string& id);
   /// Returns the entity with all its events, which are loaded page by page.

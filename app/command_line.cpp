@@ -183,7 +183,10 @@ void add_ctl_actions(CLI::App& ctl, ctl_options& set) {
   index->add_subcommand("verify", "Compare the search index of each node with its listings.")
       ->fallthrough()
       ->callback(make_setter(set.action, ctl_action::verify_index));
+  auto* roles = add("roles", "Replace the staff roles of an account.", ctl_action::roles);
 
+  roles->add_option("EMAIL", set.name, "The account's e-mail address.")->required();
+  roles->add_option("ROLE", set.roles, "moderator, support or administrator; none removes all.");
   inspect->add_flag("--history", set.history, "Print its events, too.");
   remove->add_flag("--dead", set.dead,
                    "The node and its data are lost: remove it without a drain.");
@@ -225,6 +228,21 @@ void add_verify_command(CLI::App& app, const options& defaults, command_line& in
   add_admin_flags(*command, defaults, into.ctl);
 }
 
+void add_audit_log_command(CLI::App& app, const options& defaults, command_line& into) {
+  auto* command = app.add_subcommand("audit-log", "Check the audit log of a running cluster.")
+                      ->require_subcommand(1)
+                      ->add_subcommand("verify", "Check the hashes of all chains.");
+  command->callback([&into] {
+    into.chosen = subcommand::ctl;
+    into.ctl.action = ctl_action::verify_audit_log;
+  });
+  command
+      ->add_option("--checkpoint", into.ctl.checkpoint,
+                   "Output of an earlier run with --json: check that the log has only grown.")
+      ->check(CLI::ExistingFile);
+  add_admin_flags(*command, defaults, into.ctl);
+}
+
 void add_ctl_command(CLI::App& app, const options& defaults, command_line& into) {
   auto& set = into.ctl;
   auto* ctl = app.add_subcommand("ctl", "Show and change a running cluster.");
@@ -247,6 +265,7 @@ std::optional<int> parse_command_line(int count, const char* const* words, comma
   add_cert_commands(app, into);
   add_ctl_command(app, defaults, into);
   add_verify_command(app, defaults, into);
+  add_audit_log_command(app, defaults, into);
   try {
     app.parse(count, const_cast<char**>(words));  // CLI11 does not modify the arguments
     for (auto* token : {&into.ctl.token, &into.up.token})

@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <fstream>
 #include <map>
 #include <vector>
 
@@ -108,6 +109,8 @@ class ctl_command {
   int wait_for_new_leader();
   int verify_market();
   int verify_index();
+  int verify_audit_log();
+  int set_roles();
   int run_top();
   std::vector<top_row> sample_node_metrics(const std::vector<node_summary>& nodes);
 
@@ -136,6 +139,8 @@ int ctl_command::run() {
     case ctl_action::verify_index: return verify_index();
     case ctl_action::top: return run_top();
     case ctl_action::verify: return verify_market();
+    case ctl_action::verify_audit_log: return verify_audit_log();
+    case ctl_action::roles: return set_roles();
   }
   return exit_usage_error;
 }
@@ -182,6 +187,13 @@ int ctl_command::inspect_entity() {
 }
 
 // -- change ---------------------------------------------------------------------------------------
+
+int ctl_command::set_roles() {
+  const auto account = cluster_.set_roles(options_.name, options_.roles);
+  if (!account) return print_refusal(account.problem().detail);
+  return print(options_.json ? *account
+                             : "roles of " + options_.name + ": " + join_names(options_.roles));
+}
 
 int ctl_command::drain_node() {
   const auto started = cluster_.start_drain(options_.name);
@@ -272,6 +284,26 @@ int ctl_command::verify_index() {
   return exit_code;
 }
 
+int ctl_command::verify_audit_log() {
+  result<audit_log::verification> earlier = audit_log::verification{};
+  if (!options_.checkpoint.empty()) {
+    std::ifstream file{options_.checkpoint};
+    earlier = from_json<audit_log::verification>(std::string{std::istreambuf_iterator{file}, {}});
+    if (!earlier) return print_error(options_.checkpoint + " is not the output of --json");
+  }
+  const auto found = cluster_.verify_audit_log(earlier->heads);
+  if (!found) return print_refusal(found.problem().detail);
+  const auto& [heads, violations] = found->value;
+  std::uint64_t blocks = 0;
+  for (const auto& head : heads) blocks += head.number;
+  std::string out;
+  for (const auto& one : violations) out += "violated: " + one + '\n';
+  out += std::to_string(heads.size()) + " chains, " + std::to_string(blocks) + " blocks, " +
+         std::to_string(violations.size()) + " violations";
+  print(options_.json ? found->json : out);
+  return violations.empty() ? 0 : exit_refused;
+}
+
 // -- top ------------------------------------------------------------------------------------------
 
 int ctl_command::run_top() {
@@ -334,7 +366,8 @@ int run_ctl(const ctl_options& options, const clock_port& clock, stop_signals& s
   auto addresses = admin_addresses(options);
   if (!addresses) return print_error(addresses.problem().detail);
   admin_client_options client{.addresses = *std::move(addresses), .token = options.token};
-  if (options.action == ctl_action::verify || options.action == ctl_action::verify_index)
+  if (options.action == ctl_action::verify || options.action == ctl_action::verify_index ||
+      options.action == ctl_action::verify_audit_log)
     client.timeout = verify_timeout;
   admin_client cluster{std::move(client)};
   return ctl_command{options, cluster, clock, signals}.run();

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "app/stop_signals.hpp"
 #include "base/ports.hpp"
@@ -21,6 +22,8 @@ enum class ctl_action {
   transfer,
   top,
   verify_index,
+  roles,
+  verify_audit_log,
   verify
 };
 
@@ -29,7 +32,9 @@ struct ctl_options {
   std::string admin_address;  ///< HOST:PORT of one node's admin listener
   std::string folder;         ///< folder used by `resalehub up`; if set, replaces admin_address
   std::string token;          ///< the option admin.token; if empty, no token is sent
-  std::string name;           ///< a node's name or an entity's id, depending on the action
+  std::string name;           ///< a node's name, an entity's id or an e-mail address
+  std::vector<std::string> roles;
+  std::string checkpoint;  ///< file with the JSON of an earlier `audit-log verify`
   std::uint32_t partition = 0;
   std::int64_t times = 0;  ///< `top` ends after so many tables; 0: no limit
   bool json = false;

@@ -44,6 +44,9 @@ extern const std::string_view built_in_mail_layout = R"file(@layout.html@)file";
 
 # Routes, authentication, JSON, live channels, and the shop.
 add_library(resalehub_gateway STATIC
+  api/api_keys.cpp
+  api/approvals.cpp
+  api/audit_log.cpp
   api/books.cpp
   api/carts.cpp
   api/checkouts.cpp
@@ -84,6 +87,7 @@ add_library(resalehub_gateway STATIC
   api/sessions.cpp
   api/sign_in.cpp
   api/sign_up.cpp
+  api/staff.cpp
   api/users.cpp
   api/vacations.cpp
   api/webhook_endpoints.cpp
@@ -106,6 +110,7 @@ add_library(resalehub_gateway STATIC
   ${CMAKE_CURRENT_BINARY_DIR}/built_in_messages.cpp
   auth/webhook_secret.cpp
   routing/authentication.cpp
+  routing/authorization.cpp
   routing/compression.cpp
   routing/content_negotiation.cpp
   routing/cors.cpp

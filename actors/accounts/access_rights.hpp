@@ -31,7 +31,7 @@ RESALEHUB_DESCRIBE(staff_session, user, session)
 
 /// The rights of one session or API key.
 struct access_rights {
-  std::vector<staff_role> roles = {};  ///< empty for an API key and for a suspended account
+  std::vector<staff_role> roles = {};  ///< empty for an API key
   bool is_suspended = false;
   std::vector<std::string> scopes = {};       ///< of an API key, such as "listings:read"
   std::optional<staff_session> support = {};  ///< set if support acts as the user with this key

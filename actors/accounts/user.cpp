@@ -4,6 +4,7 @@
 
 #include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/picture_use.hpp"
+#include "actors/accounts/user_access_rules.hpp"
 #include "actors/accounts/user_sign_in_rules.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"
@@ -290,7 +291,7 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
         constexpr bool of_registration =
             std::is_same_v<Command, sign_up> || std::is_same_v<Command, receive_answer>;
         if (!of_registration && s.phase != phase::active) return entity_not_found();
-        return handle(s, one, ctx);
+        return enforce_access(s, handle(s, one, ctx));
       },
       c);
 }
@@ -391,12 +392,9 @@ result<answer> answer_query(const state& s, const read_credentials& q, const con
                           .proved_at = own != s.sessions.end() ? own->second.proved_at : instant{}};
   return answer{.bytes = packed(found), .version = s.version};
 }
-result<answer> answer_query(const state& s, const read_session& q, const context& ctx) {
-  if (!is_self_or_gateway(s, ctx)) return entity_not_found();
-  const auto found = s.sessions.find(q.session);
-  const bool alive = found != s.sessions.end();
-  const session_validity now{.alive = alive, .generation = alive ? found->second.generation : 0};
-  return answer{.bytes = packed(now), .version = s.version};
+result<answer> answer_query(const state& s, const read_as_staff&, const context& ctx) {
+  if (!ctx.caller.is_none()) return entity_not_found();
+  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
 }
 result<answer> answer_query(const state& s, const read_seller_status&, const context& ctx) {
   if (!is_self_or_gateway(s, ctx)) return entity_not_found();
@@ -443,6 +441,7 @@ std::string view_json(const state& s, const entity_id& viewer) {
          .profile = s.profile,
          .capabilities = {"buyer"},
          .status = s.phase,
+         .privileges = s.access.privileges,
          .created_at = s.created_at,
          .version = s.version,
          .allowed_actions = {},
@@ -463,6 +462,11 @@ constexpr auto user_events = make_event_types<event_data>({
     {"user.password_reset", "A person reset their password with a one-time code."},
     {"user.verified", "A person verified their e-mail address."},
     {"user.sign_in_changed", "A person changed their e-mail address, phone or ways to sign in."},
+    {"user.suspended", "Staff suspended an account."},
+    {"user.banned", "Staff banned an account."},
+    {"user.reinstated", "Staff ended a suspension or a ban."},
+    {"user.api_key_created", "A person created an API key."},
+    {"user.accessed_by_support", "Support began to act as a person."},
     {"seller.activated", "A person opened their seller account."},
 });
 
@@ -479,6 +483,14 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
       std::holds_alternative<passkey_added>(e) || std::holds_alternative<passkey_removed>(e))
     add(user_events["user.sign_in_changed"]);
   if (std::holds_alternative<seller_opened>(e)) add(user_events["seller.activated"]);
+  if (const auto* set = std::get_if<standing_set>(&e)) {
+    if (set->standing == account_standing::suspended) add(user_events["user.suspended"]);
+    if (set->standing == account_standing::banned) add(user_events["user.banned"]);
+    if (set->standing == account_standing::good) add(user_events["user.reinstated"]);
+  }
+  if (const auto* saved = std::get_if<key_saved>(&e); saved && saved->is_new)
+    add(saved->key.support ? user_events["user.accessed_by_support"]
+                           : user_events["user.api_key_created"]);
 }
 
 // -- kind -----------------------------------------------------------------------------------------

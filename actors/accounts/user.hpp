@@ -12,6 +12,7 @@
 #include <variant>
 #include <vector>
 
+#include "actors/accounts/user_access.hpp"
 #include "actors/accounts/user_sign_in.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
@@ -129,6 +130,7 @@ struct state {
   user::phase phase = phase::absent;
   user::profile profile;
   std::string password_hash;
+  access_state access;
   bool is_seller = false;
   instant created_at;
   deferred_request waiting;  ///< the deferred sign-up; used only in the phase `registering`
@@ -143,7 +145,8 @@ struct state {
   sign_in_state sign_in = {};
 };
 RESALEHUB_DESCRIBE(state, id, phase, profile, password_hash, is_seller, created_at, waiting,
-                   sessions, sessions_started, devices, addresses, cart, version, avatar, sign_in)
+                   sessions, sessions_started, devices, addresses, cart, version, avatar, sign_in,
+                   access)
 
 // -- commands of the gateway ----------------------------------------------------------------------
 
@@ -228,7 +231,8 @@ using command =
     boost::mp11::mp_push_front<sign_in_command, sign_up, open_session, refresh, end_session,
                                open_seller, open_cart, close_cart, receive_answer, use_ticket, edit,
                                change_password, save_address, remove_address, merge_guest_cart,
-                               set_avatar>;
+                               set_avatar, set_roles, set_standing, open_support_access, create_key,
+                               edit_key, rotate_key, revoke_key, note_key_use>;
 RESALEHUB_DESCRIBE(sign_up, profile, password_hash, client, merge, sign_in)
 RESALEHUB_DESCRIBE(open_session, client, merge, evidence)
 RESALEHUB_DESCRIBE(refresh, session, generation, device)
@@ -261,6 +265,7 @@ struct session_opened {
   instant at;
   user::client client = {};
   bool is_proof = true;  ///< the sign-in counts as a fresh proof of identity
+  static constexpr std::string_view audit_action = "session.opened";
 };
 struct session_refreshed {
   std::uint64_t session;
@@ -269,9 +274,13 @@ struct session_refreshed {
 };
 struct session_ended {
   std::uint64_t session;
+  static constexpr bool changes_access = true;
+  static constexpr std::string_view audit_action = "session.ended";
 };
 struct session_revoked {  ///< the session was ended because an old refresh token was used
   std::uint64_t session;
+  static constexpr bool changes_access = true;
+  static constexpr std::string_view audit_action = "session.revoked";
 };
 struct edited {
   edit_body changes;
@@ -279,6 +288,8 @@ struct edited {
 struct password_changed {
   std::string password_hash;
   std::uint64_t session;  ///< the session that changed the password; all other sessions end
+  static constexpr bool changes_access = true;
+  static constexpr std::string_view audit_action = "user.password_changed";
 };
 struct avatar_set {
   std::optional<picture_id> image;
@@ -298,7 +309,8 @@ struct cart_closed {};
 using event = boost::mp11::mp_push_front<
     sign_in_event, registration_started, registered, registration_refused, session_opened,
     session_refreshed, session_ended, session_revoked, seller_opened, cart_opened, cart_closed,
-    edited, password_changed, address_saved, address_removed, avatar_set>;
+    edited, password_changed, address_saved, address_removed, avatar_set, roles_set, standing_set,
+    key_saved, key_revoked, key_used>;
 RESALEHUB_DESCRIBE(registration_started, id, profile, password_hash, waiting, sign_in)
 RESALEHUB_DESCRIBE(registered, at)
 RESALEHUB_DESCRIBE(registration_refused)
@@ -332,7 +344,8 @@ struct read_credentials {
 };
 /// Sent by the gateway or the user. The reply is an encoded `session_validity`.
 struct read_session {
-  std::uint64_t session;
+  std::uint64_t session;         ///< or the number of an API key
+  std::uint64_t generation = 0;  ///< matters only for an API key
 };
 /// Sent by the gateway or the user. The reply is an encoded `seller_status`.
 struct read_seller_status {};
@@ -342,14 +355,15 @@ struct list_sessions {
   std::uint64_t current;  ///< number of the session that sends this query
 };
 struct list_addresses {};  ///< Sent by the user. The reply is the `address_list` as JSON.
-using query = std::variant<read, read_credentials, read_session, read_seller_status,
-                           read_public_profile, list_sessions, list_addresses>;
+using query =
+    std::variant<read, read_credentials, read_session, read_seller_status, read_public_profile,
+                 list_sessions, list_addresses, read_as_staff, list_keys>;
 RESALEHUB_DESCRIBE(read)
 RESALEHUB_DESCRIBE(read_credentials, device, session)
 RESALEHUB_DESCRIBE(read_public_profile)
 RESALEHUB_DESCRIBE(list_sessions, current)
 RESALEHUB_DESCRIBE(list_addresses)
-RESALEHUB_DESCRIBE(read_session, session)
+RESALEHUB_DESCRIBE(read_session, session, generation)
 RESALEHUB_DESCRIBE(read_seller_status)
 
 // -- answers --------------------------------------------------------------------------------------
@@ -359,6 +373,7 @@ struct view {
   user::profile profile;
   std::vector<std::string> capabilities;
   user::phase status;
+  user::privileges privileges;
   instant created_at;
   std::uint64_t version;
   std::vector<std::string> allowed_actions;
@@ -418,6 +433,9 @@ struct ended_sessions {
 struct session_validity {
   bool alive;
   std::uint64_t generation;
+  access_rights rights = {};
+  std::optional<instant> expires_at = {};
+  bool is_last_use_outdated = false;  ///< the gateway should send `note_key_use`
 };
 /// Says whether a user may sell. The gateway passes this status on in `listing::create`.
 struct seller_status {
@@ -429,7 +447,7 @@ struct open_cart_response {
   bool created;
 };
 RESALEHUB_DESCRIBE(view, id, profile, capabilities, status, created_at, version, allowed_actions,
-                   avatar, verification)
+                   avatar, verification, privileges)
 RESALEHUB_DESCRIBE(public_profile, id, display_name, created_at, seller, avatar, verification)
 RESALEHUB_DESCRIBE(session_view, id, created_at, last_used_at, user_agent, current)
 RESALEHUB_DESCRIBE(session_list, data)
@@ -440,7 +458,7 @@ RESALEHUB_DESCRIBE(ended_sessions, sessions)
 RESALEHUB_DESCRIBE(session_grant, user_json, user_id, session, generation, issued_at)
 RESALEHUB_DESCRIBE(credentials, user_id, email, password_hash, is_known_device, sign_in, locale,
                    proved_at)
-RESALEHUB_DESCRIBE(session_validity, alive, generation)
+RESALEHUB_DESCRIBE(session_validity, alive, generation, rights, expires_at, is_last_use_outdated)
 RESALEHUB_DESCRIBE(seller_status, user_id, is_seller)
 RESALEHUB_DESCRIBE(open_cart_response, cart_id, created)
 

@@ -164,6 +164,7 @@ decision_result handle(const state& s, const pause& c, const context& ctx) {
   return decide_phase_change(s, c, phase::paused, paused{ctx.now});
 }
 decision_result handle(const state& s, const resume& c, const context& ctx) {
+  if (s.is_seller_restricted) return account_suspended_problem();
   return decide_phase_change(s, c, phase::published, resumed{ctx.now});
 }
 decision_result handle(const state& s, const close& c, const context& ctx) {
@@ -307,7 +308,7 @@ decision_result handle(const state& s, const vacation::notice& c, const context&
   decision<event> d{.reply = empty_reply()};
   if (c.number <= s.vacation_notice || s.phase == phase::closed || s.phase == phase::removed)
     return d;
-  d.events.push_back(vacation_noted{c.number});
+  d.events.push_back(vacation_noted{c.number, c.is_restricted});
   const paused away{.at = ctx.now, .for_vacation = true};
   if (c.is_away && table.next(s.phase, away, role::system)) d.events.push_back(away);
   if (!c.is_away && s.is_paused_for_vacation) {
@@ -437,7 +438,10 @@ void apply_event(state& s, const offer_added& e) {
   std::erase_if(s.offers, [&](const known_offer& one) { return one.id == e.replaced; });
   s.offers.push_back(e.offer);
 }
-void apply_event(state& s, const vacation_noted& e) { s.vacation_notice = e.notice; }
+void apply_event(state& s, const vacation_noted& e) {
+  s.vacation_notice = e.notice;
+  s.is_seller_restricted = e.is_seller_restricted;
+}
 void apply_event(state& s, const stock_reserved& e) {
   const stock_reservation reservation{.round = e.round, .quantity = e.quantity, .buyer = e.buyer};
   if (!s.holds.emplace(e.holder, reservation).second) return;

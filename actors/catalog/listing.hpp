@@ -108,6 +108,7 @@ struct state {
   std::vector<known_offer> offers;    ///< the latest offer of each buyer, oldest first
   std::uint64_t vacation_notice = 0;  ///< number of the latest notice
   bool is_paused_for_vacation = false;
+  bool is_seller_restricted = false;
   listing::phase phase = phase::absent;
   instant created_at;
   instant updated_at;
@@ -122,7 +123,7 @@ struct state {
 };
 RESALEHUB_DESCRIBE(state, id, seller, creation_request, details, quantity, sold, held, holds, phase,
                    created_at, updated_at, published_at, version, version_for_clients, offers,
-                   vacation_notice, is_paused_for_vacation)
+                   vacation_notice, is_paused_for_vacation, is_seller_restricted)
 
 // -- commands of the seller: the reply is the view ------------------------------------------------
 
@@ -261,6 +262,7 @@ struct offer_added {
 };
 struct vacation_noted {
   std::uint64_t notice;
+  bool is_seller_restricted = false;
   static constexpr bool changes_index_rows = false;
 };
 struct sale_undone {
@@ -284,7 +286,7 @@ RESALEHUB_DESCRIBE(stock_ran_out)
 RESALEHUB_DESCRIBE(restocked)
 RESALEHUB_DESCRIBE(sale_undone, order, quantity)
 RESALEHUB_DESCRIBE(offer_added, offer, replaced)
-RESALEHUB_DESCRIBE(vacation_noted, notice)
+RESALEHUB_DESCRIBE(vacation_noted, notice, is_seller_restricted)
 RESALEHUB_DESCRIBE(stock_reserved, holder, round, quantity, buyer)
 RESALEHUB_DESCRIBE(reservation_released, holder)
 RESALEHUB_DESCRIBE(reservation_converted, holder)

@@ -26,6 +26,22 @@ send update_batch(const context& ctx, std::uint64_t number, const listing_batch:
   return send_to<listing_batch::command>(batch, update);
 }
 
+notice position_of(const state& s) {
+  return {.number = s.notices, .is_away = s.phase == phase::away};
+}
+
+/// Returns the notice for the listings. Both numbers only grow, and so does their sum.
+notice combine(const notice& position, const standing_notice& standing) {
+  return {.number = position.number + standing.number,
+          .is_away = position.is_away || standing.is_restricted,
+          .is_restricted = standing.is_restricted};
+}
+
+void notify_batches(const state& s, const notice& latest, const context& ctx, decision<event>& d) {
+  for (std::uint64_t batch = 0; batch * listings_per_batch < s.listings; ++batch)
+    d.effects.push_back(update_batch(ctx, batch, {.notice = latest}));
+}
+
 result<decision<event>> switch_to(const state& s, const result<phase>& to,
                                   std::optional<instant> until, const context& ctx) {
   if (!to) return to.problem();
@@ -33,8 +49,16 @@ result<decision<event>> switch_to(const state& s, const result<phase>& to,
   decision<event> d{.events = {switched{.notice = next, .until = until}}};
   if (until) d.effects.push_back(set_timer_at<command>(end_timer, *until, expire{next.number}));
   else d.effects.push_back(cancel_timer{end_timer});
-  for (std::uint64_t batch = 0; batch * listings_per_batch < s.listings; ++batch)
-    d.effects.push_back(update_batch(ctx, batch, {.notice = next}));
+  notify_batches(s, combine(next, s.standing), ctx, d);
+  return d;
+}
+
+result<decision<event>> handle(const state& s, const standing_notice& c, const context& ctx) {
+  if (!is_seller(ctx)) return entity_not_found();
+  decision<event> d{.reply = empty_reply()};
+  if (c.number <= s.standing.number) return d;
+  d.events.push_back(c);
+  notify_batches(s, combine(position_of(s), c), ctx, d);
   return d;
 }
 
@@ -60,7 +84,7 @@ result<decision<event>> handle(const state& s, const expire& c, const context& c
 
 result<decision<event>> handle(const state& s, const add_listing&, const context& ctx) {
   if (!listing_id::has_same_kind(ctx.caller)) return entity_not_found();
-  const notice latest{.number = s.notices, .is_away = s.phase == phase::away};
+  const auto latest = combine(position_of(s), s.standing);
   return decision<event>{
       .events = {listing_counted{}},
       .reply = empty_reply(),
@@ -79,6 +103,8 @@ void apply(state& s, const event& e) {
     s.phase = change->notice.is_away ? phase::away : phase::selling;
     s.notices = change->notice.number;
     s.until = change->until;
+  } else if (const auto* standing = std::get_if<standing_notice>(&e)) {
+    s.standing = *standing;
   } else {
     ++s.listings;
   }

@@ -2,11 +2,13 @@
 /// The switch with which a seller pauses all listings. Each listing reports here when it is
 /// published, and is assigned to a listing_batch, so that no entity grows with the number of
 /// listings. Every change of the switch is a numbered notice that the batches pass on; deliveries
-/// are not ordered, so the highest number counts.
+/// are not ordered, so the highest number counts. A suspension or ban of the seller pauses the
+/// listings in the same way.
 
 #include <optional>
 #include <variant>
 
+#include "actors/accounts/access_rights.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
 
@@ -21,8 +23,9 @@ inline constexpr std::uint64_t listings_per_batch = 128;
 struct notice {
   std::uint64_t number = 0;
   bool is_away = false;
+  bool is_restricted = false;  ///< the seller cannot resume a listing; implies `is_away`
 };
-RESALEHUB_DESCRIBE(notice, number, is_away)
+RESALEHUB_DESCRIBE(notice, number, is_away, is_restricted)
 
 struct start_body {
   std::optional<instant> until = {};  ///< empty: until the seller ends the vacation
@@ -40,8 +43,9 @@ struct state {
   std::optional<instant> until;
   std::uint64_t listings = 0;  ///< how many listings the seller has ever published
   std::uint64_t version = 0;
+  standing_notice standing = {};
 };
-RESALEHUB_DESCRIBE(state, phase, notices, until, listings, version)
+RESALEHUB_DESCRIBE(state, phase, notices, until, listings, version, standing)
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -53,7 +57,7 @@ struct add_listing {};  ///< Sent by a listing when it is published. The reply i
 struct expire {         ///< Sent by the timer of the notice with this number.
   std::uint64_t notice;
 };
-using command = std::variant<start, end, add_listing, expire>;
+using command = std::variant<start, end, add_listing, expire, standing_notice>;
 RESALEHUB_DESCRIBE(start, body)
 RESALEHUB_DESCRIBE(end)
 RESALEHUB_DESCRIBE(add_listing)
@@ -66,7 +70,7 @@ struct switched {
   std::optional<instant> until;
 };
 struct listing_counted {};
-using event = std::variant<switched, listing_counted>;
+using event = std::variant<switched, listing_counted, standing_notice>;
 RESALEHUB_DESCRIBE(switched, notice, until)
 RESALEHUB_DESCRIBE(listing_counted)
 

@@ -180,6 +180,7 @@ void store_and_push(const state& s, const message& one, std::vector<effect>& eff
 }
 
 decision_result handle(const state& s, const post& c, const context& ctx) {
+  if (reading_position_of(s, ctx.caller).standing.is_restricted) return account_suspended_problem();
   if (auto to = table.next(s.phase, c, role::member); !to) return to.problem();
   if (c.text.empty() && !c.image)
     return invalid_field("/text", code::validation_failed, "is required without a picture");
@@ -226,6 +227,7 @@ decision_result handle(const state& s, const mark_read& c, const context& ctx) {
 }
 
 decision_result handle(const state& s, const change_message& c, const context& ctx) {
+  if (reading_position_of(s, ctx.caller).standing.is_restricted) return account_suspended_problem();
   const auto found = std::ranges::find(s.changeable, c.id, &message::id);
   const problem too_late{code::invalid_transition, "this message can no longer be changed"};
   if (found == s.changeable.end()) return too_late;
@@ -304,12 +306,20 @@ decision_result handle(const state& s, const report& c, const context& ctx) {
   return d;
 }
 
+decision_result handle(const state& s, const standing_notice& c, const context&) {
+  decision<event> d{.reply = empty_reply()};
+  if (c.number > reading_position_of(s, c.user).standing.number) d.events.push_back(c);
+  return d;
+}
+
 template <class Command>
 bool may_send_room_command(const state& s, const context& ctx) {
   if constexpr (std::is_same_v<Command, open> || std::is_same_v<Command, set_block> ||
                 std::is_same_v<Command, moderation::verdict>)
     return true;  // their handlers check the caller
   else if constexpr (std::is_same_v<Command, report>) return ctx.caller == ctx.self;
+  else if constexpr (std::is_same_v<Command, standing_notice>)
+    return room_list::room_list_id::has_same_kind(ctx.caller);
   else return is_member(s, ctx.caller);
 }
 
@@ -402,6 +412,9 @@ void apply_event(state& s, const block_set& e) {
 void apply_event(state& s, const preferences_set& e) {
   reading_position_of(s, e.member).muted = e.muted;
   reading_position_of(s, e.member).archived = e.archived;
+}
+void apply_event(state& s, const standing_notice& e) {
+  reading_position_of(s, e.user).standing = e;
 }
 void apply_event(state& s, const read_marked& e) {
   auto& position = reading_position_of(s, e.member);

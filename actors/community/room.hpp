@@ -14,6 +14,7 @@
 #include <variant>
 #include <vector>
 
+#include "actors/accounts/access_rights.hpp"
 #include "actors/accounts/person.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
@@ -117,13 +118,14 @@ struct reading_position {
   bool follows_pause = false;           ///< that message was their first for `notification_pause`
   bool muted = false;
   bool archived = false;
+  standing_notice standing = {};
   bool blocks = false;              ///< this member has blocked the other one
   std::uint64_t block_version = 0;  ///< see `set_block`
 
   std::uint64_t count_unread() const;
 };
 RESALEHUB_DESCRIBE(reading_position, read_seq, unread, received_at, follows_pause, muted, archived,
-                   blocks, block_version)
+                   blocks, block_version, standing)
 
 struct state {
   room_id id;
@@ -187,7 +189,7 @@ struct set_block {
   std::uint64_t list_version;  ///< a command from an older version of the list changes nothing
 };
 using command = std::variant<open, post, mark_read, report, change_message, mute, archive,
-                             set_block, moderation::verdict>;
+                             set_block, moderation::verdict, standing_notice>;
 RESALEHUB_DESCRIBE(set_block, on, list_version)
 RESALEHUB_DESCRIBE(change_message, id, text, version, screening)
 RESALEHUB_DESCRIBE(mute, on)
@@ -240,7 +242,7 @@ struct block_set {
   std::uint64_t list_version;
 };
 using event = std::variant<opened, posted, read_marked, reported, report_scheduled, message_changed,
-                           preferences_set, message_moderated, block_set>;
+                           preferences_set, message_moderated, block_set, standing_notice>;
 RESALEHUB_DESCRIBE(message_moderated, message)
 RESALEHUB_DESCRIBE(block_set, member, on, list_version)
 RESALEHUB_DESCRIBE(message_changed, message)

@@ -67,6 +67,8 @@ result<decision<event>> handle(const state& s, const update_room& c, const conte
   if (const bool on = has_blocked(s, now.summary.partner); on != now.summary.blocks_partner)
     d.effects.push_back(send_to<room::command>(
         now.room_id, room::set_block{.on = on, .list_version = s.version + 1}));
+  if (!is_known && s.standing.number > 0)
+    d.effects.push_back(send_to<command>(now.room_id, s.standing));
   const auto unread_before = is_known ? before->summary.unread : 0;
   const bool was_archived = is_known && before->summary.archived;
   if (now.summary.unread == unread_before && now.summary.archived == was_archived) return d;
@@ -76,6 +78,15 @@ result<decision<event>> handle(const state& s, const update_room& c, const conte
                            .body = to_json(unread_counts_notice{.room_id = now.room_id,
                                                                 .unread = now.summary.unread,
                                                                 .total = total})});
+  return d;
+}
+
+result<decision<event>> handle(const state& s, const standing_notice& c, const context& ctx) {
+  if (ctx.caller != owner_of(ctx.self)) return entity_not_found();
+  decision<event> d{.reply = empty_reply()};
+  if (c.number <= s.standing.number) return d;
+  d.events.push_back(c);
+  for (const auto& one : s.entries) d.effects.push_back(send_to<command>(one.room_id, c));
   return d;
 }
 
@@ -89,6 +100,10 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
 
 void apply(state& s, const event& e) {
   ++s.version;
+  if (const auto* notice = std::get_if<standing_notice>(&e)) {
+    s.standing = *notice;
+    return;
+  }
   if (const auto* change = std::get_if<block_changed>(&e)) {
     std::erase(s.blocked, change->person);
     if (change->on) s.blocked.push_back(change->person);

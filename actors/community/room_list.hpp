@@ -13,6 +13,7 @@
 #include <variant>
 #include <vector>
 
+#include "actors/accounts/access_rights.hpp"
 #include "actors/accounts/person.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
@@ -60,8 +61,9 @@ struct state {
   std::uint64_t unread_total = 0;
   std::vector<user_id> blocked;
   std::uint64_t version = 0;
+  standing_notice standing = {};
 };
-RESALEHUB_DESCRIBE(state, entries, unread_total, blocked, version)
+RESALEHUB_DESCRIBE(state, entries, unread_total, blocked, version, standing)
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -74,7 +76,7 @@ struct block {
   user_id person;
   bool on;
 };
-using command = std::variant<update_room, block>;
+using command = std::variant<update_room, block, standing_notice>;
 RESALEHUB_DESCRIBE(block, person, on)
 RESALEHUB_DESCRIBE(update_room, summary)
 
@@ -87,7 +89,7 @@ struct block_changed {
   user_id person;
   bool on;
 };
-using event = std::variant<room_updated, block_changed>;
+using event = std::variant<room_updated, block_changed, standing_notice>;
 RESALEHUB_DESCRIBE(block_changed, person, on)
 RESALEHUB_DESCRIBE(room_updated, entry)
 

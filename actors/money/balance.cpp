@@ -44,6 +44,7 @@ void apply_event(state& s, const destination_set& e) {
   s.destination = e.destination;
 }
 void apply_event(state& s, const held& e) { s.held_until = e.until; }
+void apply_event(state& s, const standing_notice& e) { s.standing = e; }
 void apply_event(state& s, const scheduled& e) {
   s.phase = phase::payable;
   s.next_payout_at = e.at;
@@ -71,8 +72,8 @@ constexpr auto table = make_state_machine<phase>({
 });
 
 bool is_payable(const state& s, const currency_balance& one) {
-  return !s.destination.account_ref.empty() && one.sums.available > 0 &&
-         one.sums.available >= s.destination.schedule.amount_min;
+  return !s.standing.is_restricted && !s.destination.account_ref.empty() &&
+         one.sums.available > 0 && one.sums.available >= s.destination.schedule.amount_min;
 }
 
 /// Each seller has a fixed moment in the interval, so that the provider does not get all payouts at
@@ -148,6 +149,12 @@ result<decision<event>> handle(const state& s, const hold& c, const context& ctx
   if (ctx.caller != seller_of(ctx.self)) return entity_not_found();
   return with_new_schedule(
       s, {.events = {held{std::max(c.until, s.held_until)}}, .reply = empty_reply()}, ctx);
+}
+
+result<decision<event>> handle(const state& s, const standing_notice& c, const context& ctx) {
+  if (ctx.caller != seller_of(ctx.self)) return entity_not_found();
+  if (c.number <= s.standing.number) return decision<event>{.reply = empty_reply()};
+  return with_schedule(s, {.events = {c}, .reply = empty_reply()}, ctx);
 }
 
 result<decision<event>> handle(const state& s, const pay_out&, const context& ctx) {

@@ -10,6 +10,7 @@
 #include <variant>
 #include <vector>
 
+#include "actors/accounts/access_rights.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
 #include "base/money.hpp"
@@ -73,9 +74,11 @@ struct state {
   std::optional<instant> next_payout_at;
   std::uint64_t version = 0;
   instant held_until = {};  ///< no payout starts before this time
+  standing_notice standing = {};
 };
 RESALEHUB_DESCRIBE(currency_balance, currency, sums, payouts)
-RESALEHUB_DESCRIBE(state, id, phase, currencies, destination, next_payout_at, version, held_until)
+RESALEHUB_DESCRIBE(state, id, phase, currencies, destination, next_payout_at, version, held_until,
+                   standing)
 
 payout_id next_payout_id(const entity_id& balance, const currency_balance& one);
 
@@ -99,7 +102,7 @@ struct hold {  ///< Sent by the seller's user entity to delay all payouts. The r
   instant until;
 };
 struct pay_out {};  ///< Sent by the timer or an operator. The reply is empty.
-using command = std::variant<book, reopen, set_destination, pay_out, hold>;
+using command = std::variant<book, reopen, set_destination, pay_out, hold, standing_notice>;
 RESALEHUB_DESCRIBE(book, order, currency, change)
 RESALEHUB_DESCRIBE(reopen, amount)
 RESALEHUB_DESCRIBE(set_destination, destination)
@@ -127,7 +130,8 @@ struct scheduled {
   instant at;
 };
 struct unscheduled {};
-using event = std::variant<booked, claimed, destination_set, scheduled, unscheduled, held>;
+using event =
+    std::variant<booked, claimed, destination_set, scheduled, unscheduled, held, standing_notice>;
 RESALEHUB_DESCRIBE(booked, currency, change)
 RESALEHUB_DESCRIBE(claimed, payout, amount)
 RESALEHUB_DESCRIBE(destination_set, id, destination)

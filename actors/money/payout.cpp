@@ -191,7 +191,8 @@ result<decision<event>> handle(const state& s, const psp::refresh&, const contex
 template <class Command>
 result<decision<event>> decide_for_operator(const state& s, const Command& c, const event& e,
                                             const context& ctx) {
-  if (s.phase == phase::absent || !ctx.caller.is_none()) return entity_not_found();
+  const bool is_staff = ctx.caller.is_none() || approval_id::has_same_kind(ctx.caller);
+  if (s.phase == phase::absent || !is_staff) return entity_not_found();
   if (auto to = table.next(s.phase, c, role::staff); !to) return to.problem();
   auto d = advance(s, e, ctx);
   d.reply.content = reply_view{};

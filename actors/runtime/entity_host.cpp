@@ -391,6 +391,7 @@ void entity_host::add_to_batch(entity_response& response, pending_request& entry
   }
   for (const auto& deferred : decision.deferred_replies)
     answer_deferred_request(response, deferred);
+  audit_log_.append(entry.envelope, decision, response.at, open_batch_.rows);
   const auto& trigger = entry.envelope.trigger_key;
   auto deliveries = write_decision(
       {.partition = number_,
@@ -490,6 +491,7 @@ std::string entity_host::take_batch() {
   move_chains_to_outbox();
   erase_finished_deliveries();
   feed_.write_rows(open_batch_.rows);
+  audit_log_.write_rows(open_batch_.rows);
   const auto next = open_batch_.number + 1;
   auto bytes = compress_write_list(open_batch_.rows.take());
   count(ports_.metrics, &runtime_metrics::batches);
@@ -822,18 +824,21 @@ void entity_host::start_leading() {
   struct stored_work {
     idempotency_days days;
     feed_positions feed;
+    audit_log::last_rows audit_rows;
     std::vector<outgoing_delivery> deliveries;
   };
   reads_.start(
       [partition = number_](const state_store& store) {
         return stored_work{.days = idempotency_days::read(store, partition),
                            .feed = read_feed_positions(store, partition),
+                           .audit_rows = audit_log::read_last_rows(store, partition),
                            .deliveries = read_outbox(store, partition)};
       },
       [this](stored_work stored) {
         leading_ = true;
         idempotency_days_ = std::move(stored.days);
         feed_.start_at(stored.feed);
+        audit_log_.start_at(std::move(stored.audit_rows));
         if (has_bug(bug::outbox_not_loaded)) return;
         for (auto& [key, effect] : stored.deliveries)
           outbox_.enqueue(std::move(key), std::move(effect));

@@ -43,6 +43,7 @@
 #include <string>
 #include <vector>
 
+#include "actors/runtime/audit_log.hpp"
 #include "actors/runtime/commit_rows.hpp"
 #include "actors/runtime/entity_actor.hpp"
 #include "actors/runtime/entity_cache.hpp"
@@ -172,6 +173,7 @@ class entity_host {
   outbox outbox_;
   timers timers_;
   partition_feed feed_{number_, ports_, limits_};
+  audit_log::writer audit_log_{number_};
   idempotency_days idempotency_days_;
   bool leading_ = false;
   bool draining_ = false;

@@ -238,6 +238,12 @@ decision_result handle(const state& s, const remove_coupon& c, const context&) {
   return decision<event>{.events = {std::move(e)}};
 }
 
+decision_result handle(const state& s, const standing_notice& c, const context&) {
+  decision<event> d{.reply = empty_reply()};
+  if (c.number > s.standing.number) d.events.push_back(c);
+  return d;
+}
+
 // -- decide: guests -------------------------------------------------------------------------------
 
 decision_result start_merge(const state& s, const cart_id& guest_cart, const request_id& waiting,
@@ -345,6 +351,7 @@ bool contains_all_lines(const state& s, const std::vector<bought_line>& wanted) 
 }
 
 decision_result handle(const state& s, const claim& c, const context& ctx) {
+  if (s.standing.is_restricted) return account_suspended_problem();
   if (s.phase == phase::completed)
     return problem{code::checkout_completed, "this cart was bought already"};
   if (auto to = table.next(s.phase, c, role::saga); !to) return to.problem();
@@ -376,7 +383,8 @@ bool may_send_cart_command(const state& s, const context& ctx) {
   if (std::is_same_v<Command, hand_over>)
     return cart_id::has_same_kind(caller) && (s.is_of_guest || s.phase == phase::absent);
   if (s.phase == phase::absent)
-    return std::is_same_v<Command, open> || std::is_same_v<Command, user::merge_guest_cart>;
+    return std::is_same_v<Command, open> || std::is_same_v<Command, standing_notice> ||
+           std::is_same_v<Command, user::merge_guest_cart>;
   if (std::is_same_v<Command, abandon> || std::is_same_v<Command, receive_answer>)
     return caller == ctx.self;
   return is_checkout_command<Command> ? checkout_id::has_same_kind(caller) : caller == s.owner;
@@ -385,7 +393,7 @@ bool may_send_cart_command(const state& s, const context& ctx) {
 /// Returns whether the owner sees this event in the cart.
 bool is_event_visible_to_owner(const event& e) {
   return !std::holds_alternative<claimed>(e) && !std::holds_alternative<unclaimed>(e) &&
-         !std::holds_alternative<merge_started>(e);
+         !std::holds_alternative<merge_started>(e) && !std::holds_alternative<standing_notice>(e);
 }
 
 }  // namespace
@@ -461,6 +469,7 @@ void end_guest_cart(state& s, phase to) {
 }
 void apply_event(state& s, const handed_over&) { end_guest_cart(s, phase::merged); }
 void apply_event(state& s, const abandoned&) { end_guest_cart(s, phase::abandoned); }
+void apply_event(state& s, const standing_notice& e) { s.standing = e; }
 void apply_event(state& s, const completed&) { s.phase = phase::completed; }
 void apply_event(state& s, const claimed& e) { s.claim = e.claim; }
 void apply_event(state& s, const unclaimed&) { s.claim.reset(); }

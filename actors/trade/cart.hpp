@@ -15,6 +15,7 @@
 #include <variant>
 #include <vector>
 
+#include "actors/accounts/access_rights.hpp"
 #include "actors/catalog/listing.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
@@ -82,9 +83,10 @@ struct state {
   currency main_currency;
   /// The merges under way by their number, each with the request that waits for it, if any.
   std::map<std::uint64_t, request_id> merges;
+  standing_notice standing = {};
 };
 RESALEHUB_DESCRIBE(state, id, owner, phase, lines, last_line_number, version, claim, saved, coupons,
-                   is_of_guest, main_currency, merges)
+                   is_of_guest, main_currency, merges, standing)
 
 // -- commands of the owner: the reply is the view -------------------------------------------------
 
@@ -177,7 +179,7 @@ inline constexpr std::string_view start_another_checkout = "start_another_checko
 using command =
     std::variant<open, add_item, set_quantity, accept_price, remove_item, complete, claim, unclaim,
                  save_for_later, move_to_cart, add_coupon, remove_coupon, merge,
-                 user::merge_guest_cart, hand_over, abandon, receive_answer>;
+                 user::merge_guest_cart, hand_over, abandon, receive_answer, standing_notice>;
 RESALEHUB_DESCRIBE(open, main_currency, is_of_guest)
 RESALEHUB_DESCRIBE(line_quote, listing_id, quote)
 RESALEHUB_DESCRIBE(add_item, listing, quantity, others)
@@ -249,7 +251,7 @@ struct handed_over {
 struct abandoned {};
 using event = std::variant<opened, item_added, quantity_set, item_repriced, item_removed, completed,
                            lines_bought, claimed, unclaimed, item_moved, coupons_changed,
-                           merge_started, merge_finished, handed_over, abandoned>;
+                           merge_started, merge_finished, handed_over, abandoned, standing_notice>;
 RESALEHUB_DESCRIBE(opened, id, owner, main_currency, is_of_guest)
 RESALEHUB_DESCRIBE(item_added, line)
 RESALEHUB_DESCRIBE(quantity_set, line, quantity)

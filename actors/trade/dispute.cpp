@@ -70,7 +70,7 @@ std::optional<role> role_of(const state& s, const entity_id& caller) {
   if (s.phase == phase::absent) return std::nullopt;
   if (caller == s.details.buyer.id) return role::buyer;
   if (caller == s.details.seller.id) return role::seller;
-  if (caller.is_none()) return role::staff;
+  if (caller.is_none() || approval_id::has_same_kind(caller)) return role::staff;
   return std::nullopt;
 }
 

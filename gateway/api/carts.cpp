@@ -153,6 +153,7 @@ api_resource cart_routes() {
           "A cart collects items and reserves nothing. Every response shows it with the "
           "present prices; `problems` says what has changed since an item was added. An item that "
           "cannot be bought now does not count in `totals`.",
+      .scope = "carts",
       .path_parameters = {{"id", "The id of the cart."},
                           {"line_id", "The id of a line, from `lines` or `saved_for_later`."},
                           {"code", "The code of a coupon."}},

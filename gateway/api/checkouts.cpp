@@ -132,6 +132,7 @@ api_resource checkout_routes() {
           "A checkout buys the items of a cart, one listing, or an accepted offer: start it, "
           "reserve the "
           "items, pay.",
+      .scope = "purchases",
       .path_parameters = {{"id", "The id of the checkout."}},
       .example_values = R"({
         "status": "open",

@@ -72,6 +72,7 @@ api_resource coupon_routes() {
       .description =
           "A seller's coupon applies to that seller's items and lowers the seller's earning. The "
           "marketplace's coupon applies to all items and is paid from the commission.",
+      .scope = "coupons",
       .path_parameters = {{"code", "The code of the coupon."}},
       .example_values = R"({
         "code": "SPRING10", "percent_off": 10, "uses_max": 100, "uses_per_person_max": 1,

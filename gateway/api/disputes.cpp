@@ -133,6 +133,7 @@ api_resource dispute_routes() {
       .description =
           "In a dispute, the buyer and the seller of an order agree on an outcome, or an operator "
           "decides. The outcome is carried out when the dispute is closed.",
+      .scope = "orders",
       .path_parameters = {{"id", "The id of the dispute, or of the order."}},
       .example_values = R"({
         "status": "negotiating",
@@ -189,7 +190,8 @@ api_resource dispute_routes() {
                .summary = "Decides a dispute that is under review.",
                .description = "The losing side can appeal once, unless `final` is true.",
                .key = idempotency_key_rule::required,
-               .problems = {code::invalid_transition}})),
+               .problems = {code::invalid_transition},
+               .moves_money = true})),
           admin_route({.method = get,
                        .pattern = "/disputes",
                        .summary = "Returns the page on which an operator decides disputes.",

@@ -163,6 +163,7 @@ api_resource event_routes() {
   return {
       .name = "Events",
       .description = "What has happened, in one order and without gaps.",
+      .scope = "events",
       .example_values = event_example_values,
       .routes = {
           {.method = get,

@@ -27,6 +27,9 @@ class push_broadcaster final : public push_sink {
   explicit push_broadcaster(gateway_services& shared) : shared_(shared) {}
 
   void publish(std::vector<push> batch) override {
+    for (const auto& one : batch)
+      if (one.channel == access_channel) recheck_on_all_loops(*id_from_text<user_id>(one.body));
+    std::erase_if(batch, [](const push& one) { return one.channel == access_channel; });
     std::vector<loop_state*> receivers;
     for (const auto& loop : shared_.loops)
       if (loop->channels.connection_count() > 0) receivers.push_back(loop.get());
@@ -44,6 +47,12 @@ class push_broadcaster final : public push_sink {
   }
 
  private:
+  void recheck_on_all_loops(const user_id& user) {
+    for (const auto& loop : shared_.loops)
+      boost::asio::post(loop->executor,
+                        [state = loop.get(), user] { recheck_account(*state, user); });
+  }
+
   gateway_services& shared_;
 };
 
@@ -61,7 +70,7 @@ task<void> recheck_sessions_until_stopped(loop_state& loop,
     recheck->timer.expires_after(std::chrono::milliseconds{loop.shared.options.session_recheck_ms});
     co_await recheck->timer.async_wait(
         boost::asio::redirect_error(boost::asio::use_awaitable_t<loop_executor>{}, ignored));
-    if (!recheck->stopped) co_await recheck_live_sessions(loop);
+    if (!recheck->stopped) co_await recheck_live_sessions(loop, loop.channels.connections());
   }
 }
 

@@ -135,6 +135,7 @@ api_resource listing_routes() {
       .description =
           "A listing offers one thing, in some quantity, at one price. Buyers see it while "
           "its status is `published`.",
+      .scope = "listings",
       .path_parameters = {{"id", "The id of the listing."}},
       .example_values = R"({
         "display_name": "Mara",

@@ -18,6 +18,7 @@
 #include "base/trace_context.hpp"
 #include "gateway/api/event_reading.hpp"
 #include "gateway/api/rooms.hpp"
+#include "gateway/routing/authentication.hpp"
 
 namespace resalehub {
 namespace {
@@ -241,7 +242,18 @@ task<live_connection::refusal> live_connection::handle_resume(const live_envelop
   co_return co_await resume_subscriptions(data->channels, message.message_id());
 }
 
+task<live_connection::refusal> live_connection::check_right_to_write() {
+  if (!checked_session_ || !is_fresh(loop_, *checked_session_, freshness::for_writing)) {
+    auto checked = co_await check_session(loop_, claims_, loop_.shared.deadline());
+    if (!checked) co_return std::move(checked).problem();
+    checked_session_ = *std::move(checked);
+  }
+  if (checked_session_->rights.is_suspended) co_return account_suspended_problem();
+  co_return std::nullopt;
+}
+
 task<live_connection::refusal> live_connection::handle_chat_send(const live_envelope& message) {
+  if (auto refused = co_await check_right_to_write()) co_return refused;
   auto post = parse_payload<room::post_body>(message);
   if (!post) co_return std::move(post).problem();
   const auto channel = message.channel();
@@ -280,6 +292,7 @@ task<live_connection::refusal> live_connection::handle_chat_read(const live_enve
 }
 
 task<live_connection::refusal> live_connection::handle_chat_change(const live_envelope& message) {
+  if (auto refused = co_await check_right_to_write()) co_return refused;
   const auto data = parse_payload<message_change_data>(message);
   if (!data) co_return data.problem();
   if (data->text.has_value() != (message.type.value == "chat.edit"))

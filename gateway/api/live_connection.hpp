@@ -75,6 +75,8 @@ class live_connection final : public channel_subscriber,
   task<refusal> handle_subscribe(const live_envelope& message);
   task<refusal> handle_unsubscribe(const live_envelope& message);
   task<refusal> handle_resume(const live_envelope& message);
+  /// Refuses unless a recent check has shown that the person may write to others.
+  task<refusal> check_right_to_write();
   task<refusal> handle_chat_send(const live_envelope& message);
   task<refusal> handle_chat_read(const live_envelope& message);
   task<refusal> handle_chat_change(const live_envelope& message);
@@ -122,6 +124,7 @@ class live_connection final : public channel_subscriber,
 
   loop_state& loop_;
   session_claims claims_;
+  std::optional<cached_session> checked_session_;
   /// The connection's name, which the client gets as `session` and as the request id in errors.
   std::string name_;
   std::string trace_;  ///< traceparent of all requests that this connection causes

@@ -41,14 +41,15 @@ task<std::vector<result<answer>>> send_in_batches(loop_state& loop,
 
 // -- sessions that have ended ---------------------------------------------------------------------
 
-task<void> recheck_live_sessions(loop_state& loop) {
-  const auto connections = loop.channels.connections();
+task<void> recheck_live_sessions(loop_state& loop,
+                                 std::vector<live_channels::subscriber> connections) {
   std::vector<request_envelope> requests;
   for (const auto& connection : connections) {
     request_envelope request;
     request.to = connection->claims().user;
     request.mode = request_mode::query;
-    request.body = packed_as<user::query>(user::read_session{connection->claims().session});
+    request.body = packed_as<user::query>(
+        user::read_session{connection->claims().session, connection->claims().generation});
     requests.push_back(std::move(request));
   }
   const auto responses = co_await send_in_batches(loop, std::move(requests));
@@ -64,6 +65,13 @@ task<void> recheck_live_sessions(loop_state& loop) {
     else if (connections[i]->claims().expires_at + longest <= now)
       connections[i]->close_unauthenticated("token_expired");
   }
+}
+
+void recheck_account(loop_state& loop, const user_id& user) {
+  loop.sessions.note_change(user);
+  if (auto own = loop.channels.connections_of(user); !own.empty())
+    boost::asio::co_spawn(loop.executor, recheck_live_sessions(loop, std::move(own)),
+                          boost::asio::detached);
 }
 
 // -- lost pushes ----------------------------------------------------------------------------------
@@ -207,7 +215,8 @@ api_resource live_channel_routes() {
                "for one connection within `expires_in` seconds.",
            .body = &json_body<empty_body>,
            .handler = create_ticket,
-           .responses = {json_response_spec<ticket_view>(201)}},
+           .responses = {json_response_spec<ticket_view>(201)},
+           .allows_suspended = true},
           {.method = get,
            .pattern = "/v1/ws",
            .summary = "Opens the live channel.",

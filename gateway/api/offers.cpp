@@ -41,6 +41,7 @@ api_resource offer_routes() {
       .description =
           "A buyer proposes a price for one piece; the other side accepts, counters or rejects. "
           "The buyer pays for an accepted offer by starting a checkout with its `offer_id`.",
+      .scope = "offers",
       .path_parameters = {{"id", "The id of the offer, or of the listing."}},
       .example_values = R"({
         "title": "City bicycle, 28 inches", "display_name": "Mara", "by": "buyer", "quantity": 1,

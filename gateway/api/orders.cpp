@@ -116,12 +116,17 @@ api_resource order_routes() {
                  .summary = summary,
                  .problems = {code::invalid_transition}};
   };
+  const auto money_by_hand = [](route row) {
+    row.moves_money = true;
+    return admin_route(std::move(row));
+  };
   return {
       .name = "Orders",
       .description =
           "An order has the items that one seller has sold in one checkout. `allowed_actions` "
           "lists what you can do now, and `timers` what happens if nobody acts. Repeating the last "
           "action changes nothing.",
+      .scope = "orders",
       .path_parameters = {{"id", "The id of the order, or of the order group."}},
       .example_values = R"({
         "status": "paid",
@@ -201,12 +206,16 @@ api_resource order_routes() {
               step("/v1/orders/{id}/receive-return",
                    "Confirms that you have the items back, and refunds them.")),
           order_refund_route("/v1/refunds"),
-          admin_route(order_refund_route("/admin/refunds")),
+          api::query<order::read>({.method = get,
+                                   .pattern = "/v1/admin/orders/{id}",
+                                   .summary = "Returns any order.",
+                                   .caller = access::support}),
+          money_by_hand(order_refund_route("/admin/refunds")),
           admin_route(api::query<order::read>(
               {.method = get, .pattern = "/admin/orders/{id}", .summary = "Returns any order."})),
-          admin_route(api::command<order::mark_delivered>(
+          money_by_hand(api::command<order::mark_delivered>(
               step("/admin/orders/{id}/mark-delivered", "Reports that a parcel was delivered."))),
-          admin_route(api::command<order::cancel>(
+          money_by_hand(api::command<order::cancel>(
               step("/admin/orders/{id}/cancel",
                    "Cancels an order, refunds it and restocks its items."))),
       }};

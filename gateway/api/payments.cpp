@@ -97,6 +97,7 @@ api_resource payment_routes() {
   return {
       .name = "Payments",
       .description = "A payment is one attempt to pay a checkout. Only its buyer can see it.",
+      .scope = "purchases",
       .path_parameters = {{"id", "The id of the payment or refund."}},
       .example_values = R"({
         "status": "captured",

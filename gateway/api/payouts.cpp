@@ -214,7 +214,8 @@ api_resource payout_routes() {
     return admin_route({.method = http_method::post,
                         .pattern = pattern,
                         .summary = summary,
-                        .problems = {code::invalid_transition}});
+                        .problems = {code::invalid_transition},
+                        .moves_money = true});
   };
   auto retry = for_failed_payout("/admin/payouts/{id}/retry", "Sends a failed payout again.");
   retry.key = idempotency_key_rule::required;
@@ -223,6 +224,7 @@ api_resource payout_routes() {
       .description =
           "Each order gives its seller an earning. Payouts send the available earnings to the "
           "seller's bank.",
+      .scope = "payouts",
       .path_parameters = {{"id", "The id of the payout."}},
       .example_values = R"({
         "status": "pending", "currency": "EUR", "failure": null, "carried_to": null,
@@ -261,7 +263,8 @@ api_resource payout_routes() {
            .description = "Its status is `absent` before the first onboarding.",
            .handler = read_payout_account,
            .responses = {json_response_spec<payout_account::view>()},
-           .example_values = R"({"onboarding": null})"},
+           .example_values = R"({"onboarding": null})",
+           .is_owner_only = true},
           {.method = put,
            .pattern = "/v1/sandbox/bank",
            .summary = "Chooses how the sandbox treats your payouts.",

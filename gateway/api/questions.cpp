@@ -48,6 +48,7 @@ api_resource question_routes() {
   return {.name = "Questions",
           .description =
               "A question is checked first. Until it is approved, only its author can see it.",
+          .scope = "messages",
           .path_parameters = {{"id", "The id of the listing, or of the question."}},
           .example_values = R"({
         "text": "Does it have a dynamo?",

@@ -223,6 +223,7 @@ api_resource room_routes() {
           "see it. "
           "Its messages are numbered 1, 2, 3 and so on; the live channel delivers new ones "
           "at once.",
+      .scope = "messages",
       .path_parameters = {{"id", "The id of the chat room."},
                           {"message_id", "The id of the message."}},
       .example_values = R"({
@@ -347,7 +348,8 @@ api_resource room_routes() {
            .body = &json_body<room::mark_read_body>,
            .handler = mark_room_read,
            .responses = {json_response_spec<room::view>()},
-           .problems = {code::invalid_sequence}},
+           .problems = {code::invalid_sequence},
+           .allows_suspended = true},
       }};
 }
 

@@ -225,7 +225,8 @@ handler_result end_session(request_context& context) {
   auto state = unpack_answer<user::session_validity>(co_await context.send(
       context.query<user::query>(context.user(), user::read_session{number})));
   if (!state) co_return std::move(state).problem();
-  if (!state->alive) co_return problem{code::not_found, "You have no session with this id."};
+  if (!state->alive || state->rights.is_api_key())
+    co_return problem{code::not_found, "You have no session with this id."};
   auto response = co_await context.send(
       context.command<user::command>(context.user(), user::end_session{number}));
   if (!response) co_return std::move(response).problem();
@@ -237,7 +238,7 @@ handler_result end_session(request_context& context) {
 }
 
 handler_result read_key_set(request_context& context) {
-  co_return json_response(200, context.services().tokens.key_set_json());
+  co_return json_response(200, context.services().tokens.key_set_json(context.services().now()));
 }
 
 }  // namespace
@@ -376,10 +377,11 @@ api_resource session_routes() {
            .summary = "Ends one of your sessions.",
            .description = "Its access token stops working, and its live connections are closed.",
            .handler = end_session,
-           .responses = {{.status = 204}}},
+           .responses = {{.status = 204}},
+           .allows_suspended = true},
           {.method = get,
            .pattern = "/.well-known/jwks.json",
-           .summary = "Returns the public key of access tokens.",
+           .summary = "Returns the public keys of access tokens.",
            .description = "With this JSON Web Key Set (RFC 7517) other services can check the "
                           "signature of our access tokens.",
            .caller = access::anonymous,

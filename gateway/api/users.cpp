@@ -114,7 +114,8 @@ api_resource user_routes() {
            .rate = rate_class::login,
            .body = &json_body<user::password_body>,
            .handler = change_password,
-           .responses = {{.status = 204}}},
+           .responses = {{.status = 204}},
+           .allows_suspended = true},
           api::query<user::list_addresses>(
               {.method = get,
                .pattern = "/v1/me/addresses",

@@ -32,6 +32,7 @@ api_resource vacation_routes() {
   return {
       .name = "Vacation",
       .description = "A seller who is away pauses all listings with one switch.",
+      .scope = "listings",
       .example_values = R"({"status": "selling", "allowed_actions": ["start"]})",
       .routes = {
           {.method = get,

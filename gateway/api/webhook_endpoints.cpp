@@ -218,6 +218,7 @@ api_resource webhook_endpoint_routes() {
           .description =
               "An endpoint is a URL to which your events are posted, signed as the "
               "Standard Webhooks specification describes.",
+          .scope = "webhooks",
           .path_parameters = {{"id", "The id of the endpoint."},
                               {"number", "The id of the delivery: the `seq` of its event."}},
           .example_values = R"({

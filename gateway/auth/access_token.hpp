@@ -3,6 +3,9 @@
 /// set and order of claims that issue() writes are accepted, so none of the known attacks with
 /// other algorithms or headers applies. Equal claims give equal tokens: a retried sign-up gets the
 /// same token again. Immutable, so any thread may use it.
+///
+/// Each period of `key_rotation_s` has its own key, which all nodes derive from the seed. A token
+/// must be signed with the key of its `iat`, so an old key can only make tokens that have expired.
 
 #include <array>
 #include <cstdint>
@@ -20,6 +23,7 @@ struct access_token_rules {
   std::string issuer;    ///< value of the JWT claim `iss`
   std::string audience;  ///< value of the JWT claim `aud`
   std::int64_t lifetime_s;
+  std::int64_t key_rotation_s;
   std::int64_t clock_skew_s = 30;  ///< how much the clocks of two nodes may differ
 };
 
@@ -37,6 +41,8 @@ struct session_claims {
   friend bool operator==(const session_claims&, const session_claims&) = default;
 };
 
+secret_key signing_seed_of_period(const secret_key& seed, std::int64_t period);
+
 class access_token_signer {
  public:
   access_token_signer(const secret_key& seed, access_token_rules rules);
@@ -47,20 +53,14 @@ class access_token_signer {
   /// unauthenticated if it is not valid.
   result<session_claims> verify(std::string_view token, instant now) const;
 
-  /// Returns the public key as a JSON Web Key Set (RFC 7517), with which other programs can verify
-  /// tokens.
-  std::string key_set_json() const;
+  /// Returns a JSON Web Key Set (RFC 7517) with the current key, the next one, and earlier ones
+  /// whose tokens may still be valid.
+  std::string key_set_json(instant now) const;
   std::int64_t lifetime_s() const { return rules_.lifetime_s; }
 
  private:
-  result<session_claims> read_claims(std::string_view payload, instant now) const;
-  bool is_signature_valid(std::string_view signed_part, std::string_view signature) const;
-
+  secret_key seed_;
   access_token_rules rules_;
-  std::array<std::uint8_t, 32> public_key_{};
-  std::array<std::uint8_t, 64> private_key_{};
-  std::string key_id_;
-  std::string header_;  ///< the encoded JWT header and the dot, with which every token begins
 };
 
 }  // namespace resalehub

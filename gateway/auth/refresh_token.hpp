@@ -15,4 +15,8 @@ std::string issue_refresh_token(const secret_key& key, const session_claims& cla
 /// entity must still check whether the session accepts the generation in the claims.
 std::optional<session_claims> read_refresh_token(const secret_key& key, std::string_view token);
 
+/// The secret of an API key has the same form, with another prefix and another MAC key.
+std::string issue_api_key(const secret_key& key, const session_claims& claims);
+std::optional<session_claims> read_api_key(const secret_key& key, std::string_view token);
+
 }  // namespace resalehub

@@ -52,12 +52,4 @@ void session_cache::remove(std::string_view token) {
   old_.erase(wanted);
 }
 
-void session_cache::remove_session(const user_id& user, std::uint64_t session) {
-  const auto ended = [&](const auto& entry) {
-    return entry.second.claims.user == user && entry.second.claims.session == session;
-  };
-  std::erase_if(young_, ended);
-  std::erase_if(old_, ended);
-}
-
 }  // namespace resalehub

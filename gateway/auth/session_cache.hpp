@@ -9,13 +9,16 @@
 #include <string_view>
 #include <unordered_map>
 
+#include "actors/accounts/access_rights.hpp"
 #include "gateway/auth/access_token.hpp"
 
 namespace resalehub {
 
 struct cached_session {
   session_claims claims;
-  std::int64_t checked_us;  ///< when the user entity last confirmed that the session is active
+  std::int64_t checked_us;         ///< when the check began by which the user entity confirmed it
+  std::uint32_t changes_seen = 0;  ///< `session_cache::count_changes` at that time
+  access_rights rights = {};
 };
 
 class session_cache {
@@ -27,7 +30,9 @@ class session_cache {
   cached_session* find(std::string_view token, instant now);
   cached_session& insert(std::string_view token, cached_session session);
   void remove(std::string_view token);
-  void remove_session(const user_id& user, std::uint64_t session);
+  /// Outdates all checks of the user's sessions, also those that are still running.
+  void note_change(const user_id& user) { ++changes_[user.slot]; }
+  std::uint32_t count_changes(const user_id& user) const { return changes_[user.slot]; }
   std::size_t size() const { return young_.size() + old_.size(); }
 
  private:
@@ -40,6 +45,8 @@ class session_cache {
 
   std::array<std::uint8_t, 16> hash_key_;
   std::size_t generation_max_;
+  /// Users of one slot share a counter, which costs them only a needless check.
+  std::vector<std::uint32_t> changes_ = std::vector<std::uint32_t>(slots_max);
   generation young_;
   generation old_;  ///< The less recently used sessions. When `young_` is full, it replaces them.
 };

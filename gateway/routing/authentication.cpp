@@ -3,9 +3,11 @@
 #include "actors/accounts/user.hpp"
 #include "base/message_pack.hpp"
 #include "gateway/auth/guest_token.hpp"
+#include "gateway/auth/refresh_token.hpp"
 #include "gateway/auth/session_cookies.hpp"
 #include "gateway/auth/ticket.hpp"
 #include "gateway/routing/content_negotiation.hpp"
+#include "gateway/routing/request_context.hpp"
 
 namespace resalehub {
 namespace {
@@ -14,103 +16,126 @@ namespace {
 /// disconnected node would wait for a leader twice: for the check and for itself.
 constexpr milliseconds optional_recheck_limit{250};
 
-task<result<bool>> query_session(loop_state& loop, session_claims claims, steady_instant deadline) {
-  request_envelope query;
-  query.to = claims.user;
-  query.mode = request_mode::query;
-  query.body = packed_as<user::query>(user::read_session{claims.session});
-  query.deadline = deadline;
-  auto response = co_await loop.entities->send(std::move(query));
-  if (!response) {
-    if (response.problem().code == code::not_found) co_return false;
-    co_return std::move(response).problem();
-  }
-  user::session_validity state{};
-  if (!unpack(response->bytes, state))
-    co_return problem{code::internal, "The server could not read a response of its own."};
-  co_return state.alive;
-}
+/// A key itself does not expire, but its place in the cache does.
+constexpr milliseconds cached_key_lifetime = std::chrono::hours{1};
 
 problem session_revoked_problem() {
   return {code::session_revoked, "This session has ended. Sign in again."};
 }
 
-/// Asks the user entity whether a cached session still exists; `checked_before_us` is the time of
-/// the last check. Finds the cache entry anew after each `co_await`, because other requests may
-/// have changed the cache.
-task<result<std::optional<session_claims>>> recheck_session(loop_state& loop,
-                                                            std::string_view token,
-                                                            std::int64_t checked_before_us) {
+task<result<user::session_validity>> query_session(loop_state& loop, session_claims claims,
+                                                   steady_instant deadline) {
+  request_envelope query;
+  query.to = claims.user;
+  query.mode = request_mode::query;
+  query.body = packed_as<user::query>(user::read_session{claims.session, claims.generation});
+  query.deadline = deadline;
+  auto found =
+      unpack_answer<user::session_validity>(co_await loop.entities->send(std::move(query)));
+  if (found ? !found->alive : found.problem().code == code::not_found)
+    co_return session_revoked_problem();
+  co_return found;
+}
+
+/// The request does not wait for this command. If it is lost, the next check sends it again.
+void report_key_use(const gateway_services& shared, const session_claims& claims) {
+  request_envelope command;
+  command.to = claims.user;
+  command.body = packed_as<user::command>(user::note_key_use{claims.session});
+  command.deadline = shared.deadline();
+  shared.ports.entities.send(std::move(command));
+}
+
+result<session_claims> read_token_or_key(const gateway_services& shared, std::string_view token) {
+  auto key = read_api_key(shared.keys.api_key, token);
+  if (!key) return shared.tokens.verify(token, shared.now());
+  key->expires_at = shared.now() + cached_key_lifetime;
+  return *key;
+}
+
+/// The key of support also depends on another account, so it is checked for every request.
+bool is_confirmed_within(const loop_state& loop, const cached_session& session,
+                         std::int64_t age_ms) {
+  return !session.rights.support &&
+         session.changes_seen == loop.sessions.count_changes(session.claims.user) &&
+         loop.shared.ports.clock.monotonic_us() - session.checked_us < 1'000 * age_ms;
+}
+
+/// Checks a token that is not cached, or whose last check is too old.
+task<result<cached_session>> check_and_cache_session(loop_state& loop, std::string_view token,
+                                                     freshness wanted) {
   const auto& shared = loop.shared;
-  auto* cached = loop.sessions.find(token, shared.now());
-  if (cached == nullptr) co_return session_revoked_problem();
-  const auto claims = cached->claims;
-  // Mark the session as checked before querying the user entity, so that concurrent requests with
-  // this token do not query it as well.
-  cached->checked_us = shared.ports.clock.monotonic_us();
-  const milliseconds unchecked_for{(cached->checked_us - checked_before_us) / 1'000};
+  const auto* cached = loop.sessions.find(token, shared.now());
+  const auto claims =
+      cached ? result<session_claims>{cached->claims} : read_token_or_key(shared, token);
+  if (!claims) co_return claims.problem();
+  const auto age_max_ms = 2 * shared.options.session_recheck_ms;
   const bool is_optional =
-      (unchecked_for + optional_recheck_limit).count() <= 2 * shared.options.session_recheck_ms;
+      cached && wanted == freshness::for_reading &&
+      is_confirmed_within(loop, *cached, age_max_ms - optional_recheck_limit.count());
   const auto deadline =
       is_optional ? shared.ports.clock.steady_now() + optional_recheck_limit : shared.deadline();
-  auto active = co_await query_session(loop, claims, deadline);
-  if (active && *active) co_return std::optional{claims};
-  if (!active && is_optional) {
-    if (auto* again = loop.sessions.find(token, shared.now()))
-      again->checked_us = checked_before_us;
-    co_return std::optional{claims};
+  auto checked = co_await check_session(loop, *claims, deadline);
+  if (checked) co_return loop.sessions.insert(token, *std::move(checked));
+  if (checked.problem().code == code::session_revoked) loop.sessions.remove(token);
+  cached = loop.sessions.find(token, shared.now());  // other requests have used the cache meanwhile
+  if (is_optional && cached && is_confirmed_within(loop, *cached, age_max_ms)) co_return *cached;
+  co_return checked;
+}
+
+}  // namespace
+
+bool is_fresh(const loop_state& loop, const cached_session& session, freshness wanted) {
+  const auto& options = loop.shared.options;
+  auto age_ms = options.session_recheck_ms;
+  if (wanted == freshness::for_writing) age_ms = std::min(age_ms, options.write_recheck_ms);
+  return wanted != freshness::exact && is_confirmed_within(loop, session, age_ms);
+}
+
+task<result<cached_session>> check_session(loop_state& loop, session_claims claims,
+                                           steady_instant deadline) {
+  cached_session out{.claims = claims,
+                     .checked_us = loop.shared.ports.clock.monotonic_us(),
+                     .changes_seen = loop.sessions.count_changes(claims.user)};
+  auto found = co_await query_session(loop, claims, deadline);
+  if (!found) co_return std::move(found).problem();
+  if (const auto& support = found->rights.support) {
+    session_claims own;
+    own.user = support->user;
+    own.session = support->session;
+    const auto agent = co_await query_session(loop, own, deadline);
+    if (!agent) co_return agent.problem();
+    if (!agent->rights.has_role(staff_role::support)) co_return session_revoked_problem();
   }
-  loop.sessions.remove(token);
-  if (!active) co_return std::move(active).problem();
-  co_return session_revoked_problem();
+  if (found->is_last_use_outdated) report_key_use(loop.shared, claims);
+  if (found->expires_at) out.claims.expires_at = *found->expires_at;
+  out.rights = std::move(found->rights);
+  co_return out;
 }
-
-}  // namespace
-
-task<result<bool>> is_session_active(loop_state& loop, session_claims claims) {
-  return query_session(loop, claims, loop.shared.deadline());
-}
-
-namespace {
-
-/// Returns the session of an access token that is not cached, and caches it. Its result is optional
-/// only because recheck_session() returns the same type.
-task<result<std::optional<session_claims>>> verify_and_cache_session(loop_state& loop,
-                                                                     std::string_view token) {
-  const auto& shared = loop.shared;
-  const std::int64_t now_us = shared.ports.clock.monotonic_us();
-  auto claims = shared.tokens.verify(token, shared.now());
-  if (!claims) co_return std::move(claims).problem();
-  auto active = co_await is_session_active(loop, *claims);
-  if (!active) co_return std::move(active).problem();
-  if (!*active) co_return session_revoked_problem();
-  loop.sessions.insert(token, {*claims, now_us});
-  co_return std::optional{*std::move(claims)};
-}
-
-}  // namespace
 
 bool uses_cookie_auth(const http_request& request) {
   return request.header_count("authorization") == 0 && cookie_of(request, access_cookie);
 }
 
-task<result<std::optional<session_claims>>> authenticate(loop_state& loop,
-                                                         const http_request& request) {
+task<result<std::optional<cached_session>>> authenticate(loop_state& loop,
+                                                         const http_request& request,
+                                                         freshness wanted) {
   auto token = bearer_token_of(request);
   if (!token) co_return std::move(token).problem();
   const bool is_cookie = uses_cookie_auth(request);
   if (is_cookie) *token = cookie_of(request, access_cookie);
-  if (!*token) co_return std::optional<session_claims>{};
-  const auto& shared = loop.shared;
-  const std::int64_t now_us = shared.ports.clock.monotonic_us();
-  const auto* cached = loop.sessions.find(**token, shared.now());
-  result<std::optional<session_claims>> session = std::optional<session_claims>{};
-  if (cached == nullptr) session = co_await verify_and_cache_session(loop, **token);
-  else if (now_us - cached->checked_us < 1'000 * shared.options.session_recheck_ms)
-    *session = cached->claims;
-  else session = co_await recheck_session(loop, **token, cached->checked_us);
-  if (!session || !is_cookie) co_return session;
-  if (auto refusal = check_csrf_token(loop.shared.keys.csrf, request, **session))
+  std::optional<cached_session> session;
+  if (!*token) co_return session;
+  const auto* cached = loop.sessions.find(**token, loop.shared.now());
+  if (cached != nullptr && is_fresh(loop, *cached, wanted)) {
+    session = *cached;
+  } else {
+    auto checked = co_await check_and_cache_session(loop, **token, wanted);
+    if (!checked) co_return std::move(checked).problem();
+    session = *std::move(checked);
+  }
+  if (!is_cookie) co_return session;
+  if (auto refusal = check_csrf_token(loop.shared.keys.csrf, request, session->claims))
     co_return *std::move(refusal);
   co_return session;
 }

@@ -13,18 +13,28 @@
 
 namespace resalehub {
 
-/// Returns the caller's session, or nothing for a request without access token. Fails with
-/// unauthenticated, token_expired or session_revoked, and with forbidden if a request that signs in
-/// by cookie needs a CSRF token and does not have it. While the user entity cannot be reached, a
-/// session that was checked recently is still accepted.
-task<result<std::optional<session_claims>>> authenticate(loop_state& loop,
-                                                         const http_request& request);
+/// How recently the user entity must have confirmed a session. A change of the account that this
+/// node has learnt of always causes a new check.
+enum class freshness {
+  for_reading,  ///< auth.session_recheck_ms; twice that while the user entity cannot be reached
+  for_writing,  ///< auth.write_recheck_ms
+  exact,        ///< during this request
+};
+
+/// Returns the caller's session or API key, or nothing for a request without a token. Fails with
+/// unauthenticated, token_expired or session_revoked, with forbidden if a request that signs in by
+/// cookie lacks its CSRF token, and with the runtime's problem if a needed check fails.
+task<result<std::optional<cached_session>>> authenticate(loop_state& loop,
+                                                         const http_request& request,
+                                                         freshness wanted);
 
 /// Returns whether authenticate() takes the access token from a cookie.
 bool uses_cookie_auth(const http_request& request);
 
-/// Asks the user entity whether the session still exists.
-task<result<bool>> is_session_active(loop_state& loop, session_claims claims);
+bool is_fresh(const loop_state& loop, const cached_session& session, freshness wanted);
+/// Asks the user entity for the rights of a session. Fails with session_revoked if it has ended.
+task<result<cached_session>> check_session(loop_state& loop, session_claims claims,
+                                           steady_instant deadline);
 
 /// Marks a WebSocket ticket as used and returns its session. Any node may have issued the ticket.
 /// The user entity records the use, so a second attempt fails with unauthenticated on every node.

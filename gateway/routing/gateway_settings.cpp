@@ -68,7 +68,8 @@ gateway_options gateway_options_of(const options& set) {
   return {
       .tokens = {.issuer = *set.auth_issuer,
                  .audience = *set.auth_audience,
-                 .lifetime_s = set.auth_access_ms->count() / 1000},
+                 .lifetime_s = set.auth_access_ms->count() / 1000,
+                 .key_rotation_s = set.auth_key_rotation_ms->count() / 1000},
       .refresh_lifetime_s = set.auth_refresh_ms->count() / 1000,
       .secure_cookies = !set.http_certificate->empty(),
       .session_recheck_ms = set.auth_session_recheck_ms->count(),

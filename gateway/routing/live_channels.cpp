@@ -37,9 +37,16 @@ void live_channels::publish(const encoded_pushes& batch) {
   }
 }
 
+std::vector<live_channels::subscriber> live_channels::connections_of(const user_id& user) const {
+  std::vector<subscriber> found;
+  for (const auto& connection : connections_)
+    if (connection->claims().user == user) found.push_back(connection);
+  return found;
+}
+
 void live_channels::end_session(const user_id& user, std::uint64_t session) {
-  for (const auto& connection : connections())
-    if (connection->claims().user == user && connection->claims().session == session)
+  for (const auto& connection : connections_of(user))
+    if (connection->claims().session == session)
       connection->close_unauthenticated("session_revoked");
 }
 

@@ -55,6 +55,7 @@ class live_channels {
   void end_session(const user_id& user, std::uint64_t session);
 
   std::vector<subscriber> connections() const { return {connections_.begin(), connections_.end()}; }
+  std::vector<subscriber> connections_of(const user_id& user) const;
   /// Returns the number of live connections on this loop. May be called from any thread.
   std::size_t connection_count() const { return count_.load(std::memory_order_relaxed); }
 

@@ -68,7 +68,7 @@ void end_session_on_all_loops(gateway_services& shared, const user_id& user,
                               std::uint64_t session) {
   for (const auto& loop : shared.loops)
     boost::asio::post(loop->executor, [state = loop.get(), user, session] {
-      state->sessions.remove_session(user, session);
+      state->sessions.note_change(user);
       state->channels.end_session(user, session);
     });
 }

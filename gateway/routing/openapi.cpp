@@ -200,6 +200,8 @@ std::string openapi_operation_json(const route& row, const api_resource& group,
   std::string out = R"({"operationId":)" + to_json_string(operation_id(row)) + R"(,"tags":[)" +
                     to_json_string(group.name) + R"(],"summary":)" + to_json_string(row.summary);
   if (!row.description.empty()) out += R"(,"description":)" + to_json_string(row.description);
+  if (row.is_for_staff()) out += R"(,"x-role":)" + to_json_string(name_of(row.caller));
+  if (!row.scope.empty()) out += R"(,"x-scope":)" + to_json_string(row.required_scope());
   out += R"(,"parameters":[)" + parameters_of(row, group) + "]";
   if (row.body != nullptr) {
     const auto schema = row.body->schema(schemas);

@@ -2,6 +2,7 @@
 
 #include <charconv>
 
+#include "actors/runtime/audit_log.hpp"
 #include "gateway/routing/cursor.hpp"
 
 namespace resalehub {
@@ -13,13 +14,24 @@ std::string cursor_scope(const request_context& context) {
          to_text(context.caller_id());
 }
 
+std::string staff_request_of(const request_context& context) {
+  const auto& row = context.row;
+  audit_log::staff_request sent;
+  if (context.rights.support) sent.by = context.rights.support->user;
+  else if (row.is_for_staff()) sent.by = context.user();
+  else if (row.served_on != listener::admin || row.is_routine) return {};
+  sent.route.append(name_of(row.method)).append(" ").append(row.pattern);
+  return packed(sent);
+}
+
 }  // namespace
 
 request_envelope request_context::make_request(entity_id to, request_mode mode,
                                                std::string body) const {
   request_envelope out;
   out.to = to;
-  out.by = caller_id();
+  if (!row.is_for_staff()) out.by = caller_id();
+  if (mode != request_mode::query) out.staff_request = staff_request_of(*this);
   out.mode = mode;
   out.body = std::move(body);
   out.deadline = deadline;

@@ -6,6 +6,7 @@
 #include "base/trace_context.hpp"
 #include "gateway/auth/session_cookies.hpp"
 #include "gateway/routing/authentication.hpp"
+#include "gateway/routing/authorization.hpp"
 #include "gateway/routing/compression.hpp"
 #include "gateway/routing/content_negotiation.hpp"
 #include "gateway/routing/cors.hpp"
@@ -18,15 +19,23 @@ namespace {
 
 // -- the checks of a route, in their order --------------------------------------------------------
 
+freshness freshness_for(const route& row) {
+  if (row.is_for_staff()) return freshness::exact;
+  return row.method == http_method::get ? freshness::for_reading : freshness::for_writing;
+}
+
 task<std::optional<problem>> check_access(request_context& context) {
+  if (context.row.moves_money && !context.services().options.admin_moves_money)
+    co_return problem{code::forbidden,
+                      "This takes two members of staff: POST /v1/admin/approvals."};
   if (context.row.caller == access::anonymous) co_return std::nullopt;
   if (const auto guest = authenticate_guest(context.loop, context.request)) {
-    if (context.row.caller == access::signed_in)
+    if (context.row.caller == access::signed_in || context.row.is_for_staff())
       co_return problem{code::unauthenticated, "A guest can only fill a cart. Sign in first."};
     if (context.row.caller == access::signed_in_or_guest) context.caller = guest;
     co_return std::nullopt;
   }
-  auto caller = co_await authenticate(context.loop, context.request);
+  auto caller = co_await authenticate(context.loop, context.request, freshness_for(context.row));
   if (!caller) {
     const auto why = caller.problem().code;
     // Browsers delete an expired access token themselves. Do not delete it here: another tab may
@@ -42,7 +51,14 @@ task<std::optional<problem>> check_access(request_context& context) {
     const auto limit = co_await take_rate_limit_permit(context.loop, rate_class::read, bucket);
     co_return limit.allowed ? std::move(caller).problem() : rate_limited_problem(limit);
   }
-  context.caller = *std::move(caller);
+  if (auto& session = *caller) {
+    // Without the right to use a public route as themselves, callers use it anonymously.
+    if (context.row.caller == access::optional_sign_in &&
+        check_rights(context.row, session->rights))
+      co_return std::nullopt;
+    context.caller = session->claims;
+    context.rights = std::move(session->rights);
+  }
   if (!context.caller && context.row.caller != access::optional_sign_in)
     co_return problem{code::unauthenticated,
                       "Sign in and send the access token in the header Authorization."};
@@ -255,6 +271,7 @@ task<std::optional<problem>> request_dispatcher::check_request(request_context& 
                           : client_limit_key(context.request);
   limit = co_await take_rate_limit_permit(context.loop, context.row.effective_rate_class(), bucket);
   if (!limit.allowed) co_return rate_limited_problem(limit);
+  if (auto refusal = check_rights(context.row, context.rights)) co_return refusal;
   if (auto refusal = check_headers_and_parameters(context)) co_return refusal;
   if (auto refusal = parse_json_body(context)) co_return refusal;
   if (context.row.needs_fresh_proof) co_return co_await check_fresh_proof(context);

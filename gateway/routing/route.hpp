@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/described.hpp"
 #include "base/problem.hpp"
 #include "base/result.hpp"
 #include "gateway/auth/rate_limiter.hpp"
@@ -34,6 +35,8 @@ enum class access : std::uint8_t {
   support,
   administrator,
 };
+BOOST_DESCRIBE_ENUM(access, anonymous, optional_sign_in, signed_in, signed_in_or_guest, staff,
+                    moderator, support, administrator)
 /// Which of the node's two HTTP servers serves the route.
 enum class listener : std::uint8_t { public_api, admin, both };
 enum class idempotency_key_rule : std::uint8_t { no, required };

@@ -20,6 +20,7 @@ constexpr instant now{1'800'000'000'000};
 const access_token_rules rules{.issuer = "https://resalehub.local",
                                .audience = "resalehub-api",
                                .lifetime_s = 900,
+                               .key_rotation_s = 86'400,
                                .clock_skew_s = 30};
 
 secret_key key_of(std::uint8_t filling) {
@@ -41,7 +42,9 @@ std::string signed_by(const secret_key& seed, const std::string& header,
                       const std::string& payload) {
   unsigned char public_key[32];
   unsigned char private_key[64];
-  crypto_sign_seed_keypair(public_key, private_key, seed.data());
+  crypto_sign_seed_keypair(
+      public_key, private_key,
+      signing_seed_of_period(seed, now.unix_ms / 1000 / rules.key_rotation_s).data());
   std::string out = to_base64url(header) + "." + to_base64url(payload);
   unsigned char signature[64];
   crypto_sign_detached(signature, nullptr, reinterpret_cast<const unsigned char*>(out.data()),
@@ -179,7 +182,7 @@ TEST_CASE("equal claims give equal tokens, and decode to the same claims") {
   CHECK(read->user == somebody().user);
   CHECK(read->session == 4);
   CHECK(read->generation == 2);
-  CHECK(tokens.key_set_json().find("Ed25519") != std::string::npos);
+  CHECK(tokens.key_set_json(now).find("Ed25519") != std::string::npos);
 }
 
 TEST_CASE("base64url accepts only one encoding per value") {
@@ -224,9 +227,7 @@ TEST_CASE("the session cache is bounded and drops expired and ended sessions") {
   CHECK(cache.find("a", now)->claims == claims);
   CHECK(cache.find("a", claims.expires_at) == nullptr);
   cache.insert("a", {claims, 0});
-  cache.remove_session(claims.user, claims.session + 1);
-  CHECK(cache.find("a", now) != nullptr);
-  cache.remove_session(claims.user, claims.session);
+  cache.remove("a");
   CHECK(cache.find("a", now) == nullptr);
   for (int i = 0; i < 1000; ++i) cache.insert(std::to_string(i), {claims, 0});
   CHECK(cache.size() <= 100);

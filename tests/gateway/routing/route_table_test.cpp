@@ -21,8 +21,7 @@ std::string target_of(const route& row) {
 /// A well-formed request for this route, without a body.
 request_parts request_for(const route& row, const std::string& token) {
   request_parts out;
-  if (row.caller == access::signed_in || row.caller == access::signed_in_or_guest)
-    out.token = token;
+  if (row.caller >= access::signed_in) out.token = token;
   if (row.key == idempotency_key_rule::required) out.key = "some-key";
   return out;
 }
@@ -63,7 +62,7 @@ TEST_CASE("an unknown path gives 404, a known one with another method 405 with A
 TEST_CASE("every protected route refuses missing, invalid and query-string tokens") {
   gateway_fixture api;
   for (const auto* row : public_routes()) {
-    if (row->caller != access::signed_in && row->caller != access::signed_in_or_guest) continue;
+    if (row->caller < access::signed_in) continue;
     CAPTURE(method_of(*row), row->pattern);
     const auto target = target_of(*row);
     CHECK(api.call(method_of(*row), target).code() == "unauthenticated");
@@ -76,7 +75,7 @@ TEST_CASE("every protected route refuses missing, invalid and query-string token
 
 TEST_CASE("every route refuses unknown parameters, a missing key and a malformed If-Match") {
   gateway_fixture api;
-  const auto token = api.sign_up("anna").token;
+  const auto token = api.sign_up_staff("anna", "administrator").token;
   for (const auto* row : public_routes()) {
     if (row->pattern == "/v1/ws") continue;
     CAPTURE(method_of(*row), row->pattern);
@@ -97,7 +96,7 @@ TEST_CASE("every route refuses unknown parameters, a missing key and a malformed
 
 TEST_CASE("every route with a body refuses invalid bodies") {
   gateway_fixture api;
-  const auto token = api.sign_up("anna").token;
+  const auto token = api.sign_up_staff("anna", "administrator").token;
   const std::string deep(200'000, '[');
   for (const auto* row : public_routes()) {
     CAPTURE(method_of(*row), row->pattern);
@@ -134,7 +133,7 @@ TEST_CASE("every route with a body refuses invalid bodies") {
 
 TEST_CASE("a malformed id in a path is not found") {
   gateway_fixture api;
-  const auto token = api.sign_up("anna").token;
+  const auto token = api.sign_up_staff("anna", "administrator").token;
   for (const auto* row : public_routes()) {
     if (row->pattern.find('{') == std::string_view::npos || row->body != nullptr) continue;
     CAPTURE(method_of(*row), row->pattern);

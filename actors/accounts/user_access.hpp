@@ -1,0 +1,163 @@
+#pragma once
+/// The part of the user entity that says what an account may do: its roles, its standing and its
+/// API keys (docs/access.md). Keys and sessions share one sequence of numbers, so the gateway
+/// checks both with `read_session`. A key is a MAC of its number and generation and is not stored.
+/// Support acts as the user with a key that expires. Staff send their commands without a caller.
+
+#include <map>
+
+#include "actors/accounts/access_rights.hpp"
+#include "actors/entity/entity.hpp"
+
+namespace resalehub::user {
+
+inline constexpr std::size_t api_keys_max = 20;
+/// How long the previous secret of a rotated key stays valid.
+inline constexpr milliseconds key_overlap = std::chrono::hours{1};
+/// The last use of a key is stored at most this often.
+inline constexpr milliseconds key_use_interval = std::chrono::minutes{5};
+inline constexpr milliseconds support_access_lifetime = std::chrono::minutes{30};
+
+/// The indexes of the accounts that have a role, and of those that are suspended or banned.
+inline constexpr std::string_view staff_index = "staff";
+inline constexpr std::string_view restricted_index = "restricted";
+
+enum class restriction_reason { fraud, abuse, spam, prohibited_items, other };
+BOOST_DESCRIBE_ENUM(restriction_reason, fraud, abuse, spam, prohibited_items, other)
+
+// -- state ----------------------------------------------------------------------------------------
+
+struct api_key {
+  personal<std::string> name;
+  std::vector<std::string> scopes;
+  instant created_at;
+  std::optional<staff_session> support = {};
+  std::uint64_t generation = 1;
+  std::optional<instant> rotated_at = {};
+  std::optional<instant> last_used_at = {};
+};
+RESALEHUB_DESCRIBE(api_key, name, scopes, created_at, support, generation, rotated_at, last_used_at)
+
+struct privileges {
+  std::vector<staff_role> roles = {};
+  account_standing standing = account_standing::good;
+  std::optional<restriction_reason> standing_reason = {};
+};
+RESALEHUB_DESCRIBE_GROUP(privileges, roles, standing, standing_reason)
+
+struct access_state {
+  user::privileges privileges;
+  std::map<std::uint64_t, api_key> api_keys;  ///< by number; at most one is for support
+};
+RESALEHUB_DESCRIBE(access_state, privileges, api_keys)
+
+// -- commands -------------------------------------------------------------------------------------
+
+struct set_roles {  ///< Sent by staff. The reply is the `view`.
+  std::vector<staff_role> roles;
+};
+/// Sent by staff or a moderation case. The reply is the `view`. A ban ends all sessions and keys.
+/// An account with a role cannot be restricted, so that a moderator cannot lock out the
+/// administrators.
+struct set_standing {
+  account_standing standing;
+  std::optional<restriction_reason> reason = {};
+};
+struct open_support_access {  ///< Sent by staff. The reply is an encoded `key_grant`.
+  staff_session support;
+};
+struct create_key {  ///< Sent by the user. The reply is an encoded `key_grant`.
+  std::string name;
+  std::vector<std::string> scopes;
+};
+struct edit_key {  ///< Sent by the user. The reply is the `key_summary` as JSON.
+  std::uint64_t key;
+  std::optional<std::string> name = {};
+  std::optional<std::vector<std::string>> scopes = {};
+};
+struct rotate_key {  ///< Sent by the user. The reply is an encoded `key_grant`.
+  std::uint64_t key;
+};
+struct revoke_key {  ///< Sent by the user. The reply is empty.
+  std::uint64_t key;
+};
+struct note_key_use {  ///< Sent by the gateway. The reply is empty.
+  std::uint64_t key;
+};
+RESALEHUB_DESCRIBE(set_roles, roles)
+RESALEHUB_DESCRIBE(set_standing, standing, reason)
+RESALEHUB_DESCRIBE(open_support_access, support)
+RESALEHUB_DESCRIBE(create_key, name, scopes)
+RESALEHUB_DESCRIBE(edit_key, key, name, scopes)
+RESALEHUB_DESCRIBE(rotate_key, key)
+RESALEHUB_DESCRIBE(revoke_key, key)
+RESALEHUB_DESCRIBE(note_key_use, key)
+
+// -- events: after one with `changes_access`, all nodes check the account's sessions again --------
+
+struct roles_set {
+  std::vector<staff_role> roles;
+  static constexpr bool changes_access = true;
+  static constexpr std::string_view audit_action = "user.roles_set";
+  std::string audit_detail() const;
+};
+struct standing_set {
+  account_standing standing;
+  std::optional<restriction_reason> reason;
+  static constexpr bool changes_access = true;
+  static constexpr std::string_view audit_action = "user.standing_set";
+  std::string audit_detail() const;
+};
+struct key_saved {  ///< The key was created, edited or rotated.
+  std::uint64_t number;
+  api_key key;
+  bool is_new = false;
+  static constexpr bool changes_access = true;
+  static constexpr std::string_view audit_action = "api_key.saved";
+  std::string audit_detail() const;
+};
+struct key_revoked {
+  std::uint64_t number;
+  static constexpr bool changes_access = true;
+  static constexpr std::string_view audit_action = "api_key.revoked";
+  std::string audit_detail() const { return "key " + std::to_string(number); }
+};
+struct key_used {
+  std::uint64_t number;
+  instant at;
+};
+RESALEHUB_DESCRIBE(roles_set, roles)
+RESALEHUB_DESCRIBE(standing_set, standing, reason)
+RESALEHUB_DESCRIBE(key_saved, number, key, is_new)
+RESALEHUB_DESCRIBE(key_revoked, number)
+RESALEHUB_DESCRIBE(key_used, number, at)
+
+// -- queries and answers --------------------------------------------------------------------------
+
+struct read_as_staff {};  ///< Sent by staff. The reply is the `view`.
+struct list_keys {};      ///< Sent by the user. The reply is an encoded vector of `key_summary`.
+RESALEHUB_DESCRIBE(read_as_staff)
+RESALEHUB_DESCRIBE(list_keys)
+
+struct key_summary {
+  std::string id;
+  std::string name;
+  std::vector<std::string> scopes;
+  instant created_at;
+  std::optional<instant> rotated_at;
+  std::optional<instant> last_used_at;
+  std::optional<instant> expires_at;
+  bool for_support;
+};
+RESALEHUB_DESCRIBE_GROUP(key_summary, id, name, scopes, created_at, rotated_at, last_used_at,
+                         expires_at, for_support)
+
+/// The data from which the gateway makes the secret of a key.
+struct key_grant {
+  key_summary summary;
+  std::uint64_t number;
+  std::uint64_t generation;
+};
+RESALEHUB_DESCRIBE(key_grant, summary, number, generation)
+
+}  // namespace resalehub::user

@@ -1,0 +1,116 @@
+#pragma once
+/// A request of one member of staff to move money by hand, which a second one must approve. The
+/// approval then sends the command to the order, dispute or payout, and stores the outcome. It has
+/// the slot of the requester. Staff send their commands without a caller.
+
+#include "actors/accounts/person.hpp"
+#include "actors/entity/entity.hpp"
+#include "actors/trade/dispute_claim.hpp"
+
+namespace resalehub::approval {
+
+inline constexpr milliseconds lifetime = std::chrono::hours{72};
+inline constexpr std::string_view pending_index = "approvals/pending";
+inline constexpr std::string_view decided_index = "approvals/decided";
+
+enum class operation {
+  refund_order,
+  cancel_order,
+  mark_delivered,
+  resolve_dispute,
+  retry_payout,
+  mark_payout_paid,
+  cancel_payout
+};
+BOOST_DESCRIBE_ENUM(operation, refund_order, cancel_order, mark_delivered, resolve_dispute,
+                    retry_payout, mark_payout_paid, cancel_payout)
+
+struct details {
+  approval::operation operation;
+  id_text subject_id;
+  personal<text<1, 500>> reason;
+  std::optional<price> amount = {};              ///< of a partial refund
+  std::optional<dispute::outcome> outcome = {};  ///< for resolve_dispute
+};
+RESALEHUB_DESCRIBE_GROUP(details, operation, subject_id, reason, amount, outcome)
+
+// -- state ----------------------------------------------------------------------------------------
+
+enum class phase { absent, pending, approved, done, failed, rejected, expired };
+BOOST_DESCRIBE_ENUM(phase, absent, pending, approved, done, failed, rejected, expired)
+
+struct state {
+  approval_id id;
+  approval::phase phase = phase::absent;
+  approval::details details{};
+  user_id requested_by;
+  std::optional<user_id> decided_by;
+  std::optional<code> failure;
+  instant created_at;
+  std::uint64_t version = 0;
+};
+RESALEHUB_DESCRIBE(state, id, phase, details, requested_by, decided_by, failure, created_at,
+                   version)
+
+// -- commands: the reply is the `view` ------------------------------------------------------------
+
+struct submit {
+  approval::details details;
+  user_id by;
+};
+struct approve {  ///< Refused with forbidden if `by` has made the request.
+  user_id by;
+};
+struct reject {
+  user_id by;
+};
+struct expire {};
+using command = std::variant<submit, approve, reject, expire, receive_answer>;
+RESALEHUB_DESCRIBE(submit, details, by)
+RESALEHUB_DESCRIBE(approve, by)
+RESALEHUB_DESCRIBE(reject, by)
+RESALEHUB_DESCRIBE(expire)
+
+// -- events ---------------------------------------------------------------------------------------
+
+struct submitted {
+  approval_id id;
+  approval::details details;
+  user_id by;
+  instant at;
+  static constexpr std::string_view audit_action = "approval.submitted";
+  std::string audit_detail() const;
+};
+struct decided {
+  phase to;
+  std::optional<user_id> by = {};  ///< empty if the request has expired
+};
+struct carried_out {};
+struct refused {
+  code failure;
+};
+using event = std::variant<submitted, decided, carried_out, refused>;
+RESALEHUB_DESCRIBE(submitted, id, details, by, at)
+RESALEHUB_DESCRIBE(decided, to, by)
+RESALEHUB_DESCRIBE(carried_out)
+RESALEHUB_DESCRIBE(refused, failure)
+
+// -- queries --------------------------------------------------------------------------------------
+
+struct read {};
+using query = std::variant<read>;
+
+struct view {
+  approval_id id;
+  phase status;
+  approval::details details;
+  person requested_by;
+  std::optional<person> decided_by;
+  std::optional<code> failure;  ///< why the subject has refused the command
+  instant created_at;
+  std::uint64_t version;
+};
+RESALEHUB_DESCRIBE(view, id, status, details, requested_by, decided_by, failure, created_at,
+                   version)
+
+}  // namespace resalehub::approval
