@@ -86,9 +86,9 @@ def test_the_nodes_of_the_compose_file_serve_a_chat_behind_a_proxy(containers, p
 
     market = Market(address)
     seller, buyer = market.seller(), market.person()
-    room = buyer.open_room(seller.sell())
+    room = buyer.open_room(seller.sell()["id"])["id"]
     with seller.live() as live:
-        live.subscribe(room["id"])
+        live.subscribe(room)
         buyer.send_message(room, "Through the proxy")
         assert "Through the proxy" in str(live.receive_chat())
 
@@ -102,7 +102,7 @@ def render_chart():
 def test_the_chart_follows_the_schemas_of_kubernetes(tmp_path):
     (tmp_path / "all.yaml").write_text(render_chart())
     printed = run_tool("kubernetes-validate", "--strict", tmp_path / "all.yaml")
-    assert printed.count("Validated") == 6, printed
+    assert printed.count("passed") == 6, printed
 
 
 def test_the_pods_of_the_chart_form_one_cluster(containers, tmp_path):
