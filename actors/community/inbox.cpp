@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/entity/channels.hpp"
+#include "actors/entity/decision_draft.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
@@ -74,19 +75,7 @@ RESALEHUB_DESCRIBE(new_notification, id, seq, type, data, link, unread)
 
 user_id owner_of(const context& ctx) { return {ctx.self.slot, ctx.self.unique}; }
 
-/// A decision in the making, with the state after its events so far. One command may cause many
-/// notifications, and each depends on the ones before it.
-struct draft {
-  state s;
-  const context& ctx;
-  decision<event> made = {.reply = empty_reply()};
-
-  void record(event e) {
-    inbox::apply(s, e);
-    made.events.push_back(std::move(e));
-  }
-  void add(effect e) { made.effects.push_back(std::move(e)); }
-};
+using draft = decision_draft<state, event, apply>;
 
 std::string_view topic_of(const notice& one) {
   const auto* rule = find_notification_rule(one.name);
@@ -118,7 +107,7 @@ std::vector<std::string> addresses_of(const state& s, channel way) {
 bool try_count_sms(draft& d) {
   const auto day = (d.ctx.now - instant{}) / std::chrono::days{1};
   if (d.s.sms_day == day && d.s.sms_on_day >= sms_per_day_max) return false;
-  d.record(sms_counted{day});
+  d.add(sms_counted{day});
   return true;
 }
 
@@ -132,7 +121,7 @@ constexpr std::string_view removal_notice = "contact.removed";
 /// intruder may have changed them.
 void report_removal(draft& d, channel way, const std::string& before, const std::string& after) {
   if (before.empty() || before == after) return;
-  d.add(
+  d.add_effect(
       attempt({.id = d.ctx.make_id<messaging::outgoing_id>(d.ctx.self.slot, d.made.effects.size()),
                .channel = way,
                .to = before,
@@ -158,7 +147,7 @@ void send_batch(draft& d, channel way, const notice_batch& batch) {
       const auto topic = batch.notices.size() == 1 ? topic_of(batch.notices.front()) : "";
       message.mailing = {.user = owner_of(d.ctx), .topic = std::string{topic}};
     }
-    d.add(attempt(std::move(message)));
+    d.add_effect(attempt(std::move(message)));
   }
 }
 
@@ -169,15 +158,16 @@ bool awaits_contact(const state& s, channel way) {
 
 void schedule_held(draft& d, channel way) {
   if (!d.s.held.contains(way) || awaits_contact(d.s, way)) return;
-  d.add(set_timer_at<command>(std::string{name_of(way)},
-                              next_sending_time(d.s.preferences, way, d.ctx.now), send_held{way}));
+  d.add_effect(set_timer_at<command>(std::string{name_of(way)},
+                                     next_sending_time(d.s.preferences, way, d.ctx.now),
+                                     send_held{way}));
 }
 
 void send_or_hold(draft& d, channel way, const notice& news) {
   if (!awaits_contact(d.s, way) && next_sending_time(d.s.preferences, way, d.ctx.now) == d.ctx.now)
     return send_batch(d, way, {.notices = {news}});
   const bool is_first = !d.s.held.contains(way);
-  d.record(notice_held{.channel = way, .notice = news});
+  d.add(notice_held{.channel = way, .notice = news});
   if (is_first) schedule_held(d, way);
 }
 
@@ -195,18 +185,18 @@ void notify(draft& d, const feed_event& cause, const notice& news) {
     send_or_hold(d, way, news);
   }
   if (!wants(d.s.preferences, topic, channel::inbox)) return;
-  d.record(notified{});
-  d.add(store_row{.index = notifications_index(owner_of(d.ctx)),
-                  .key = row_key::ascending(row.seq),
-                  .value = packed(row)});
-  d.add(push{.channel = user_channel(owner_of(d.ctx)),
-             .type = "notification.new",
-             .body = to_json(new_notification{.id = row.id,
-                                              .seq = row.seq,
-                                              .type = news.name,
-                                              .data = {news.values},
-                                              .link = news.link,
-                                              .unread = d.s.status.unread()})});
+  d.add(notified{});
+  d.add_effect(store_row{.index = notifications_index(owner_of(d.ctx)),
+                         .key = row_key::ascending(row.seq),
+                         .value = packed(row)});
+  d.add_effect(push{.channel = user_channel(owner_of(d.ctx)),
+                    .type = "notification.new",
+                    .body = to_json(new_notification{.id = row.id,
+                                                     .seq = row.seq,
+                                                     .type = news.name,
+                                                     .data = {news.values},
+                                                     .link = news.link,
+                                                     .unread = d.s.status.unread()})});
 }
 
 result<done> handle(draft& d, const receive_events& c) {
@@ -214,7 +204,7 @@ result<done> handle(draft& d, const receive_events& c) {
     if (const auto news = notice_of(one, owner_of(d.ctx))) notify(d, one, *news);
     // Any device may belong to somebody who knew the old password.
     if (one.type == "user.password_changed" || one.type == "user.password_reset")
-      while (!d.s.devices.empty()) d.record(device_removed{d.s.devices.back().id});
+      while (!d.s.devices.empty()) d.add(device_removed{d.s.devices.back().id});
   }
   return done{};
 }
@@ -223,7 +213,7 @@ result<done> handle(draft& d, const send_held& c) {
   const auto found = d.s.held.find(c.channel);
   if (found == d.s.held.end()) return done{};
   auto batch = found->second;
-  d.record(held_sent{c.channel});
+  d.add(held_sent{c.channel});
   remove_unwanted(d.s, c.channel, batch.notices);
   if (!batch.notices.empty()) send_batch(d, c.channel, batch);
   return done{};
@@ -235,29 +225,29 @@ result<done> handle(draft& d, const receive_answer& c) {
   auto& message = *receipt.returned;
   if (const auto* ended = find_device(d.s, message.to);
       ended != nullptr && receipt.outcome == messaging::outcome::gone)
-    d.record(device_removed{ended->id});
+    d.add(device_removed{ended->id});
   if (receipt.outcome != messaging::outcome::failed) return done{};
   const auto pause = std::chrono::seconds{2} * (1 << (2 * message.failed_attempts));
   ++message.failed_attempts;
   if (message.failed_attempts >= attempts_max || d.s.retries >= retries_max) return done{};
-  d.record(retry_scheduled{});
-  d.add(set_timer_at<command>(to_text(message.id),
-                              after_quiet_hours(d.s.preferences, d.ctx.now + pause),
-                              retry_message{message}));
+  d.add(retry_scheduled{});
+  d.add_effect(set_timer_at<command>(to_text(message.id),
+                                     after_quiet_hours(d.s.preferences, d.ctx.now + pause),
+                                     retry_message{message}));
   return done{};
 }
 
 result<done> handle(draft& d, const retry_message& c) {
-  d.record(retry_started{});
+  d.add(retry_started{});
   if (std::ranges::count(c.message.notices, removal_notice, &notice::name) > 0) {
-    d.add(attempt(c.message));
+    d.add_effect(attempt(c.message));
     return done{};
   }
   auto message = c.message;
   remove_unwanted(d.s, message.channel, message.notices);
   const auto addresses = addresses_of(d.s, message.channel);
   if (!message.notices.empty() && std::ranges::count(addresses, message.to) > 0)
-    d.add(attempt(std::move(message)));
+    d.add_effect(attempt(std::move(message)));
   return done{};
 }
 
@@ -268,7 +258,7 @@ result<done> handle(draft& d, const update_contact& c) {
   const bool was_awaited = awaits_contact(d.s, channel::email);
   report_removal(d, channel::email, d.s.contact.email, c.email);
   report_removal(d, channel::sms, d.s.contact.phone, c.phone);
-  d.record(contact_updated{c});
+  d.add(contact_updated{c});
   if (was_awaited) schedule_held(d, channel::email);
   return done{};
 }
@@ -276,10 +266,10 @@ result<done> handle(draft& d, const update_contact& c) {
 result<done> handle(draft& d, const mark_read& c) {
   const auto up_to = std::min(c.up_to, d.s.status.last_seq);
   const bool advances = up_to > d.s.status.read_seq();
-  if (advances) d.record(marked_read{{.up_to = up_to, .at = d.ctx.now}});
+  if (advances) d.add(marked_read{{.up_to = up_to, .at = d.ctx.now}});
   const auto json = to_json(unread_view{d.s.status.unread()});
   if (advances)
-    d.add(
+    d.add_effect(
         push{.channel = user_channel(owner_of(d.ctx)), .type = "notification.read", .body = json});
   d.made.reply.content = reply_bytes{json};
   return done{};
@@ -289,7 +279,7 @@ result<done> handle(draft& d, const set_preferences& c) {
   if (auto refusal = check_preferences(c.preferences)) return *std::move(refusal);
   d.made.reply.content = reply_bytes{to_json(with_all_topics(c.preferences))};
   if (c.preferences == d.s.preferences) return done{};
-  d.record(preferences_set{c.preferences});
+  d.add(preferences_set{c.preferences});
   for (const auto way : messaging::port_channels) schedule_held(d, way);
   return done{};
 }
@@ -298,7 +288,7 @@ result<done> handle(draft& d, const stop_emails& c) {
   auto chosen = with_all_topics(d.s.preferences);
   for (auto& [topic, channels] : *chosen.channels)
     if (c.topic.empty() || c.topic == topic) std::erase(channels, channel::email);
-  if (chosen != d.s.preferences) d.record(preferences_set{std::move(chosen)});
+  if (chosen != d.s.preferences) d.add(preferences_set{std::move(chosen)});
   return done{};
 }
 
@@ -312,10 +302,10 @@ result<done> handle(draft& d, const add_device& c) {
     return invalid_field("/endpoint", code::validation_failed, "must be the URL of a push service");
   const auto* known = find_device(d.s, endpoint);
   if (known == nullptr || known->subscription != c.subscription) {
-    if (known != nullptr) d.record(device_removed{known->id});
-    d.record(device_added{{.id = d.ctx.make_id<device_id>(d.ctx.self.slot),
-                           .subscription = c.subscription,
-                           .created_at = d.ctx.now}});
+    if (known != nullptr) d.add(device_removed{known->id});
+    d.add(device_added{{.id = d.ctx.make_id<device_id>(d.ctx.self.slot),
+                        .subscription = c.subscription,
+                        .created_at = d.ctx.now}});
     d.made.reply.created = true;
   }
   d.made.reply.content = reply_bytes{to_json(view_of(*find_device(d.s, endpoint)))};
@@ -324,7 +314,7 @@ result<done> handle(draft& d, const add_device& c) {
 
 result<done> handle(draft& d, const remove_device& c) {
   if (std::ranges::count(d.s.devices, c.id, &device::id) == 0) return entity_not_found();
-  d.record(device_removed{c.id});
+  d.add(device_removed{c.id});
   return done{};
 }
 
@@ -340,7 +330,7 @@ entity_id expected_sender(const command& c, const context& ctx) {
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   if (ctx.caller != expected_sender(c, ctx)) return entity_not_found();
-  draft d{.s = s, .ctx = ctx};
+  draft d{.s = s, .ctx = ctx, .made = {.reply = empty_reply()}};
   auto handled = std::visit([&](const auto& one) { return handle(d, one); }, c);
   if (!handled) return std::move(handled).problem();
   return std::move(d.made);

@@ -4,6 +4,7 @@
 #include <array>
 #include <set>
 
+#include "actors/entity/decision_draft.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
@@ -179,17 +180,7 @@ void apply(state& s, const event& e) {
 
 namespace {
 
-/// A decision that is made in steps. Each step sees the state after the events so far.
-struct draft {
-  state s;
-  context ctx;
-  decision<event> made = {};
-
-  void add(event e) {
-    webhook_endpoint::apply(s, e);
-    made.events.push_back(std::move(e));
-  }
-  void add_effect(effect one) { made.effects.push_back(std::move(one)); }
+struct draft : decision_draft<state, event, apply> {
   void store(delivery changed) {
     add_effect(store_row{.index = deliveries_index(s.details.id),
                          .key = row_key::ascending(changed.event.seq),
@@ -467,7 +458,7 @@ result<done> handle(draft& d, const retry& c) {
 }  // namespace
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  draft d{.s = s, .ctx = ctx};
+  draft d{{.s = s, .ctx = ctx}};
   if (!user_id::has_same_kind(ctx.caller)) d.made.reply = empty_reply();
   auto handled = std::visit([&](const auto& one) { return handle(d, one); }, c);
   if (!handled) return std::move(handled).problem();

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/entity/channels.hpp"
+#include "actors/entity/decision_draft.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
@@ -150,18 +151,10 @@ namespace {
 
 using refusal = std::optional<problem>;
 
-/// A decision in the making. `s` includes the events so far.
-struct draft {
-  state s;
-  const context& ctx;
+struct draft : decision_draft<state, event, apply> {
   role who;
   std::string_view action;
-  decision<event> made = {};
 
-  void add(event e) {
-    dispute::apply(s, e);
-    made.events.push_back(std::move(e));
-  }
   void advance() {
     const auto to = table.next_phase(s.phase, action, who).value();
     if (to != s.phase)
@@ -324,7 +317,7 @@ void add_effects_of_change(const state& before, const state& s, std::vector<effe
 }  // namespace
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  draft d{.s = s, .ctx = ctx, .who = role::system, .action = action_of(c)};
+  draft d{{.s = s, .ctx = ctx}, role::system, action_of(c)};
   if (std::holds_alternative<open>(c) || std::holds_alternative<report_order>(c)) {
     if (!order_id::has_same_kind(ctx.caller)) return entity_not_found();
     d.made.reply = empty_reply();
@@ -368,7 +361,7 @@ std::string view_json(const state& s, const entity_id& viewer) {
 
 std::string first_view_json(const open& c, const entity_id& viewer) {
   const context unused{};
-  draft d{.s = {}, .ctx = unused, .who = role::saga, .action = action<open>};
+  draft d{{.s = {}, .ctx = unused}, role::saga, action<open>};
   handle(d, c);
   return view_json(d.s, viewer);
 }

@@ -4,6 +4,7 @@
 
 #include "actors/catalog/listing.hpp"
 #include "actors/entity/channels.hpp"
+#include "actors/entity/decision_draft.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
@@ -259,18 +260,10 @@ namespace {
 
 using refusal = std::optional<problem>;
 
-/// A decision in the making. `s` includes the events so far.
-struct draft {
-  state s;
-  const context& ctx;
+struct draft : decision_draft<state, event, apply> {
   role who;
   std::string_view action;
-  decision<event> made = {};
 
-  void add(event e) {
-    order::apply(s, e);
-    made.events.push_back(std::move(e));
-  }
   history_entry entry(milestone type) const {
     return {.type = type, .by = who == role::saga ? role::system : who, .occurred_at = ctx.now};
   }
@@ -600,7 +593,7 @@ void add_effects_of_change(const state& before, const state& s, const context& c
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   const auto who = sender_role(s, c, ctx);
   if (!who) return entity_not_found();
-  draft d{.s = s, .ctx = ctx, .who = *who, .action = action_of(c)};
+  draft d{{.s = s, .ctx = ctx}, *who, action_of(c)};
   if (d.who == role::saga || d.who == role::system) {
     d.made.reply = empty_reply();
     if (is_dispute_outcome(c) && (s.phase != phase::disputed || ctx.caller != s.disputes.back()))
