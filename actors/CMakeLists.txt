@@ -26,6 +26,7 @@ add_library(resalehub_runtime STATIC
   runtime/entity_host.cpp
   runtime/event_scan.cpp
   runtime/idempotency_days.cpp
+  runtime/index_rows_port.cpp
   runtime/inspection.cpp
   runtime/outbox.cpp
   runtime/partition_feed.cpp
@@ -62,13 +63,18 @@ add_library(resalehub_actors STATIC
   catalog/category_tree.cpp
   catalog/listing.cpp
   catalog/listing_batch.cpp
+  catalog/listing_watching.cpp
   catalog/question.cpp
   catalog/question_check.cpp
   catalog/search.cpp
+  catalog/saved_searches.cpp
   catalog/vacation.cpp
+  catalog/watchers.cpp
+  catalog/wishlist.cpp
   community/inbox.cpp
   community/notification_preferences.cpp
   community/notification_rules.cpp
+  community/review.cpp
   community/room.cpp
   community/room_list.cpp
   ${CMAKE_CURRENT_BINARY_DIR}/built_in_categories.cpp

@@ -79,11 +79,13 @@ add_library(resalehub_gateway STATIC
   api/provider_events.cpp
   api/payouts.cpp
   api/questions.cpp
+  api/reviews.cpp
   api/rooms.cpp
   api/routes.cpp
   api/sandbox_outbox.cpp
   api/sandbox_payments.cpp
   api/search.cpp
+  api/saved_searches.cpp
   api/sessions.cpp
   api/sign_in.cpp
   api/sign_up.cpp
@@ -91,6 +93,7 @@ add_library(resalehub_gateway STATIC
   api/users.cpp
   api/vacations.cpp
   api/webhook_endpoints.cpp
+  api/wishlists.cpp
   auth/access_token.cpp
   auth/base64url.cpp
   auth/digest.cpp

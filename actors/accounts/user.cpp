@@ -276,6 +276,11 @@ decision_result handle(const state& s, const merge_guest_cart& c, const context&
   return d;
 }
 
+decision_result handle(const state&, const count_review& c, const context& ctx) {
+  if (!review_id::has_same_kind(ctx.caller)) return entity_not_found();
+  return decision<event>{.events = {review_counted{c}}, .reply = empty_reply()};
+}
+
 decision_result handle(const state& s, const close_cart& c, const context& ctx) {
   if (!checkout_id::has_same_kind(ctx.caller)) return entity_not_found();
   decision<event> d{.reply = empty_reply()};
@@ -356,6 +361,7 @@ void apply_event(state& s, const password_changed& e) {
 void apply_event(state& s, const avatar_set& e) { s.avatar = e.image; }
 void apply_event(state& s, const address_saved& e) { s.addresses[e.id] = e.address; }
 void apply_event(state& s, const address_removed& e) { s.addresses.erase(e.id); }
+void apply_event(state& s, const review_counted& e) { s.reviews.add(e.review); }
 void apply_event(state& s, const seller_opened&) { s.is_seller = true; }
 void apply_event(state& s, const cart_opened& e) { s.cart = e.cart_id; }
 void apply_event(state& s, const cart_closed&) { s.cart.reset(); }
@@ -405,6 +411,8 @@ result<answer> answer_query(const state& s, const read_public_profile&, const co
                              .display_name = s.profile.display_name.value,
                              .created_at = s.created_at,
                              .seller = s.is_seller,
+                             .rating = rating_of(s.reviews.as_seller),
+                             .buyer_rating = rating_of(s.reviews.as_buyer),
                              .avatar = s.avatar,
                              .verification = verification_of(s.sign_in)};
   return answer{.bytes = to_json(known), .version = s.version};

@@ -12,6 +12,7 @@
 #include <variant>
 #include <vector>
 
+#include "actors/accounts/rating.hpp"
 #include "actors/accounts/user_access.hpp"
 #include "actors/accounts/user_sign_in.hpp"
 #include "actors/entity/entity.hpp"
@@ -139,14 +140,15 @@ struct state {
   /// Hashes of the network addresses from which the person has signed in, most recent last.
   std::vector<std::uint64_t> devices;
   std::map<std::string, address> addresses;  ///< The key is the address id that the client chose.
-  std::optional<cart_id> cart;               ///< the open cart, if there is one
+  review_counts reviews;
+  std::optional<cart_id> cart;  ///< the open cart, if there is one
   std::uint64_t version = 0;
   std::optional<picture_id> avatar = {};
   sign_in_state sign_in = {};
 };
 RESALEHUB_DESCRIBE(state, id, phase, profile, password_hash, is_seller, created_at, waiting,
                    sessions, sessions_started, devices, addresses, cart, version, avatar, sign_in,
-                   access)
+                   access, reviews)
 
 // -- commands of the gateway ----------------------------------------------------------------------
 
@@ -232,7 +234,7 @@ using command =
                                open_seller, open_cart, close_cart, receive_answer, use_ticket, edit,
                                change_password, save_address, remove_address, merge_guest_cart,
                                set_avatar, set_roles, set_standing, open_support_access, create_key,
-                               edit_key, rotate_key, revoke_key, note_key_use>;
+                               edit_key, rotate_key, revoke_key, note_key_use, count_review>;
 RESALEHUB_DESCRIBE(sign_up, profile, password_hash, client, merge, sign_in)
 RESALEHUB_DESCRIBE(open_session, client, merge, evidence)
 RESALEHUB_DESCRIBE(refresh, session, generation, device)
@@ -301,6 +303,9 @@ struct address_saved {
 struct address_removed {
   std::string id;
 };
+struct review_counted {
+  count_review review;
+};
 struct seller_opened {};
 struct cart_opened {
   resalehub::cart_id cart_id;
@@ -310,7 +315,7 @@ using event = boost::mp11::mp_push_front<
     sign_in_event, registration_started, registered, registration_refused, session_opened,
     session_refreshed, session_ended, session_revoked, seller_opened, cart_opened, cart_closed,
     edited, password_changed, address_saved, address_removed, avatar_set, roles_set, standing_set,
-    key_saved, key_revoked, key_used>;
+    key_saved, key_revoked, key_used, review_counted>;
 RESALEHUB_DESCRIBE(registration_started, id, profile, password_hash, waiting, sign_in)
 RESALEHUB_DESCRIBE(registered, at)
 RESALEHUB_DESCRIBE(registration_refused)
@@ -323,6 +328,7 @@ RESALEHUB_DESCRIBE(address_saved, id, address)
 RESALEHUB_DESCRIBE(address_removed, id)
 RESALEHUB_DESCRIBE(session_ended, session)
 RESALEHUB_DESCRIBE(session_revoked, session)
+RESALEHUB_DESCRIBE(review_counted, review)
 RESALEHUB_DESCRIBE(seller_opened)
 RESALEHUB_DESCRIBE(cart_opened, cart_id)
 RESALEHUB_DESCRIBE(cart_closed)
@@ -386,6 +392,8 @@ struct public_profile {
   std::string display_name;
   instant created_at;
   bool seller;
+  std::optional<resalehub::rating> rating = {};  ///< as a seller
+  std::optional<resalehub::rating> buyer_rating = {};
   std::optional<picture_id> avatar = {};
   user::verification verification = {};
 };
@@ -448,7 +456,8 @@ struct open_cart_response {
 };
 RESALEHUB_DESCRIBE(view, id, profile, capabilities, status, created_at, version, allowed_actions,
                    avatar, verification, privileges)
-RESALEHUB_DESCRIBE(public_profile, id, display_name, created_at, seller, avatar, verification)
+RESALEHUB_DESCRIBE(public_profile, id, display_name, created_at, seller, avatar, verification,
+                   rating, buyer_rating)
 RESALEHUB_DESCRIBE(session_view, id, created_at, last_used_at, user_agent, current)
 RESALEHUB_DESCRIBE(session_list, data)
 RESALEHUB_DESCRIBE(address_view, id, address)

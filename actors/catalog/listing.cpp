@@ -4,6 +4,7 @@
 
 #include "actors/accounts/picture_use.hpp"
 #include "actors/catalog/listing_batch.hpp"
+#include "actors/catalog/listing_watching.hpp"
 #include "actors/catalog/search.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/refusals.hpp"
@@ -334,6 +335,7 @@ template <class Command>
 bool may_send_listing_command(const state& s, const entity_id& caller) {
   if (std::is_same_v<Command, vacation::notice>)
     return listing_batch::listing_batch_id::has_same_kind(caller);
+  if (std::is_same_v<Command, set_watched>) return caller == watchers_of(s.id);
   if (std::is_same_v<Command, add_offer>) return offer_id::has_same_kind(caller);
   if (is_checkout_command<Command>)
     return checkout_id::has_same_kind(caller) || offer_id::has_same_kind(caller);
@@ -342,7 +344,8 @@ bool may_send_listing_command(const state& s, const entity_id& caller) {
 
 /// Returns true for events that change nothing that clients see.
 bool is_internal(const event& e) {
-  return std::holds_alternative<offer_added>(e) || std::holds_alternative<vacation_noted>(e);
+  return std::holds_alternative<offer_added>(e) || std::holds_alternative<vacation_noted>(e) ||
+         std::holds_alternative<watching_noted>(e);
 }
 
 bool is_seen_by_everybody(const state& s) {
@@ -370,6 +373,7 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
     for (const auto& offer : s.offers) made->effects.push_back(supersede_offer(offer.id));
   if (made)
     for (const auto& e : made->events) report_picture_uses(s, e, made->effects);
+  if (made) add_news(s, *made);
   // Show the new price and stock to everybody who is looking at the listing.
   if (made && is_seen_by_everybody(s) &&
       std::any_of(made->events.begin(), made->events.end(), changes_view))
@@ -438,6 +442,7 @@ void apply_event(state& s, const offer_added& e) {
   std::erase_if(s.offers, [&](const known_offer& one) { return one.id == e.replaced; });
   s.offers.push_back(e.offer);
 }
+void apply_event(state& s, const watching_noted& e) { s.watching = e.watching; }
 void apply_event(state& s, const vacation_noted& e) {
   s.vacation_notice = e.notice;
   s.is_seller_restricted = e.is_seller_restricted;
@@ -467,9 +472,11 @@ void apply_event(state& s, const reservation_converted& e) {
 }  // namespace
 
 void apply(state& s, const event& e) {
+  const auto before = sale_terms_of(s);
   std::visit([&](const auto& one) { apply_event(s, one); }, e);
   if (ends_offers(e)) s.offers.clear();
   ++s.version;
+  note_occasions(s, before);
   const bool is_by_buyer = std::holds_alternative<stock_reserved>(e) ||
                            std::holds_alternative<reservation_released>(e) ||
                            std::holds_alternative<reservation_converted>(e);

@@ -16,6 +16,7 @@
 
 #include "actors/accounts/person.hpp"
 #include "actors/accounts/user.hpp"
+#include "actors/catalog/listing_news.hpp"
 #include "actors/catalog/location.hpp"
 #include "actors/catalog/shipping.hpp"
 #include "actors/catalog/vacation.hpp"
@@ -109,6 +110,8 @@ struct state {
   std::uint64_t vacation_notice = 0;  ///< number of the latest notice
   bool is_paused_for_vacation = false;
   bool is_seller_restricted = false;
+  set_watched watching;
+  listing::occasions occasions;
   listing::phase phase = phase::absent;
   instant created_at;
   instant updated_at;
@@ -123,7 +126,8 @@ struct state {
 };
 RESALEHUB_DESCRIBE(state, id, seller, creation_request, details, quantity, sold, held, holds, phase,
                    created_at, updated_at, published_at, version, version_for_clients, offers,
-                   vacation_notice, is_paused_for_vacation, is_seller_restricted)
+                   vacation_notice, is_paused_for_vacation, is_seller_restricted, watching,
+                   occasions)
 
 // -- commands of the seller: the reply is the view ------------------------------------------------
 
@@ -187,8 +191,9 @@ RESALEHUB_DESCRIBE(supersede)
 struct restock {
   std::int64_t quantity;
 };
-using command = std::variant<create, edit, publish, pause, resume, close, remove, adjust_stock,
-                             hold, release, convert, add_offer, vacation::notice, restock>;
+using command =
+    std::variant<create, edit, publish, pause, resume, close, remove, adjust_stock, hold, release,
+                 convert, add_offer, vacation::notice, restock, set_watched>;
 RESALEHUB_DESCRIBE(create, body, seller)
 RESALEHUB_DESCRIBE(edit, body)
 RESALEHUB_DESCRIBE(publish)
@@ -265,6 +270,10 @@ struct vacation_noted {
   bool is_seller_restricted = false;
   static constexpr bool changes_index_rows = false;
 };
+struct watching_noted {
+  set_watched watching;
+  static constexpr bool changes_index_rows = false;
+};
 struct sale_undone {
   order_id order;
   std::int64_t quantity;
@@ -273,7 +282,7 @@ struct sale_undone {
 using event =
     std::variant<created, edited, published, paused, resumed, closed, removed, stock_adjusted,
                  stock_ran_out, restocked, sale_undone, stock_reserved, reservation_released,
-                 reservation_converted, offer_added, vacation_noted>;
+                 reservation_converted, offer_added, vacation_noted, watching_noted>;
 RESALEHUB_DESCRIBE(created, id, seller, creation_request, details, quantity, at)
 RESALEHUB_DESCRIBE(edited, changes, at)
 RESALEHUB_DESCRIBE(published, at)
@@ -287,6 +296,7 @@ RESALEHUB_DESCRIBE(restocked)
 RESALEHUB_DESCRIBE(sale_undone, order, quantity)
 RESALEHUB_DESCRIBE(offer_added, offer, replaced)
 RESALEHUB_DESCRIBE(vacation_noted, notice, is_seller_restricted)
+RESALEHUB_DESCRIBE(watching_noted, watching)
 RESALEHUB_DESCRIBE(stock_reserved, holder, round, quantity, buyer)
 RESALEHUB_DESCRIBE(reservation_released, holder)
 RESALEHUB_DESCRIBE(reservation_converted, holder)
@@ -326,7 +336,7 @@ RESALEHUB_DESCRIBE(read_live_view)
 struct view {
   listing_id id;
   user_id seller_id;
-  person seller;
+  rated_seller seller;
   listing::details details;
   std::int64_t quantity;
   std::int64_t available;

@@ -95,7 +95,7 @@ struct snippet_part {
 /// A hit as clients see it.
 struct hit_view {
   search::card card;
-  person seller;
+  rated_seller seller;
   std::vector<snippet_part> snippet;
   std::optional<std::int64_t> distance_m;
   bool sponsored = false;

@@ -10,15 +10,12 @@ const channel_table& default_channels() {
   using enum messaging::channel;
   // clang-format off: a table
   static const channel_table table{
-      {"orders", {inbox, email, push}},
-      {"payments", {inbox, email, push}},
-      {"disputes", {inbox, email, sms, push}},
-      {"offers", {inbox, email, push}},
-      {"payouts", {inbox, email, sms, push}},
-      {"questions", {inbox, email, push}},
-      {"chat", {inbox, email, push}},
-      {"account", {inbox, email, sms, push}},
-      {"updates", {inbox}},
+      {"orders", {inbox, email, push}},        {"payments", {inbox, email, push}},
+      {"disputes", {inbox, email, sms, push}}, {"offers", {inbox, email, push}},
+      {"payouts", {inbox, email, sms, push}},  {"questions", {inbox, email, push}},
+      {"reviews", {inbox, email, push}},       {"wishlist", {inbox, email, push}},
+      {"searches", {inbox, email, push}},      {"chat", {inbox, email, push}},
+      {"account", {inbox, email, sms, push}},  {"updates", {inbox}},
   };
   // clang-format on
   return table;
@@ -60,6 +57,16 @@ constexpr notification_rule rules[] = {
     {"dispute.appealed", audience::counterparty, "disputes", "/disputes/{id}"},
     {"dispute.closed", audience::counterparty, "updates", "/disputes/{id}"},
     {"dispute.withdrawn", audience::counterparty, "disputes", "/disputes/{id}"},
+    {"review.requested", audience::everybody, "reviews", "/orders/{order_id}"},
+    {"review.published", audience::counterparty, "reviews", "/orders/{order_id}"},
+    {"review.replied", audience::counterparty, "reviews", "/orders/{order_id}"},
+    {"wishlist.cheaper", audience::everybody, "wishlist", "/listings/{listing_id}"},
+    {"wishlist.back_on_sale", audience::everybody, "wishlist", "/listings/{listing_id}"},
+    {"wishlist.nearly_gone", audience::everybody, "wishlist", "/listings/{listing_id}"},
+    {"saved_search.matched", audience::everybody, "searches",
+     "/wishlist/searches/{saved_search_id}"},
+    {"saved_search.seller_published", audience::everybody, "searches",
+     "/wishlist/searches/{saved_search_id}"},
     {"offer.made", audience::counterparty, "offers", "/offers"},
     {"offer.countered", audience::counterparty, "offers", "/offers"},
     {"offer.accepted", audience::counterparty, "offers", "/offers"},

@@ -1,26 +1,10 @@
 #include "actors/runtime/event_scan.hpp"
 
 #include "actors/entity/row_key.hpp"
+#include "actors/runtime/index_rows_port.hpp"
 #include "base/check.hpp"
 
 namespace resalehub {
-namespace {
-
-class account_events_sink final : public scan_sink {
- public:
-  account_events_sink(event_range range, external_port::callback done)
-      : range_(std::move(range)), done_(std::move(done)) {}
-  void deliver_scan(scan_response response) override {
-    if (response.outcome) done_(packed(events_in_rows(range_, *response.outcome)));
-    else done_(std::move(response.outcome).problem());
-  }
-
- private:
-  event_range range_;
-  external_port::callback done_;
-};
-
-}  // namespace
 
 scan make_event_scan(const event_range& range) {
   scan request;
@@ -51,7 +35,8 @@ void account_events_port::perform(const std::string&, const std::string& request
                     .limit = wanted.limit};
   auto rows = make_event_scan(range);
   rows.deadline = deadline;
-  rows.sink = std::make_shared<account_events_sink>(std::move(range), std::move(done));
+  rows.sink = make_port_scan_sink(
+      [range](const auto& found) { return packed(events_in_rows(range, found)); }, std::move(done));
   entities_.list(std::move(rows));
 }
 

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "actors/catalog/listing.hpp"
+#include "actors/community/review.hpp"
 #include "actors/community/room.hpp"
 #include "actors/feed/event_log.hpp"
 #include "actors/money/earning.hpp"
@@ -17,8 +18,9 @@ namespace resalehub::verify {
 
 bool is_state_checked(kind_prefix kind) {
   static const std::set<kind_prefix> checked{
-      listing_id::kind, offer_id::kind,   checkout_id::kind, order_id::kind, payment_id::kind,
-      earning_id::kind, balance_id::kind, payout_id::kind,   room_id::kind,  event_log_id::kind};
+      listing_id::kind, offer_id::kind,     checkout_id::kind, order_id::kind,
+      payment_id::kind, earning_id::kind,   balance_id::kind,  payout_id::kind,
+      room_id::kind,    event_log_id::kind, review_id::kind,   user_id::kind};
   return checked.contains(kind);
 }
 
@@ -55,6 +57,8 @@ class checker {
     check_all<payout_id>(&checker::check_payout);
     check_all<listing_id>(&checker::check_listing);
     check_all<room_id>(&checker::check_room);
+    check_all<review_id>(&checker::note_review);
+    check_all<user_id>(&checker::check_rating);
     for (const auto& [seller, sales] : sales_of_seller_) check_balance(seller, sales);
     for (const auto& [id, one] : facts_.entities) check_storage(one.audit);
     check_fan_out();
@@ -70,6 +74,10 @@ class checker {
     entity_ids involved;
     std::int64_t ordered = 0;
     std::int64_t refunded = 0;
+  };
+  struct person_reviews {
+    entity_ids involved;
+    review_counts recount;
   };
   using account_sums = std::map<std::tuple<account_kind, entity_id, currency>, std::int64_t>;
 
@@ -289,6 +297,22 @@ class checker {
            std::max(std::min(s.sold, sales.ordered), sales.ordered - sales.refunded));
   }
 
+  // -- ratings ------------------------------------------------------------------------------------
+
+  void note_review(const review_id& id, const review::state& s) {
+    auto& reviews = reviews_of_person_[s.details.subject.id];
+    reviews.involved.push_back(id);
+    if (s.is_public())
+      reviews.recount.add({.side = s.details.subject_role, .stars = s.details.rating, .change = 1});
+  }
+
+  void check_rating(const user_id& id, const user::state& s) {
+    const auto& reviews = reviews_of_person_[id];
+    if (s.phase == user::phase::active && s.reviews != reviews.recount)
+      report(ratings_counted, between({id}, reviews.involved),
+             "the rating differs from a recount of the public reviews");
+  }
+
   // -- rows, timers, events -----------------------------------------------------------------------
 
   void check_room(const room_id& id, const room::state& s) {
@@ -322,6 +346,7 @@ class checker {
   std::map<entity_id, std::int64_t> items_from_source_;
   std::map<user_id, seller_sales> sales_of_seller_;
   std::map<listing_id, listing_sales> sales_of_listing_;
+  std::map<user_id, person_reviews> reviews_of_person_;
 };
 
 }  // namespace

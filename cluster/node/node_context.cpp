@@ -37,6 +37,7 @@ node_context::node_context(const node_actors_options& given_options,
       sender(*ports.node_links, counters),
       account_events(entities),
       search_port(std::make_unique<search::search_port>(entities)),
+      index_rows(entities),
       host{.clock = ports.clock,
            .entropy = ports.entropy,
            .entities = &entities,
@@ -51,6 +52,7 @@ node_context::node_context(const node_actors_options& given_options,
       partition_queues(options.partitions),
       leads(options.partitions),
       readable(options.partitions) {
+  host.external_ports.emplace(index_rows_port_name, &index_rows);
   host.external_ports.emplace(events_port, &account_events);
   host.external_ports.emplace(search::port_name, search_port.get());
   limits.memory_bytes = options.entities_memory_bytes / options.partitions;

@@ -16,6 +16,7 @@
 
 #include "actors/runtime/event_scan.hpp"
 #include "actors/runtime/host_ports.hpp"
+#include "actors/runtime/index_rows_port.hpp"
 #include "actors/runtime/runtime_metrics.hpp"
 #include "cluster/network/links.hpp"
 #include "cluster/network/message_sender.hpp"
@@ -86,6 +87,7 @@ struct node_context {
   std::atomic<disk_space_level> disk_space{disk_space_level::enough};
   account_events_port account_events;
   std::unique_ptr<external_port> search_port;
+  index_rows_port index_rows;
   host_ports host;     ///< the ports that the entity hosts of all partitions share
   host_limits limits;  ///< the limits for one partition
 

@@ -18,7 +18,8 @@ namespace {
 // marks are escaped, so this cannot occur there.
 constexpr std::string_view before_id = R"({"id":")";
 constexpr std::string_view after_id = R"(","display_name":")";
-constexpr std::string_view unnamed = R"(","display_name":""})";
+constexpr std::string_view unnamed = R"(","display_name":"")";
+constexpr std::string_view unrated = R"(,"rating":null})";
 constexpr std::size_t id_size = 33;  ///< length of a user id: "usr_" and 29 characters
 
 /// Timeout for looking up display names. After it, the response is sent without the names.
@@ -43,13 +44,16 @@ void replace_empty_names(std::string& json, FindName find_name) {
     const auto id_at = at - id_size;
     const auto id = id_from_text<user_id>(original.substr(id_at, id_size));
     if (!id || original.substr(id_at - before_id.size(), before_id.size()) != before_id) continue;
-    const std::string* name = find_name(*id);
+    const rated_name* name = find_name(*id);
     if (name == nullptr) continue;
     if (copied == 0) out.reserve(original.size() + original.size() / 8);
     const auto quotation_marks_at = at + after_id.size() - 1;
     out.append(original, copied, quotation_marks_at - copied);
-    write_json(out, *name);
+    write_json(out, name->name);
     copied = quotation_marks_at + 2;
+    if (!original.substr(copied).starts_with(unrated)) continue;
+    out.append(R"(,"rating":)").append(name->rating_json).push_back('}');
+    copied += unrated.size();
   }
   if (copied == 0) return;
   out.append(original, copied);
@@ -58,17 +62,17 @@ void replace_empty_names(std::string& json, FindName find_name) {
 
 }  // namespace
 
-const std::string* name_cache::find(const user_id& user, instant now) const {
+const rated_name* name_cache::find(const user_id& user, instant now) const {
   const auto found = names_.find(user);
   return found != names_.end() && now < found->second.until ? &found->second.name : nullptr;
 }
 
-std::string name_cache::last_known(const user_id& user) const {
+rated_name name_cache::last_known(const user_id& user) const {
   const auto found = names_.find(user);
-  return found != names_.end() ? found->second.name : std::string{};
+  return found != names_.end() ? found->second.name : rated_name{};
 }
 
-void name_cache::insert(const user_id& user, std::string name, instant now) {
+void name_cache::insert(const user_id& user, rated_name name, instant now) {
   if (names_.size() >= names_max && !names_.contains(user)) names_.clear();
   names_.insert_or_assign(user, known_name{.name = std::move(name), .until = now + lifetime});
 }
@@ -97,12 +101,12 @@ task<void> fill_in_missing_names(loop_state& loop, const std::vector<user_id>& m
     requests.push_back(std::move(request));
   }
   const auto responses = co_await loop.entities->send_all(std::move(requests));
-  std::unordered_map<user_id, std::string> names;
+  std::unordered_map<user_id, rated_name> names;
   for (std::size_t i = 0; i < missing.size(); ++i) {
     auto& name = names[missing[i]];
     if (responses[i]) {
       if (auto known = from_own_json<user::public_profile>(responses[i]->bytes))
-        name = std::move(known->display_name);
+        name = {.name = std::move(known->display_name), .rating_json = to_json(known->rating)};
     } else if (responses[i].problem().code != code::not_found) {
       name = loop.names.last_known(missing[i]);
     }

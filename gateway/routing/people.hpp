@@ -2,6 +2,7 @@
 /// Fills in the names of people. Entities store only the id of a person, so their JSON has people
 /// as `{"id":"usr_...","display_name":""}` (actors/accounts/person.hpp). The dispatcher completes
 /// every response, so a new name shows everywhere at once. Live messages contain no names.
+/// A `rated_seller` (actors/accounts/rating.hpp) gets its rating in the same way.
 /// Call all functions on the given loop, except forget_name_on_all_loops().
 
 #include <cstddef>
@@ -18,6 +19,11 @@ namespace resalehub {
 struct loop_state;
 struct gateway_services;
 
+struct rated_name {
+  std::string name;
+  std::string rating_json = "null";
+};
+
 /// Names that were looked up in the last seconds.
 class name_cache {
  public:
@@ -25,16 +31,16 @@ class name_cache {
   static constexpr milliseconds lifetime{2'000};
 
   /// Returns null if the name is not known or too old. The pointer is valid until the next change.
-  const std::string* find(const user_id& user, instant now) const;
-  /// Returns the name however old it is, or an empty string.
-  std::string last_known(const user_id& user) const;
-  void insert(const user_id& user, std::string name, instant now);
+  const rated_name* find(const user_id& user, instant now) const;
+  /// Returns the name however old it is, or an empty one.
+  rated_name last_known(const user_id& user) const;
+  void insert(const user_id& user, rated_name name, instant now);
   void remove(const user_id& user) { names_.erase(user); }
 
  private:
   static constexpr std::size_t names_max = 10'000;
   struct known_name {
-    std::string name;
+    rated_name name;
     instant until;
   };
   std::unordered_map<user_id, known_name> names_;

@@ -7,6 +7,7 @@
 #include "actors/ports/sandbox_payment.hpp"
 #include "actors/ports/sandbox_payout.hpp"
 #include "actors/runtime/event_scan.hpp"
+#include "actors/runtime/index_rows_port.hpp"
 #include "base/check.hpp"
 #include "search/client.hpp"
 #include "search/listing_index.hpp"
@@ -109,6 +110,10 @@ void in_memory_entities::carry_out(const entity_id& self, std::vector<effect>& e
                                          [&](result<std::string> found) {
                                            send_reply(self, query->tag, answer{.bytes = *found});
                                          });
+    } else if (read && read->port == index_rows_port_name) {
+      index_rows_port{*this}.perform({}, read->request, {}, [&](result<std::string> rows) {
+        send_reply(self, read->tag, answer{.bytes = *rows});
+      });
     } else if (auto* pay = std::get_if<call_port>(&one); pay && pay->port == payout_port::name) {
       const auto bank = sandbox_bank::command_for_call(pay->key, pay->request);
       outbox_.push_back({self, {bank.to, bank.command, pay->tag}, request});
@@ -247,7 +252,8 @@ void in_memory_entities::list(scan request) {
   if (request.index == search::verification_index)
     found.push_back({.value = packed(search::index_check{})});
   for (const auto& [place, row] : rows_)
-    if (place.first == request.index && place.second >= request.from && place.second < request.to &&
+    if (place.first == request.index && place.second >= request.from &&
+        (request.to.empty() || place.second < request.to) &&
         (!request.slot || row.partition == *request.slot))
       found.push_back(row);
   if (request.descending) std::reverse(found.begin(), found.end());

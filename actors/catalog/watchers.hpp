@@ -1,0 +1,74 @@
+#pragma once
+/// The wishlists that contain one listing, as rows in the listing's partition. After an occasion a
+/// sweep sends the listing's news to them, one page at a time: it reads the next page when all
+/// deliveries of this one are answered. Occasions during a sweep cause one further sweep together.
+
+#include "actors/catalog/listing_news.hpp"
+#include "actors/entity/entity.hpp"
+
+namespace resalehub::watchers {
+
+inline constexpr std::uint32_t page_size = 64;
+
+/// Returns the name of the index whose keys are "<id of the wishlist>/<number of the wish>".
+std::string wishes_index(const listing::watchers_id& id);
+
+// -- state ----------------------------------------------------------------------------------------
+
+enum class phase { idle, sweeping };
+BOOST_DESCRIBE_ENUM(phase, idle, sweeping)
+
+struct state {
+  watchers::phase phase = phase::idle;
+  std::uint64_t wishes = 0;
+  std::optional<listing::news> news;
+  std::uint64_t swept_occasion = 0;  ///< the latest occasion when the latest sweep began
+  std::string continue_after;        ///< the sweep's last key; empty on its last page
+  std::uint64_t unanswered = 0;      ///< deliveries of the current page
+  std::uint64_t version = 0;
+};
+RESALEHUB_DESCRIBE(state, phase, wishes, news, swept_occasion, continue_after, unanswered, version)
+
+// -- commands -------------------------------------------------------------------------------------
+
+/// Sent by a wishlist. The reply is the packed `state::news`, which a sweep may have passed on
+/// while this command was under way.
+struct join {
+  std::uint64_t wish;
+};
+/// Sent by a wishlist after the answer to its `join` of the same wish. The reply is empty.
+struct leave {
+  std::uint64_t wish;
+};
+using command = std::variant<join, leave, listing::news, receive_answer>;
+RESALEHUB_DESCRIBE(join, wish)
+RESALEHUB_DESCRIBE(leave, wish)
+
+// -- events ---------------------------------------------------------------------------------------
+
+struct joined {};
+struct left {};
+struct news_received {
+  listing::news news;
+};
+struct sweep_started {};
+struct page_sent {
+  std::string continue_after;
+  std::uint64_t deliveries;
+};
+struct delivered {};
+struct sweep_ended {};
+using event =
+    std::variant<joined, left, news_received, sweep_started, page_sent, delivered, sweep_ended>;
+RESALEHUB_DESCRIBE(joined)
+RESALEHUB_DESCRIBE(left)
+RESALEHUB_DESCRIBE(news_received, news)
+RESALEHUB_DESCRIBE(sweep_started)
+RESALEHUB_DESCRIBE(page_sent, continue_after, deliveries)
+RESALEHUB_DESCRIBE(delivered)
+RESALEHUB_DESCRIBE(sweep_ended)
+
+struct read {};  ///< Always refused with not_found. Operators inspect the state instead.
+using query = std::variant<read>;
+
+}  // namespace resalehub::watchers
