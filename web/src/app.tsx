@@ -30,11 +30,14 @@ const router = createBrowserRouter([
           { path: '/people/:id', ...page(() => import('./pages/person')) },
           { path: '/cart', ...page(() => import('./pages/cart')) },
           { path: '/sign-in', ...page(() => import('./pages/sign_in')) },
+          { path: '/sign-in/provider', ...page(() => import('./pages/sign_in_provider')) },
+          { path: '/sign-in/reset', ...page(() => import('./pages/password_reset')) },
           { path: '/sign-up', ...page(() => import('./pages/sign_up')) },
           {
             element: <SignedInOnly />,
             children: [
               { path: '/account', ...page(() => import('./pages/account')) },
+              { path: '/account/security', ...page(() => import('./pages/security')) },
               { path: '/account/events', ...page(() => import('./pages/events')) },
               { path: '/offers', ...page(() => import('./pages/offers')) },
               { path: '/checkouts/:id', ...page(() => import('./pages/checkout')) },

@@ -1,8 +1,9 @@
 /** The typed client of our API, its problems, and requests that take effect once although they are repeated. */
 import createClient from 'openapi-fetch';
 
+import { askForProof } from './proof';
 import type { paths } from './schema';
-import { fetchWithSession } from './session';
+import { fetchWithSession, hasProblem } from './session';
 
 export interface FieldProblem {
   pointer: string;
@@ -54,7 +55,8 @@ async function sendKeyed(request: Request): Promise<Response> {
   request.headers.set('Idempotency-Key', key);
   for (let attempt = 0; ; ++attempt) {
     const response = await fetchWithSession(request).catch(() => undefined);
-    const isFinal = response && !unanswered.has(response.status) && !(await isInProgress(response));
+    const isFinal =
+      response && !unanswered.has(response.status) && !(await hasProblem(response, 'idempotency_in_progress'));
     if (isFinal && response.status !== 401) storage.removeItem(name);
     if (isFinal || response?.status === 429) return response;
     const wait = waitsMs[attempt];
@@ -64,9 +66,6 @@ async function sendKeyed(request: Request): Promise<Response> {
     }
     await new Promise((resolve) => setTimeout(resolve, wait));
   }
-}
-async function isInProgress(response: Response): Promise<boolean> {
-  return response.status === 409 && (await response.clone().json()).code === 'idempotency_in_progress';
 }
 
 let clockOffsetMs = 0;
@@ -86,7 +85,12 @@ async function send(request: Request): Promise<Response> {
   }
 }
 
-export const api = createClient<paths>({ baseUrl: location.origin, fetch: send });
+async function sendWithProof(request: Request): Promise<Response> {
+  const response = await send(request.clone());
+  return (await hasProblem(response, 'proof_required')) && (await askForProof()) ? send(request) : response;
+}
+
+export const api = createClient<paths>({ baseUrl: location.origin, fetch: sendWithProof });
 
 /** Returns the body of a successful response. Throws a `Problem` for all others. */
 export async function bodyOf<T>(call: Promise<{ data?: T; error?: unknown; response: Response }>): Promise<T> {

@@ -8,7 +8,7 @@ const startKey = 'session.started_at';
 const guestKey = 'session.guest_token';
 
 /** A 401 from these routes refuses the credentials in the body, so renewing the session does not help. */
-const signInPaths = /\/v1\/auth\/(login|signup)$/;
+const signInPaths = /\/v1\/auth\/(login|signup|password)/;
 
 const listeners = new Set<() => void>();
 
@@ -92,6 +92,11 @@ async function sendOnce(request: Request): Promise<Response> {
   return fetch(copy);
 }
 
+export async function hasProblem(response: Response, code: string): Promise<boolean> {
+  if (response.headers.get('Content-Type') !== 'application/problem+json') return false;
+  return (await response.clone().json()).code === code;
+}
+
 /** `fetch` for all calls of the API: renews the session before the access token expires, or after it has. */
 export async function fetchWithSession(request: Request): Promise<Response> {
   if (!hasSession()) return sendOnce(request);
@@ -100,5 +105,6 @@ export async function fetchWithSession(request: Request): Promise<Response> {
   const known = localStorage.getItem(renewalKey);
   const response = await sendOnce(request);
   if (response.status !== 401 || !hasSession() || signInPaths.test(request.url)) return response;
+  if (await hasProblem(response, 'invalid_otp')) return response; // a repetition would cost another try
   return (await renewSession(known)) ? sendOnce(request) : response;
 }

@@ -34,6 +34,9 @@ export default function Account() {
         <SignOut />
       </header>
       <div className="toolbar">
+        <Link className={me.verification.email_verified ? 'button secondary' : 'button primary'} to="/account/security">
+          {t.security.title}
+        </Link>
         <Link className="button secondary" to={`/people/${me.id}`}>
           {t.account.profile}
         </Link>

@@ -3,8 +3,10 @@ import './notifications.css';
 
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
+import { Link } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
+import { settingsQuery } from '../api/sign_in';
 import type { NotificationPreferences } from '../api/types';
 import { useTexts } from '../texts/language';
 import { Field, Form } from '../ui/form';
@@ -29,13 +31,14 @@ export default function NotificationSettings() {
 
 function Preferences({ saved }: { saved: NotificationPreferences }) {
   const { notifications: t, actions, account } = useTexts();
+  const phone = useQuery(settingsQuery).data?.phone;
   const topics = Object.entries(t.topics);
   async function save(values: Record<string, string>) {
     const chosen = (topic: string) => channels.filter((channel) => values[`${topic}.${channel}`]);
     const { quiet_from: from, quiet_hours: until } = values;
     const body = {
       channels: { ...saved.channels, ...Object.fromEntries(topics.map(([topic]) => [topic, chosen(topic)])) },
-      phone: values.phone?.replace(/[\s/-]/g, '') || undefined,
+      phone: values.phone,
       quiet_hours: from && until ? { from, until } : undefined,
       digest_at: values.digest_at,
       utc_offset_minutes: -new Date().getTimezoneOffset(),
@@ -74,14 +77,14 @@ function Preferences({ saved }: { saved: NotificationPreferences }) {
           ))}
         </tbody>
       </table>
-      <Field
-        name="phone"
-        type="tel"
-        autoComplete="tel"
-        label={t.phone}
-        hint={t.phoneHint}
-        defaultValue={saved.phone ?? ''}
-      />
+      {phone ? (
+        <label className="row">
+          <input type="checkbox" name="phone" value={phone} defaultChecked={saved.phone === phone} />
+          <strong>{t.phone(phone)}</strong>
+        </label>
+      ) : (
+        <Link to="/account/security">{t.phoneHint}</Link>
+      )}
       <Optional label={t.quiet} hint={t.quietHint} startsOn={!!saved.quiet_hours}>
         <Field
           name="quiet_from"

@@ -10,6 +10,7 @@ import { Avatar } from '../ui/avatar';
 import { ListingCard } from '../ui/listing';
 import { More } from '../ui/more';
 import { Load, Loading, Page, PageHeading } from '../ui/page';
+import { Verified } from '../ui/verified';
 
 export default function Person() {
   const t = useTexts();
@@ -22,13 +23,14 @@ export default function Person() {
   return (
     <Page title={person.data?.display_name ?? t.person.title} ownHeading={!!person.data}>
       <Load query={person}>
-        {({ display_name, created_at }) => (
+        {({ display_name, verification, created_at }) => (
           <>
             <header className="person">
               <Avatar id={id} name={display_name} />
               <div>
                 <PageHeading>{display_name}</PageHeading>
                 <p className="quiet">{t.person.since(formatDate(created_at, { month: 'long', year: 'numeric' }))}</p>
+                <Verified {...verification} />
               </div>
             </header>
             <Load

@@ -1,11 +1,23 @@
-import { Link, useNavigate } from 'react-router-dom';
+import { useState } from 'react';
+import { Link, useNavigate, useSearchParams } from 'react-router-dom';
 
-import { api, bodyOf, keyed, Problem } from '../api/client';
-import { queryClient } from '../api/queries';
-import { guestToken, startSession } from '../api/session';
+import { api, bodyOf, keyed } from '../api/client';
+import {
+  type CodeEntry,
+  enterSession,
+  renameProblem,
+  requestCode,
+  type SentCode,
+  sessionChoices,
+  useMethods,
+  visitProvider,
+} from '../api/sign_in';
 import { currentLanguage, useTexts } from '../texts/language';
+import { ActionButton } from '../ui/action_button';
+import { CodeForm } from '../ui/code_form';
 import { Field, Form } from '../ui/form';
 import { Page } from '../ui/page';
+import { ProblemNote } from '../ui/problem';
 import { Welcome } from '../ui/welcome';
 import { useNext } from './sign_in';
 
@@ -13,48 +25,55 @@ export default function SignUp() {
   const t = useTexts();
   const navigate = useNavigate();
   const next = useNext();
+  const methods = useMethods();
+  const invitation = useSearchParams()[0].get('invitation') ?? undefined;
+  const [step, setStep] = useState<{ values: Record<string, string>; sent: SentCode }>();
+  const locale = currentLanguage();
+  async function signUp({ email = '', password = '', display_name = '' }: Record<string, string>, entry?: CodeEntry) {
+    const body = { email: email.trim(), password, display_name, locale, invitation, ...entry, ...sessionChoices() };
+    const call = api.POST('/v1/auth/signup', { params: { header: keyed }, body });
+    enterSession(await bodyOf(call).catch(renameProblem('already_exists', 'email_taken')));
+    navigate(next, { replace: true });
+  }
+  async function sendCode(values: Record<string, string>) {
+    setStep({ values, sent: await requestCode({ purpose: 'sign_up', email: values.email, locale }) });
+  }
   return (
     <Page title={t.signUp.title} width="narrow" above={<Welcome />}>
-      <Form
-        submit={t.signUp.submit}
-        onSubmit={async ({ email = '', password = '', display_name = '' }) => {
-          const body = {
-            email: email.trim(),
-            password,
-            display_name,
-            locale: currentLanguage(),
-            cookie: true,
-            guest_token: guestToken(),
-          };
-          const call = api.POST('/v1/auth/signup', { params: { header: keyed }, body });
-          const { user, expires_in } = await bodyOf(call).catch((error: Problem) => {
-            throw error.code === 'already_exists' ? new Problem(409, 'email_taken') : error;
-          });
-          startSession(expires_in);
-          queryClient.setQueryData(['me'], user);
-          navigate(next, { replace: true });
-        }}
-      >
-        <Field
-          name="display_name"
-          label={t.account.name}
-          hint={t.account.nameHint}
-          autoComplete="name"
-          isRequired
-          maxLength={80}
-          autoFocus
-        />
-        <Field name="email" type="email" label={t.account.email} autoComplete="username" isRequired />
-        <Field
-          name="password"
-          type="password"
-          label={t.account.password}
-          hint={t.account.passwordHint}
-          autoComplete="new-password"
-          minLength={8}
-          isRequired
-        />
-      </Form>
+      {step && (
+        <CodeForm sent={step.sent} onSubmit={(entry) => signUp(step.values, entry)} onBack={() => setStep(undefined)} />
+      )}
+      <div hidden={!!step}>
+        <Form submit={t.signUp.submit} onSubmit={methods.signup_needs_code ? sendCode : signUp}>
+          {methods.signup_needs_invitation && !invitation && <ProblemNote>{t.security.denied.invitation}</ProblemNote>}
+          <Field
+            name="display_name"
+            label={t.account.name}
+            hint={t.account.nameHint}
+            autoComplete="name"
+            isRequired
+            maxLength={80}
+            autoFocus
+          />
+          <Field name="email" type="email" label={t.account.email} autoComplete="username" isRequired />
+          <Field
+            name="password"
+            type="password"
+            label={t.account.password}
+            hint={t.account.passwordHint}
+            autoComplete="new-password"
+            minLength={8}
+            isRequired
+          />
+        </Form>
+      </div>
+      <div className="buttons other-ways">
+        {methods.provider_name && (
+          <ActionButton action={() => visitProvider({ next, invitation })}>
+            {t.security.continueWith(methods.provider_name)}
+          </ActionButton>
+        )}
+      </div>
       <p className="quiet">
         {t.signUp.isKnown} <Link to={`/sign-in?next=${encodeURIComponent(next)}`}>{t.signIn.title}</Link>
       </p>

@@ -8,6 +8,7 @@ export function problemText(t: Texts, error: Error): string {
   if (!(error instanceof Problem)) return t.problems.unreachable;
   if (error.code === 'coupon_unavailable')
     return `${error.meta.coupon_code}: ${t.coupons.reasons[String(error.meta.reason)]}`;
+  if (error.code === 'signup_denied') return t.security.denied[error.meta.reason as keyof typeof t.security.denied];
   const own = (t.problems as Record<string, string>)[error.code];
   return own ?? (currentLanguage() === 'en' && error.detail ? error.detail : t.problems.internal);
 }

@@ -1,9 +1,10 @@
 /** The frame of all pages: top bar, navigation, notices. */
 import { useIsFetching } from '@tanstack/react-query';
-import { useEffect, useSyncExternalStore } from 'react';
+import { lazy, Suspense, useEffect, useSyncExternalStore } from 'react';
 import { Link, type Location, NavLink, Outlet, ScrollRestoration, useLocation, useNavigation } from 'react-router-dom';
 
 import { api } from '../api/client';
+import { useNeedsProof } from '../api/proof';
 import { useCart, useLiveAccount, useMe, useUnread } from '../api/queries';
 import { sendWaitingMessages } from '../api/outbox';
 import { chooseLanguage, currentLanguage, languages, useTexts } from '../texts/language';
@@ -16,7 +17,10 @@ import { chooseNextScheme, useScheme } from './scheme';
 /** An address that is opened from outside has the key "default", which says nothing about the page. */
 const scrollKey = ({ key, pathname, search }: Location) => (key === 'default' ? pathname + search : key);
 
+const ProofDialog = lazy(() => import('./proof_dialog'));
+
 export function Shell() {
+  const needsProof = useNeedsProof();
   const t = useTexts();
   const me = useMe();
   useLiveAccount();
@@ -43,6 +47,7 @@ export function Shell() {
       <OfflineNote />
       <Outlet />
       <Notices />
+      <Suspense>{needsProof && <ProofDialog />}</Suspense>
       <ScrollRestoration getKey={scrollKey} />
     </>
   );
