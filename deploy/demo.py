@@ -1,6 +1,6 @@
 """Fills a node with people, listings, questions, conversations, offers, a coupon and orders.
 
-    demo.py URL                    a running node, by the address of its public listener
+    demo.py URL [ADMIN_URL]        a running node; staff accounts need its admin listener
     demo.py PROGRAM [OPTION...]    starts `PROGRAM serve OPTION...`, fills it, and runs until it ends
 
 The texts are in the folder demo/. All requests have fixed idempotency keys, so a run continues where
@@ -30,6 +30,8 @@ from harness.waiting import wait_until  # noqa: E402
 PASSWORD = "a bicycle for two"
 CONNECTIONS = 8
 COUPON = {"code": "SPRING10", "percent_off": 10}
+STAFF = [("admin", "Ada", "administrator"), ("moderator", "Milo", "moderator"),
+         ("support", "Sunny", "support")]
 DONE = (200, 201, 409)  # 409: an interrupted run has taken this step
 # Options of the demo's own node: all its people come from one address.
 OPTIONS = {"log.requests": "false", "limits.signup_per_min": 1000, "limits.login_per_min": 1000,
@@ -103,6 +105,24 @@ class Shop:
                    "display_name": display_name}
         self.post(None, "/v1/auth/signup", account, key=name, statuses=(201, 409))
         self.sign_in(name)  # a repeated sign-up returns its first token, which may have expired
+
+    def hire(self, admin, name, display_name, role):
+        """Returns false if the admin listener wants a token. Such a node is no playground, and
+        must not get an administrator whose password everybody knows."""
+        operator = Client(admin)
+        if operator.get("/admin/users").status == 401:
+            return False
+        self.sign_up(name, display_name)
+        path = f"/admin/users/{self.send(name, 'GET', '/v1/me')['id']}/roles"
+        operator.put(path, {"roles": [role]}).expect(200)
+        return True
+
+    def request_refund(self, buyer):
+        orders = self.send(buyer, "GET", "/v1/orders")["data"]
+        order = next(one for one in orders if one["status"] == "shipped")
+        self.post("support", "/v1/admin/approvals", {
+            "operation": "refund_order", "subject_id": order["id"], "amount": money("4.90"),
+            "reason": "The parcel is a week late: refund the postage."}, key="late parcel")
 
     def add_address(self, name, address):
         self.send(name, "PUT", "/v1/me/addresses/home", address)
@@ -183,7 +203,7 @@ class Shop:
                 self.send(person, "PUT", f"{path}/read", {"seq": len(lines)})
 
 
-def fill(address):
+def fill(address, admin=None):
     shop = Shop(address)
     if not shop.sign_in("visitor", statuses=(200, 401)):
         people = tomllib.loads((HERE / "demo" / "people.toml").read_text(encoding="utf-8"))
@@ -208,36 +228,39 @@ def fill(address):
             shop.add_to_cart(**line)
         for conversation in people["conversations"]:
             shop.talk(**conversation)
+        if admin and all(shop.hire(admin, *person) for person in STAFF):
+            shop.request_refund("mara")
         shop.sign_up("visitor", "Visitor")
     print(f"""
 The shop is full: http://{address}
   mara@demo.example   buys: has a cart, orders and unread messages
   aino@demo.example   sells: has listings, sales, a balance, and offers and questions to answer
+  admin@demo.example  runs the market, with moderator@ and support@ (if the admin listener is open)
   password            {PASSWORD}
   coupon              {COUPON["code"]}, for Aino's items in a cart
 """, flush=True)
 
 
 def start(program, options):
-    """Returns the process and its public address, which is the first address that it prints."""
+    """Returns the process and the addresses that it prints first: public and admin."""
     given = {option.lstrip("-").partition("=")[0].replace("-", "_") for option in options}
     added = [f"--{name}={value}" for name, value in OPTIONS.items() if name not in given]
     process = subprocess.Popen([program, "serve", *added, *options], stdout=subprocess.PIPE,
                                text=True)
     for line in process.stdout:
         print(line, end="", flush=True)
-        found = re.search(r"http://(\S+?:\d+)", line)
+        found = re.findall(r"http://(\S+?:\d+)", line)
         if found:
-            return process, found[1]
+            return process, found[:2]
     sys.exit(process.wait())
 
 
 def start_and_fill(program, options):
-    process, address = start(program, options)
+    process, addresses = start(program, options)
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, lambda *_: process.terminate())
     try:
-        fill(address)
+        fill(*addresses)
     except Exception as error:
         if process.poll() is None:
             process.terminate()
@@ -250,7 +273,7 @@ def main(words):
     if not words:
         sys.exit(__doc__)
     if words[0].startswith("http://"):
-        fill(words[0].removeprefix("http://").rstrip("/"))
+        fill(*(url.removeprefix("http://").rstrip("/") for url in words))
         return 0
     return start_and_fill(words[0], words[1:])
 

@@ -170,6 +170,10 @@ api_resource dispute_routes() {
           api::command<dispute::accept_decision>(
               step("/v1/disputes/{id}/accept-decision", "Gives up the right to appeal.")),
 
+          api::query<dispute::read>({.method = get,
+                                     .pattern = "/v1/admin/disputes/{id}",
+                                     .summary = "Returns any dispute.",
+                                     .caller = access::support}),
           admin_route(opening("/admin/orders/{id}/disputes")),
           admin_route({.method = get,
                        .pattern = "/admin/disputes",

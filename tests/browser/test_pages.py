@@ -28,6 +28,11 @@ PAGES = {
     "sign_up": (None, "/sign-up"),
     "not_found": (None, "/nothing/here"),
     "account": ("mara", "/account"),
+    "api_keys": ("aino", "/account/api-keys"),
+    "staff_people": ("admin", "/staff/people"),
+    "staff_person": ("admin", "/staff/people/{aino}"),
+    "staff_approvals": ("admin", "/staff/approvals"),
+    "staff_audit_log": ("admin", "/staff/audit-log"),
     "cart": ("mara", "/cart"),
     "offers": ("aino", "/offers"),
     "coupons": ("aino", "/sell/coupons"),
@@ -90,7 +95,7 @@ def add_coupon(buyer):
 @pytest.fixture(scope="module")
 def ids(node):
     """Fills the shop and returns the ids in the addresses of PAGES."""
-    demo.fill(node.http)
+    demo.fill(node.http, node.admin)
     mara, _ = sign_in(node, "mara")
     aino, aino_id = sign_in(node, "aino")
     listings = {one["title"]: one["id"] for one in aino.get_all("/v1/me/listings")}

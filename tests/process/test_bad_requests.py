@@ -83,7 +83,8 @@ class Prober:
 
 @pytest.fixture
 def prober(market):
-    one = Prober(market, market.seller("Pia"))
+    one = Prober(market, market.staff("administrator", "Pia"))
+    one.person.open_seller_account()
     yield one
     one.report()
 
@@ -141,6 +142,7 @@ def test_other_users_resources_are_not_found(prober, market):
         "payouts": {"id": pay_out(owner)["id"]},
         "payments": {"id": paid["payment_id"]},
         "refunds": {"id": refund["id"]},
+        "api-keys": owner.create_key("orders:read"),
         "hooks": {},
         "unsubscribe": {},
         "devices": bea.api.post("/v1/devices", {
@@ -162,7 +164,8 @@ def test_other_users_resources_are_not_found(prober, market):
     }
     prober.person = eve
     # Addresses and sessions belong to the caller; a person's profile is public.
-    public = ("/v1/me/", "/v1/auth/", "/v1/users/")
+    # access_matrix_test.cpp tests the routes for staff.
+    public = ("/v1/admin/", "/v1/me/", "/v1/auth/", "/v1/users/")
     for one in prober.operations(lambda one: one.path_variables and one.pattern.startswith("/v1/")
                                  and not one.pattern.startswith(public)):
         path_variables = foreign[one.pattern.split("/")[2]]  # add new resources to `foreign`

@@ -39,6 +39,7 @@ const router = createBrowserRouter([
               { path: '/account', ...page(() => import('./pages/account')) },
               { path: '/account/security', ...page(() => import('./pages/security')) },
               { path: '/account/events', ...page(() => import('./pages/events')) },
+              { path: '/account/api-keys', ...page(() => import('./pages/api_keys')) },
               { path: '/offers', ...page(() => import('./pages/offers')) },
               { path: '/checkouts/:id', ...page(() => import('./pages/checkout')) },
               { path: '/orders', ...page(() => import('./pages/orders')) },
@@ -62,6 +63,10 @@ const router = createBrowserRouter([
                 children: [
                   // The guard sends this address on to the first desk.
                   { path: '/staff', element: null },
+                  { path: '/staff/people', ...page(() => import('./pages/staff_people')) },
+                  { path: '/staff/people/:id', ...page(() => import('./pages/staff_person')) },
+                  { path: '/staff/approvals', ...page(() => import('./pages/staff_approvals')) },
+                  { path: '/staff/audit-log', ...page(() => import('./pages/staff_audit_log')) },
                 ],
               },
             ],

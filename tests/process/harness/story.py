@@ -92,6 +92,10 @@ class Person:
             "/v1/auth/login", {"email": self.email, "password": PASSWORD}).expect(200)
         return session, Client(self.market.http, session["access_token"])
 
+    def create_key(self, *scopes):
+        body = {"name": "Stock sync", "scopes": scopes}
+        return self.api.post_with_key("/v1/api-keys", body).expect(201)
+
     def me(self):
         return self.api.get("/v1/me").expect(200)
 

@@ -5,7 +5,7 @@
 import { useEffect, useRef, useSyncExternalStore } from 'react';
 
 import { api, bodyOf } from './client';
-import { hasSession } from './session';
+import { actingSecret, hasSession } from './session';
 
 export interface LiveMessage {
   type: string;
@@ -59,7 +59,7 @@ function deliver(message: LiveMessage) {
 }
 
 async function connect() {
-  if (socket || isConnecting || channels.size === 0 || !hasSession()) return;
+  if (socket || isConnecting || channels.size === 0 || !hasSession() || actingSecret()) return;
   clearTimeout(timer);
   isConnecting = true;
   try {

@@ -6,6 +6,7 @@
 const renewalKey = 'session.renew_at';
 const startKey = 'session.started_at';
 const guestKey = 'session.guest_token';
+const actingKey = 'session.acting_key';
 
 /** A 401 from these routes refuses the credentials in the body, so renewing the session does not help. */
 const signInPaths = /\/v1\/auth\/(login|signup|password)/;
@@ -26,6 +27,17 @@ export const guestToken = () => localStorage.getItem(guestKey) ?? undefined;
 export function setGuestToken(token: string | undefined) {
   if (token) localStorage.setItem(guestKey, token);
   else localStorage.removeItem(guestKey);
+}
+
+/** The key with which support acts as another person, in this tab only. The session stays that of support. */
+export const actingSecret = () => sessionStorage.getItem(actingKey);
+export function startActing(secret: string) {
+  sessionStorage.setItem(actingKey, secret);
+  location.assign('/account');
+}
+export function stopActing() {
+  sessionStorage.removeItem(actingKey);
+  location.assign('/staff/people');
 }
 
 /** Calls `listener` after somebody has signed in or out, in this tab or another one. */
@@ -99,6 +111,12 @@ export async function hasProblem(response: Response, code: string): Promise<bool
 
 /** `fetch` for all calls of the API: renews the session before the access token expires, or after it has. */
 export async function fetchWithSession(request: Request): Promise<Response> {
+  if (actingSecret()) {
+    request.headers.set('Authorization', `Bearer ${actingSecret()}`);
+    const response = await sendOnce(request);
+    if (response.status === 401) stopActing();
+    return response;
+  }
   if (!hasSession()) return sendOnce(request);
   const renewAt = localStorage.getItem(renewalKey);
   if (renewAt && Number(renewAt) < Date.now()) await renewSession(renewAt);

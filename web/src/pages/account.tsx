@@ -43,6 +43,9 @@ export default function Account() {
         <Link className="button secondary" to="/notifications/settings">
           {t.notifications.settings}
         </Link>
+        <Link className="button secondary" to="/account/api-keys">
+          {t.apiKeys.title}
+        </Link>
         <Link className="button secondary" to="/account/events">
           {t.events.title}
         </Link>

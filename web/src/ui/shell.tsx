@@ -7,6 +7,7 @@ import { api } from '../api/client';
 import { useNeedsProof } from '../api/proof';
 import { useCart, useLiveAccount, useMe, useUnread } from '../api/queries';
 import { sendWaitingMessages } from '../api/outbox';
+import { actingSecret, stopActing } from '../api/session';
 import { chooseLanguage, currentLanguage, languages, useTexts } from '../texts/language';
 import { Bell } from './bell';
 import { Button } from './button';
@@ -38,6 +39,11 @@ export function Shell() {
         </Link>
         {me !== undefined && <Navigation />}
         <div className="switches">
+          {!!me?.roles.length && (
+            <Link className="button plain" to="/staff">
+              {t.staff.title}
+            </Link>
+          )}
           {me && <Bell />}
           <LanguageSwitch />
           <SchemeSwitch />
@@ -45,6 +51,7 @@ export function Shell() {
       </header>
       <Progress />
       <OfflineNote />
+      <AccountNote />
       <Outlet />
       <Notices />
       <Suspense>{needsProof && <ProofDialog />}</Suspense>
@@ -160,6 +167,23 @@ function OfflineNote() {
         <>
           <Icon name="offline" /> {t.states.offline}
         </>
+      )}
+    </div>
+  );
+}
+
+function AccountNote() {
+  const t = useTexts().staff;
+  const me = useMe();
+  const isActing = !!actingSecret();
+  if (!me || (!isActing && me.standing === 'good')) return null;
+  return (
+    <div role="status" className="account-note">
+      {isActing ? t.acting(me.display_name) : t.suspendedNote}
+      {isActing && (
+        <Button kind="plain" onPress={stopActing}>
+          {t.stopActing}
+        </Button>
       )}
     </div>
   );

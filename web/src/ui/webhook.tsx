@@ -41,8 +41,8 @@ export function EndpointForm({ submit, endpoint, onSubmit }: EndpointFormProps) 
 }
 
 /** A new secret. It takes the focus, because the API shows it only once. */
-export function Secret({ secret }: { secret: string }) {
-  const t = useTexts().webhooks;
+export function Secret({ secret, texts }: { secret: string; texts?: { secret: string; secretOnce: string } }) {
+  const t = { ...useTexts().webhooks, ...texts };
   const panel = useRef<HTMLDivElement>(null);
   useEffect(() => panel.current?.focus(), [secret]);
   return (

@@ -1,0 +1,52 @@
+/** Staff find an account here, and see who has a role and who is restricted. */
+import { Link, useNavigate } from 'react-router-dom';
+
+import { api, bodyOf, Problem } from '../api/client';
+import { useTexts } from '../texts/language';
+import { PagedRows, useFilter } from '../ui/access';
+import { Avatar } from '../ui/avatar';
+import { Field, Form } from '../ui/form';
+import { StaffPage } from '../ui/staff';
+
+async function findId(typed: string) {
+  if (/^usr_\w+$/.test(typed)) return typed;
+  const [found] = (await bodyOf(api.GET('/v1/admin/users', { params: { query: { email: typed } } }))).data;
+  if (!found) throw new Problem(404, 'no_such_account');
+  return found.id;
+}
+
+export default function StaffPeople() {
+  const t = useTexts().staff;
+  const navigate = useNavigate();
+  const [group, groups] = useFilter('group', t.groups);
+  return (
+    <StaffPage title={t.people} width="medium">
+      <div className="access">
+        <Form submit={t.find} onSubmit={async ({ typed = '' }) => navigate(await findId(typed.trim()))}>
+          <Field name="typed" label={t.emailOrId} isRequired />
+        </Form>
+        <section>
+          {groups}
+          <PagedRows
+            queryKey={['staff people', group]}
+            load={(cursor) => bodyOf(api.GET('/v1/admin/users', { params: { query: { group, cursor } } }))}
+          >
+            {({ id, display_name, email, roles, standing }) => (
+              <li key={id}>
+                <Link className="row" to={id}>
+                  <Avatar id={id} name={display_name} />
+                  <span className="row-text">
+                    <strong>{display_name}</strong>
+                    <span className="quiet">
+                      {email} · {roles.map((role) => t.roleNames[role]).join(', ') || t.standings[standing]}
+                    </span>
+                  </span>
+                </Link>
+              </li>
+            )}
+          </PagedRows>
+        </section>
+      </div>
+    </StaffPage>
+  );
+}

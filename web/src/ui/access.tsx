@@ -1,0 +1,84 @@
+/** Parts that the pages for API keys, people, approvals and the audit log share. */
+import './access.css';
+
+import { useInfiniteQuery } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import { Link, useSearchParams } from 'react-router-dom';
+
+import { formatDate } from '../texts/format';
+import { useTexts } from '../texts/language';
+import { More } from './more';
+import { Load } from './page';
+import type { Choice } from './select';
+
+export const formatMoment = (time: string) => formatDate(time, { dateStyle: 'medium', timeStyle: 'short' });
+export const choicesOf = (names: Record<string, string>): Choice[] =>
+  Object.entries(names).map(([id, name]) => ({ id, name }));
+
+/** The id of each checked choice becomes a field of the `Form`. */
+export function Checkboxes({ label, choices, checked = [] }: { label: string; choices: Choice[]; checked?: string[] }) {
+  return (
+    <fieldset className="field-group checkboxes">
+      <legend>{label}</legend>
+      {choices.map(({ id, name }) => (
+        <label key={id}>
+          <input type="checkbox" name={id} defaultChecked={checked.includes(id)} /> {name}
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+/** Returns a choice that is kept in the address, by default the first, and the links that change it. */
+export function useFilter<Id extends string>(parameter: string, names: Record<Id, string>) {
+  const [search] = useSearchParams();
+  const ids = Object.keys(names) as Id[];
+  const chosen = ids.find((id) => id === search.get(parameter)) ?? ids[0]!;
+  const links = (
+    <div className="chips">
+      {ids.map((id) => (
+        <Link
+          key={id}
+          className="chip"
+          to={`?${new URLSearchParams({ ...Object.fromEntries(search), [parameter]: id })}`}
+          aria-current={id === chosen || undefined}
+        >
+          {names[id]}
+        </Link>
+      ))}
+    </div>
+  );
+  return [chosen, links] as const;
+}
+
+interface RowsProps<Item> {
+  queryKey: unknown[];
+  load: (cursor?: string) => Promise<{ data: Item[]; page: { next_cursor?: string | null } }>;
+  refetchInterval?: number;
+  children: (item: Item) => ReactNode;
+}
+
+export function PagedRows<Item>({ load, children, ...options }: RowsProps<Item>) {
+  const t = useTexts();
+  const query = useInfiniteQuery({
+    ...options,
+    queryFn: ({ pageParam }) => load(pageParam || undefined),
+    initialPageParam: '',
+    getNextPageParam: (last) => last.page.next_cursor,
+    staleTime: 0,
+  });
+  return (
+    <>
+      <Load query={{ ...query, data: query.data?.pages.flatMap((page) => page.data) }}>
+        {(items) =>
+          items.length > 0 ? (
+            <ul className="rows">{items.map(children)}</ul>
+          ) : (
+            <p className="quiet">{t.staff.nothing}</p>
+          )
+        }
+      </Load>
+      <More query={query} />
+    </>
+  );
+}
