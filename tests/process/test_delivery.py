@@ -86,7 +86,7 @@ def test_the_nodes_of_the_compose_file_serve_a_chat_behind_a_proxy(containers, p
 
     market = Market(address)
     seller, buyer = market.seller(), market.person()
-    room = buyer.open_room(seller.sell()["id"])["id"]
+    room = buyer.open_room(seller.sell())
     with seller.live() as live:
         live.subscribe(room)
         buyer.send_message(room, "Through the proxy")
