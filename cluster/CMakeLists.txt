@@ -51,7 +51,5 @@ add_library(resalehub_cluster STATIC
   raft/snapshot_sender.cpp
 )
 target_link_libraries(resalehub_cluster
-  PUBLIC resalehub_runtime resalehub_placement resalehub_network
-  PRIVATE resalehub_rust)
   PUBLIC resalehub_runtime resalehub_search resalehub_placement resalehub_network
-  PRIVATE resalehub_raft_rs)
+  PRIVATE resalehub_rust)
