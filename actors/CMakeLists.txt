@@ -64,19 +64,21 @@ add_library(resalehub_actors STATIC
   catalog/listing.cpp
   catalog/listing_batch.cpp
   catalog/listing_watching.cpp
+  catalog/listing_review.cpp
   catalog/question.cpp
-  catalog/question_check.cpp
   catalog/search.cpp
   catalog/saved_searches.cpp
   catalog/vacation.cpp
   catalog/watchers.cpp
   catalog/wishlist.cpp
   community/inbox.cpp
+  community/moderation_case.cpp
   community/notification_preferences.cpp
   community/notification_rules.cpp
   community/review.cpp
   community/room.cpp
   community/room_list.cpp
+  community/support_ticket.cpp
   ${CMAKE_CURRENT_BINARY_DIR}/built_in_categories.cpp
   entity_kinds.cpp
   event_view.cpp

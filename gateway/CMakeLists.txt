@@ -47,6 +47,7 @@ add_library(resalehub_gateway STATIC
   api/api_keys.cpp
   api/approvals.cpp
   api/audit_log.cpp
+  api/blocks.cpp
   api/books.cpp
   api/carts.cpp
   api/checkouts.cpp
@@ -66,6 +67,8 @@ add_library(resalehub_gateway STATIC
   api/live_messages.cpp
   api/live_session.cpp
   api/message_search.cpp
+  api/moderation_cases.cpp
+  api/moderation_rules.cpp
   api/monitoring.cpp
   api/node_monitor.cpp
   api/notifications.cpp
@@ -90,6 +93,7 @@ add_library(resalehub_gateway STATIC
   api/sign_in.cpp
   api/sign_up.cpp
   api/staff.cpp
+  api/support_tickets.cpp
   api/users.cpp
   api/vacations.cpp
   api/webhook_endpoints.cpp

@@ -4,6 +4,7 @@
 
 #include "actors/accounts/picture_use.hpp"
 #include "actors/catalog/listing_batch.hpp"
+#include "actors/catalog/listing_review.hpp"
 #include "actors/catalog/listing_watching.hpp"
 #include "actors/catalog/search.hpp"
 #include "actors/entity/channels.hpp"
@@ -56,9 +57,41 @@ constexpr auto table = make_state_machine<phase>({
     {phase::closed, action<convert>, role::saga, phase::closed},
     {phase::removed, action<release>, role::saga, phase::removed},
     {phase::removed, action<convert>, role::saga, phase::removed},
+    // Moderation: see listing_review.hpp.
+    {phase::draft, action<submitted>, role::system, phase::pending_review},
+    {phase::changes_requested, action<publish>, role::seller, phase::pending_review},
+    {phase::changes_requested, action<edit>, role::seller, phase::changes_requested},
+    {phase::pending_review, action<approved>, role::system, phase::paused},
+    {phase::rejected, action<approved>, role::system, phase::paused},
+    {phase::pending_review, action<changes_requested>, role::system, phase::changes_requested},
+    {phase::published, action<changes_requested>, role::system, phase::changes_requested},
+    {phase::sold_out, action<changes_requested>, role::system, phase::changes_requested},
+    {phase::paused, action<changes_requested>, role::system, phase::changes_requested},
+    {phase::closed, action<changes_requested>, role::system, phase::changes_requested},
+    {phase::pending_review, action<rejected>, role::system, phase::rejected},
+    {phase::published, action<rejected>, role::system, phase::rejected},
+    {phase::sold_out, action<rejected>, role::system, phase::rejected},
+    {phase::paused, action<rejected>, role::system, phase::rejected},
+    {phase::closed, action<rejected>, role::system, phase::rejected},
+    {phase::rejected, action<changes_requested>, role::system, phase::changes_requested},
+    {phase::paused, action<closed>, role::system, phase::closed},
+    {phase::pending_review, action<remove>, role::seller, phase::removed},
+    {phase::pending_review, action<release>, role::saga, phase::pending_review},
+    {phase::pending_review, action<convert>, role::saga, phase::pending_review},
+    {phase::changes_requested, action<remove>, role::seller, phase::removed},
+    {phase::changes_requested, action<release>, role::saga, phase::changes_requested},
+    {phase::changes_requested, action<convert>, role::saga, phase::changes_requested},
+    {phase::rejected, action<remove>, role::seller, phase::removed},
+    {phase::rejected, action<release>, role::saga, phase::rejected},
+    {phase::rejected, action<convert>, role::saga, phase::rejected},
 });
 
 using decision_result = result<decision<event>>;
+
+/// Returns true if only the seller can see a listing in this phase.
+bool is_private(phase of) {
+  return of == phase::draft || of == phase::removed || is_hidden_by_moderation(of);
+}
 
 // -- decide: commands of the seller ---------------------------------------------------------------
 
@@ -136,6 +169,7 @@ decision_result handle(const state& s, const edit& c, const context& ctx) {
   auto after = s.details;
   e.changes.apply_to(after);
   if (auto refusal = check_details(after)) return *refusal;
+  if (!is_private(s.phase)) return review_edit(s, std::move(e), c.screening);
   return decision<event>{.events = {std::move(e)}};
 }
 
@@ -153,8 +187,13 @@ decision_result decide_phase_change(const state& s, const Command& c, phase targ
 }
 
 decision_result handle(const state& s, const publish& c, const context& ctx) {
+  if (s.phase == phase::pending_review) return decision<event>{};
   auto d = decide_phase_change(s, c, phase::published, published{ctx.now});
-  if (d && s.phase == phase::draft)
+  if (!d || d->events.empty()) return d;
+  if (c.screened_text && *c.screened_text != moderated_text(s.details))
+    return version_conflict(s.version_for_clients);
+  review_publication(s, c.screening, ctx.now, *d);
+  if (s.phase == phase::draft)
     d->effects.push_back(send_to<std::variant<vacation::add_listing>>(vacation::derive_id(s.seller),
                                                                       vacation::add_listing{}));
   return d;
@@ -234,7 +273,7 @@ decision_result handle(const state& s, const hold& c, const context& ctx) {
   const auto earlier = s.holds.find(ctx.caller);
   const bool replaces = earlier != s.holds.end();
   if (replaces && earlier->second.round >= c.round) return reply_with_availability(s.available());
-  if (s.phase == phase::draft || s.phase == phase::removed) return entity_not_found();
+  if (is_private(s.phase)) return entity_not_found();
   if (c.buyer == s.seller) return problem{code::forbidden, "sellers cannot buy their own listings"};
   if (s.phase == phase::sold_out) return not_enough_stock(0);
   if (auto to = table.next(s.phase, c, role::saga); !to)
@@ -287,6 +326,7 @@ send supersede_offer(const offer_id& offer) {
 
 bool ends_offers(const event& e) {
   return std::holds_alternative<stock_ran_out>(e) || std::holds_alternative<closed>(e) ||
+         std::holds_alternative<rejected>(e) || std::holds_alternative<changes_requested>(e) ||
          std::holds_alternative<removed>(e);
 }
 
@@ -309,7 +349,7 @@ decision_result handle(const state& s, const vacation::notice& c, const context&
   decision<event> d{.reply = empty_reply()};
   if (c.number <= s.vacation_notice || s.phase == phase::closed || s.phase == phase::removed)
     return d;
-  d.events.push_back(vacation_noted{c.number, c.is_restricted});
+  d.events.push_back(vacation_noted{c.number, c.is_restricted, c.is_away});
   const paused away{.at = ctx.now, .for_vacation = true};
   if (c.is_away && table.next(s.phase, away, role::system)) d.events.push_back(away);
   if (!c.is_away && s.is_paused_for_vacation) {
@@ -326,6 +366,10 @@ decision_result handle(const state& s, const restock& c, const context& ctx) {
   return reply_with_availability(s.available() + c.quantity, std::move(events));
 }
 
+decision_result handle(const state& s, const moderation::verdict& c, const context& ctx) {
+  return carry_out_verdict(s, c, ctx);
+}
+
 template <class Command>
 inline constexpr bool is_checkout_command =
     std::is_same_v<Command, hold> || std::is_same_v<Command, release> ||
@@ -336,6 +380,8 @@ bool may_send_listing_command(const state& s, const entity_id& caller) {
   if (std::is_same_v<Command, vacation::notice>)
     return listing_batch::listing_batch_id::has_same_kind(caller);
   if (std::is_same_v<Command, set_watched>) return caller == watchers_of(s.id);
+  if (std::is_same_v<Command, moderation::verdict>)
+    return moderation::case_id::has_same_kind(caller);
   if (std::is_same_v<Command, add_offer>) return offer_id::has_same_kind(caller);
   if (is_checkout_command<Command>)
     return checkout_id::has_same_kind(caller) || offer_id::has_same_kind(caller);
@@ -348,9 +394,7 @@ bool is_internal(const event& e) {
          std::holds_alternative<watching_noted>(e);
 }
 
-bool is_seen_by_everybody(const state& s) {
-  return s.published_at && s.phase != phase::absent && s.phase != phase::removed;
-}
+bool is_seen_by_everybody(const state& s) { return s.published_at && !is_private(s.phase); }
 
 /// A purchase turns reserved into sold stock: what is available stays the same.
 bool changes_view(const event& e) {
@@ -431,6 +475,34 @@ void apply_event(state& s, const paused& e) {
 void apply_event(state& s, const resumed& e) { set_phase(s, phase::published, e.at); }
 void apply_event(state& s, const closed& e) { set_phase(s, phase::closed, e.at); }
 void apply_event(state& s, const removed& e) { set_phase(s, phase::removed, e.at); }
+void hide(state& s, phase to, moderation::content_status status, instant at) {
+  if (s.phase == phase::closed || (s.phase == phase::paused && !s.is_paused_for_vacation))
+    s.review.phase_if_approved = s.phase;
+  s.review.standing.status = status;
+  s.review.held_edit = {};
+  set_phase(s, to, at);
+}
+void apply_event(state& s, const submitted& e) {
+  s.review.standing.revision = e.revision;
+  hide(s, phase::pending_review, moderation::content_status::pending, e.at);
+}
+void apply_event(state& s, const changes_requested& e) {
+  hide(s, phase::changes_requested, moderation::content_status::changes_requested, e.at);
+}
+void apply_event(state& s, const rejected& e) {
+  hide(s, phase::rejected, moderation::content_status::rejected, e.at);
+}
+void apply_event(state& s, const approved& e) {
+  s.review.standing.status = moderation::content_status::approved;
+  s.review.phase_if_approved = phase::published;
+  if (!s.published_at) s.published_at = e.at;
+  set_phase(s, phase::paused, e.at);
+}
+void apply_event(state& s, const edit_held& e) {
+  s.review.held_edit = e.changes;
+  s.review.edit_revision = e.revision;
+}
+void apply_event(state& s, const held_edit_ended&) { s.review.held_edit = {}; }
 void apply_event(state& s, const stock_adjusted& e) {
   s.quantity += e.delta;
   s.updated_at = e.at;
@@ -445,6 +517,7 @@ void apply_event(state& s, const offer_added& e) {
 void apply_event(state& s, const watching_noted& e) { s.watching = e.watching; }
 void apply_event(state& s, const vacation_noted& e) {
   s.vacation_notice = e.notice;
+  s.is_seller_away = e.is_away;
   s.is_seller_restricted = e.is_seller_restricted;
 }
 void apply_event(state& s, const stock_reserved& e) {
@@ -505,6 +578,7 @@ std::string view_json(const state& s, const entity_id& viewer) {
       .published_at = s.published_at,
       .allowed_actions =
           is_seller ? table.allowed_actions(s.phase, role::seller) : std::vector<std::string>{},
+      .case_id = is_seller ? hiding_case(s) : std::nullopt,
   });
 }
 
@@ -521,7 +595,7 @@ namespace {
 
 bool may_see(const state& s, const entity_id& viewer) {
   if (s.phase == phase::absent) return false;
-  return (s.phase != phase::draft && s.phase != phase::removed) || s.seller == viewer;
+  return !is_private(s.phase) || s.seller == viewer;
 }
 
 sale_status sale_status_of(phase now) {
@@ -536,6 +610,10 @@ result<answer> answer_query(const state& s, const read&, const context& ctx) {
 result<answer> answer_query(const state& s, const read_live_view&, const context& ctx) {
   if (!may_see(s, ctx.caller)) return entity_not_found();
   return answer{.bytes = push_body_json(s), .version = s.version};
+}
+result<answer> answer_query(const state& s, const moderation::read_reported&, const context&) {
+  if (!may_see(s, {})) return entity_not_found();
+  return moderation::answer_reporter(content_of(s), s.review.standing);
 }
 result<answer> answer_query(const state& s, const read_quote&, const context& ctx) {
   if (!may_see(s, {})) return entity_not_found();
@@ -597,6 +675,11 @@ constexpr auto listing_events = make_event_types<event_data>(
         {"listing.created", "A seller created a draft."},
         {"listing.published",
          "A listing went on sale: at first, after a pause, or with new stock."},
+        {"listing.submitted", "A listing waits for a moderator."},
+        {"listing.approved",
+         "A moderator approved a listing. It is paused until `listing.published` follows."},
+        {"listing.changes_requested", "A moderator hid a listing until its seller changes it."},
+        {"listing.rejected", "A rule or a moderator hid a listing."},
         {"listing.updated", "The seller edited a listing."},
         {"listing.price_changed", "An edit set a new price. It follows `listing.updated`."},
         {"listing.paused", "The seller paused a listing."},
@@ -634,6 +717,10 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
     add(listing_events["listing.updated"]);
     if (edit->changes.values.price == s.details.price) add(listing_events["listing.price_changed"]);
   }
+  if (holds_alternative<submitted>(e)) add(listing_events["listing.submitted"]);
+  if (holds_alternative<approved>(e)) add(listing_events["listing.approved"]);
+  if (holds_alternative<changes_requested>(e)) add(listing_events["listing.changes_requested"]);
+  if (holds_alternative<rejected>(e)) add(listing_events["listing.rejected"]);
   if (holds_alternative<paused>(e)) add(listing_events["listing.paused"]);
   if (holds_alternative<stock_ran_out>(e)) add(listing_events["listing.sold_out"]);
   if (holds_alternative<closed>(e)) add(listing_events["listing.closed"]);

@@ -22,6 +22,7 @@
 #include "actors/catalog/vacation.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
+#include "actors/moderation/moderation.hpp"
 #include "base/bounded.hpp"
 #include "base/partial.hpp"
 
@@ -39,8 +40,20 @@ BOOST_DESCRIBE_ENUM(condition, new_, like_new, good, fair, poor)
 enum class language { en, de, fr, es };
 BOOST_DESCRIBE_ENUM(language, en, de, fr, es)
 
-enum class phase { absent, draft, published, paused, sold_out, closed, removed };
-BOOST_DESCRIBE_ENUM(phase, absent, draft, published, paused, sold_out, closed, removed)
+enum class phase {
+  absent,
+  draft,
+  published,
+  paused,
+  sold_out,
+  closed,
+  removed,
+  pending_review,
+  changes_requested,
+  rejected
+};
+BOOST_DESCRIBE_ENUM(phase, absent, draft, published, paused, sold_out, closed, removed,
+                    pending_review, changes_requested, rejected)
 
 /// The fields that the seller can edit. Add new fields of a listing here.
 struct details {
@@ -57,6 +70,9 @@ struct details {
 };
 RESALEHUB_DESCRIBE_GROUP(details, title, description, category, condition, price, shipping_options,
                          allow_offers, language, location, images)
+
+/// Returns the free texts of a listing, to which the moderation rules apply.
+std::string moderated_text(const details& of);
 
 // -- request bodies -------------------------------------------------------------------------------
 
@@ -95,6 +111,15 @@ struct known_offer {
 };
 RESALEHUB_DESCRIBE(known_offer, id, buyer, made_at)
 
+/// See listing_review.hpp.
+struct review_state {
+  moderation::standing standing;
+  phase phase_if_approved = phase::published;
+  partial<details> held_edit;
+  std::uint32_t edit_revision = 0;
+};
+RESALEHUB_DESCRIBE(review_state, standing, phase_if_approved, held_edit, edit_revision)
+
 struct state {
   listing_id id;
   user_id seller;
@@ -112,6 +137,8 @@ struct state {
   bool is_seller_restricted = false;
   set_watched watching;
   listing::occasions occasions;
+  bool is_seller_away = false;
+  review_state review;
   listing::phase phase = phase::absent;
   instant created_at;
   instant updated_at;
@@ -127,7 +154,7 @@ struct state {
 RESALEHUB_DESCRIBE(state, id, seller, creation_request, details, quantity, sold, held, holds, phase,
                    created_at, updated_at, published_at, version, version_for_clients, offers,
                    vacation_notice, is_paused_for_vacation, is_seller_restricted, watching,
-                   occasions)
+                   occasions, is_seller_away, review)
 
 // -- commands of the seller: the reply is the view ------------------------------------------------
 
@@ -138,8 +165,13 @@ struct create {
 };
 struct edit {
   edit_body body;
+  moderation::screening screening = {};
 };
-struct publish {};
+struct publish {
+  moderation::screening screening = {};
+  /// The `moderated_text` that was screened. Refused with version_conflict if it has changed.
+  std::optional<std::string> screened_text = {};
+};
 struct pause {};
 struct resume {};
 struct close {};
@@ -193,10 +225,10 @@ struct restock {
 };
 using command =
     std::variant<create, edit, publish, pause, resume, close, remove, adjust_stock, hold, release,
-                 convert, add_offer, vacation::notice, restock, set_watched>;
+                 convert, add_offer, vacation::notice, restock, set_watched, moderation::verdict>;
 RESALEHUB_DESCRIBE(create, body, seller)
-RESALEHUB_DESCRIBE(edit, body)
-RESALEHUB_DESCRIBE(publish)
+RESALEHUB_DESCRIBE(edit, body, screening)
+RESALEHUB_DESCRIBE(publish, screening, screened_text)
 RESALEHUB_DESCRIBE(pause)
 RESALEHUB_DESCRIBE(resume)
 RESALEHUB_DESCRIBE(close)
@@ -268,6 +300,7 @@ struct offer_added {
 struct vacation_noted {
   std::uint64_t notice;
   bool is_seller_restricted = false;
+  bool is_away = false;
   static constexpr bool changes_index_rows = false;
 };
 struct watching_noted {
@@ -279,10 +312,29 @@ struct sale_undone {
   std::int64_t quantity;
   static constexpr bool changes_index_rows = false;
 };
+struct submitted {
+  std::uint32_t revision;
+  instant at;
+};
+struct approved {
+  instant at;
+};
+struct changes_requested {
+  instant at;
+};
+struct rejected {
+  instant at;
+};
+struct edit_held {
+  partial<details> changes;
+  std::uint32_t revision;
+};
+struct held_edit_ended {};  ///< it was approved, or replaced by an edit that needs no review
 using event =
     std::variant<created, edited, published, paused, resumed, closed, removed, stock_adjusted,
                  stock_ran_out, restocked, sale_undone, stock_reserved, reservation_released,
-                 reservation_converted, offer_added, vacation_noted, watching_noted>;
+                 reservation_converted, offer_added, vacation_noted, watching_noted, submitted,
+                 approved, changes_requested, rejected, edit_held, held_edit_ended>;
 RESALEHUB_DESCRIBE(created, id, seller, creation_request, details, quantity, at)
 RESALEHUB_DESCRIBE(edited, changes, at)
 RESALEHUB_DESCRIBE(published, at)
@@ -293,9 +345,15 @@ RESALEHUB_DESCRIBE(removed, at)
 RESALEHUB_DESCRIBE(stock_adjusted, delta, reason, at)
 RESALEHUB_DESCRIBE(stock_ran_out)
 RESALEHUB_DESCRIBE(restocked)
+RESALEHUB_DESCRIBE(submitted, revision, at)
+RESALEHUB_DESCRIBE(approved, at)
+RESALEHUB_DESCRIBE(changes_requested, at)
+RESALEHUB_DESCRIBE(rejected, at)
+RESALEHUB_DESCRIBE(edit_held, changes, revision)
+RESALEHUB_DESCRIBE(held_edit_ended)
 RESALEHUB_DESCRIBE(sale_undone, order, quantity)
 RESALEHUB_DESCRIBE(offer_added, offer, replaced)
-RESALEHUB_DESCRIBE(vacation_noted, notice, is_seller_restricted)
+RESALEHUB_DESCRIBE(vacation_noted, notice, is_seller_restricted, is_away)
 RESALEHUB_DESCRIBE(watching_noted, watching)
 RESALEHUB_DESCRIBE(stock_reserved, holder, round, quantity, buyer)
 RESALEHUB_DESCRIBE(reservation_released, holder)
@@ -326,7 +384,7 @@ struct read {};  ///< The reply is the `view`. Only the seller can read a draft 
 /// The reply is an encoded `quote`, or not_found for a draft or removed listing.
 struct read_quote {};
 struct read_live_view {};  ///< Like `read`, but the reply is the `live_view`.
-using query = std::variant<read, read_quote, read_live_view>;
+using query = std::variant<read, read_quote, read_live_view, moderation::read_reported>;
 RESALEHUB_DESCRIBE(read)
 RESALEHUB_DESCRIBE(read_quote)
 RESALEHUB_DESCRIBE(read_live_view)
@@ -346,9 +404,11 @@ struct view {
   instant updated_at;
   std::optional<instant> published_at;
   std::vector<std::string> allowed_actions;
+  /// For the seller: the case that keeps the listing or an edit of it hidden.
+  std::optional<moderation::case_id> case_id = {};
 };
 RESALEHUB_DESCRIBE(view, id, seller_id, seller, details, quantity, available, status, version,
-                   created_at, updated_at, published_at, allowed_actions)
+                   created_at, updated_at, published_at, allowed_actions, case_id)
 
 /// The part of the `view` that is sent on the listing's live channel.
 struct live_view {

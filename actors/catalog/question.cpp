@@ -1,6 +1,5 @@
 #include "actors/catalog/question.hpp"
 
-#include "actors/catalog/question_check.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
@@ -19,7 +18,28 @@ constexpr auto table = make_state_machine<phase>({
     {phase::pending, action<approved>, role::system, phase::approved},
     {phase::pending, action<rejected>, role::system, phase::rejected},
     {phase::approved, action<answer_>, role::seller, phase::answered},
+    {phase::approved, action<rejected>, role::system, phase::rejected},
+    {phase::answered, action<rejected>, role::system, phase::rejected},
+    {phase::rejected, action<approved>, role::system, phase::approved},
+    {phase::rejected, action<restored>, role::system, phase::answered},
 });
+
+constexpr std::uint64_t answer_item = 1;
+
+moderation::content question_content(const details& of) {
+  return {.kind = moderation::content_kind::question,
+          .entity = of.id,
+          .author = of.author.id,
+          .text = of.text.value,
+          .link = "/listings/" + to_text(of.listing_id)};
+}
+moderation::content answer_content(const state& s, const std::string& text) {
+  auto content = question_content(s.details);
+  content.item = answer_item;
+  content.author = s.details.seller_id;
+  content.text = text;
+  return content;
+}
 
 bool may_see(const state& s, const entity_id& viewer) {
   if (s.phase == phase::approved || s.phase == phase::answered) return true;
@@ -34,26 +54,25 @@ result<decision<event>> handle(const state& s, const submit& c, const context& c
   if (c.details.seller_id == ctx.caller)
     return problem{code::forbidden, "you cannot ask a question about your own listing"};
   if (auto to = table.next(s.phase, c, role::anyone); !to) return to.problem();
-  submitted e{c.details};
+  decision<event> d{.reply = {.created = true}};
+  const auto standing = moderation::submit(question_content(c.details), c.screening, {}, d.effects);
+  submitted e{.details = c.details, .revision = standing.revision};
   e.details.created_at = ctx.now;
-  return decision<event>{
-      .events = {std::move(e)},
-      .reply = {.created = true},
-      .effects = {send_to<question_check::command>(
-          question_check::derive_id(ctx.self.slot),
-          question_check::check{.text = c.details.text.value, .blocked_words = c.blocked_words},
-          "check")}};
+  d.events = {std::move(e)};
+  if (standing.is_public()) d.events.push_back(approved{});
+  if (standing.status == moderation::content_status::rejected) d.events.push_back(rejected{});
+  return d;
 }
 
-/// Handles the verdict of question_check. Repeated verdicts are ignored, because the question is no
-/// longer pending after the first one.
-result<decision<event>> handle(const state& s, const receive_answer& c, const context& ctx) {
-  if (ctx.caller != ctx.self) return entity_not_found();
-  question_check::verdict verdict{};
-  if (s.phase != phase::pending || c.refused || !unpack(c.value, verdict))
-    return decision<event>{.reply = empty_reply()};
-  return decision<event>{.events = {verdict.accepted ? event{approved{}} : event{rejected{}}},
-                         .reply = empty_reply()};
+result<decision<event>> handle(const state& s, const moderation::verdict& c, const context& ctx) {
+  if (s.phase == phase::absent) return entity_not_found();
+  const bool is_about_answer = c.content.item == answer_item;
+  decision<event> d{.reply = empty_reply()};
+  if (!moderation::is_current(c, is_about_answer ? s.answer_standing : s.standing, ctx)) return d;
+  if (is_about_answer) d.events = {answer_moderated{c.standing}};
+  else if (!c.standing.is_public()) d.events = {rejected{}};
+  else d.events = {s.answer ? event{restored{}} : event{approved{}}};
+  return d;
 }
 
 result<decision<event>> handle(const state& s, const answer_& c, const context& ctx) {
@@ -61,7 +80,13 @@ result<decision<event>> handle(const state& s, const answer_& c, const context& 
   if (ctx.caller != s.details.seller_id)
     return problem{code::forbidden, "only the seller can answer"};
   if (auto to = table.next(s.phase, c, role::seller); !to) return to.problem();
-  return decision<event>{.events = {answered{c.body.text.value}}};
+  if (c.screening.action == moderation::rule_action::block)
+    return moderation::content_blocked_problem();
+  decision<event> d;
+  const auto& text = c.body.text.value;
+  const auto standing = moderation::submit(answer_content(s, text), c.screening, {}, d.effects);
+  d.events = {answered{.text = text, .standing = standing}};
+  return d;
 }
 
 }  // namespace
@@ -76,12 +101,25 @@ namespace {
 
 void apply_event(state& s, const submitted& e) {
   s.details = e.details;
+  s.standing = {.status = moderation::content_status::pending, .revision = e.revision};
   s.phase = phase::pending;
 }
-void apply_event(state& s, const approved&) { s.phase = phase::approved; }
-void apply_event(state& s, const rejected&) { s.phase = phase::rejected; }
+void apply_event(state& s, const approved&) {
+  s.standing.status = moderation::content_status::approved;
+  s.phase = phase::approved;
+}
+void apply_event(state& s, const rejected&) {
+  s.standing.status = moderation::content_status::rejected;
+  s.phase = phase::rejected;
+}
+void apply_event(state& s, const restored&) {
+  s.standing.status = moderation::content_status::approved;
+  s.phase = phase::answered;
+}
+void apply_event(state& s, const answer_moderated& e) { s.answer_standing = e.standing; }
 void apply_event(state& s, const answered& e) {
   s.answer = e.text;
+  s.answer_standing = e.standing;
   s.phase = phase::answered;
 }
 
@@ -96,16 +134,25 @@ void apply(state& s, const event& e) {
 
 std::string view_json(const state& s, const entity_id& viewer) {
   const bool sells = viewer == s.details.seller_id;
-  return to_json(
-      view{.details = s.details,
-           .status = s.phase,
-           .answer = s.answer,
-           .version = s.version,
-           .allowed_actions = table.allowed_actions(s.phase, sells ? role::seller : role::anyone)});
+  view v{.details = s.details,
+         .status = s.phase,
+         .answer = {},
+         .answer_status = sells ? s.answer_standing.status : moderation::content_status::approved,
+         .version = s.version,
+         .allowed_actions = table.allowed_actions(s.phase, sells ? role::seller : role::anyone)};
+  if (s.answer && (sells || s.answer_standing.is_public())) v.answer = s.answer->unmarked();
+  else if (s.phase == phase::answered) v.status = phase::approved;
+  return to_json(v);
 }
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<answer> ask(const state& s, const query& q, const context& ctx) {
   if (!may_see(s, ctx.caller)) return entity_not_found();
+  if (const auto* reported = std::get_if<moderation::read_reported>(&q)) {
+    if (reported->item != answer_item)
+      return moderation::answer_reporter(question_content(s.details), s.standing);
+    if (!s.answer) return entity_not_found();
+    return moderation::answer_reporter(answer_content(s, *s.answer), s.answer_standing);
+  }
   return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
 }
 
@@ -119,8 +166,8 @@ void add_index_rows(const state& s, std::vector<index_row>& rows) {
 // -- public events --------------------------------------------------------------------------------
 
 constexpr auto question_events = make_event_types<event_data>({
-    {"question.approved", "A question about a listing passed its check and is public."},
-    {"question.rejected", "A question failed its check."},
+    {"question.approved", "A question about a listing became public."},
+    {"question.rejected", "A rule or a moderator hid a question."},
     {"question.answered", "The seller answered a question."},
 });
 
@@ -132,7 +179,8 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
     feed.add(question_events["question.approved"], data, {data.author_id, data.seller_id});
   if (std::holds_alternative<rejected>(e))
     feed.add(question_events["question.rejected"], data, {data.author_id});
-  if (std::holds_alternative<answered>(e))
+  if ((std::holds_alternative<answered>(e) || std::holds_alternative<answer_moderated>(e)) &&
+      s.answer_standing.is_public())
     feed.add(question_events["question.answered"], data, {data.author_id, data.seller_id});
 }
 

@@ -1,7 +1,6 @@
 #pragma once
-/// A public question about a listing. It is pending until the entity question_check has checked its
-/// text: until then, and for good if it is rejected, only its author can see it. The seller can
-/// answer an approved question once.
+/// A public question about a listing, which the seller can answer once. Both texts are moderated:
+/// while one is pending or rejected, only its author can see it.
 
 #include <optional>
 #include <string>
@@ -11,6 +10,7 @@
 #include "actors/accounts/person.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
+#include "actors/moderation/moderation.hpp"
 #include "base/bounded.hpp"
 
 namespace resalehub::question {
@@ -47,9 +47,11 @@ struct state {
   question::details details;
   question::phase phase = phase::absent;
   std::optional<personal<std::string>> answer;
+  moderation::standing standing;
+  moderation::standing answer_standing;
   std::uint64_t version = 0;
 };
-RESALEHUB_DESCRIBE(state, details, phase, answer, version)
+RESALEHUB_DESCRIBE(state, details, phase, answer, standing, answer_standing, version)
 
 // -- commands: the reply is the view --------------------------------------------------------------
 
@@ -57,31 +59,39 @@ RESALEHUB_DESCRIBE(state, details, phase, answer, version)
 /// could not read the listing.
 struct submit {
   question::details details;
-  /// The entity question_check searches the text for these words.
-  std::vector<std::string> blocked_words;
+  moderation::screening screening = {};
 };
 struct answer_ {
   text_body body;
+  moderation::screening screening = {};
 };
-using command = std::variant<submit, answer_, receive_answer>;
-RESALEHUB_DESCRIBE(submit, details, blocked_words)
-RESALEHUB_DESCRIBE(answer_, body)
+using command = std::variant<submit, answer_, moderation::verdict>;
+RESALEHUB_DESCRIBE(submit, details, screening)
+RESALEHUB_DESCRIBE(answer_, body, screening)
 
 // -- events ---------------------------------------------------------------------------------------
 
 struct submitted {
   question::details details;
+  std::uint32_t revision = 0;
 };
 struct approved {};
 struct rejected {};
+struct restored {};  ///< An answered question is public again.
 struct answered {
   personal<std::string> text;
+  moderation::standing standing = {};
 };
-using event = std::variant<submitted, approved, rejected, answered>;
-RESALEHUB_DESCRIBE(submitted, details)
+struct answer_moderated {
+  moderation::standing standing;
+};
+using event = std::variant<submitted, approved, rejected, answered, restored, answer_moderated>;
+RESALEHUB_DESCRIBE(submitted, details, revision)
 RESALEHUB_DESCRIBE(approved)
 RESALEHUB_DESCRIBE(rejected)
-RESALEHUB_DESCRIBE(answered, text)
+RESALEHUB_DESCRIBE(answered, text, standing)
+RESALEHUB_DESCRIBE(restored)
+RESALEHUB_DESCRIBE(answer_moderated, standing)
 
 // -- public events --------------------------------------------------------------------------------
 
@@ -95,15 +105,16 @@ RESALEHUB_DESCRIBE(event_data, listing_id, seller_id, author_id)
 // -- queries --------------------------------------------------------------------------------------
 
 struct read {};  ///< The reply is the `view` of the question.
-using query = std::variant<read>;
+using query = std::variant<read, moderation::read_reported>;
 
 struct view {
   question::details details;
   phase status;
   std::optional<std::string> answer;
+  moderation::content_status answer_status;  ///< always `approved`, except for the seller
   std::uint64_t version;
   std::vector<std::string> allowed_actions;
 };
-RESALEHUB_DESCRIBE(view, details, status, answer, version, allowed_actions)
+RESALEHUB_DESCRIBE(view, details, status, answer, answer_status, version, allowed_actions)
 
 }  // namespace resalehub::question

@@ -10,12 +10,19 @@ const channel_table& default_channels() {
   using enum messaging::channel;
   // clang-format off: a table
   static const channel_table table{
-      {"orders", {inbox, email, push}},        {"payments", {inbox, email, push}},
-      {"disputes", {inbox, email, sms, push}}, {"offers", {inbox, email, push}},
-      {"payouts", {inbox, email, sms, push}},  {"questions", {inbox, email, push}},
-      {"reviews", {inbox, email, push}},       {"wishlist", {inbox, email, push}},
-      {"searches", {inbox, email, push}},      {"chat", {inbox, email, push}},
-      {"account", {inbox, email, sms, push}},  {"updates", {inbox}},
+      {"orders", {inbox, email, push}},
+      {"payments", {inbox, email, push}},
+      {"disputes", {inbox, email, sms, push}},
+      {"offers", {inbox, email, push}},
+      {"payouts", {inbox, email, sms, push}},
+      {"questions", {inbox, email, push}},
+      {"reviews", {inbox, email, push}},
+      {"wishlist", {inbox, email, push}},
+      {"searches", {inbox, email, push}},
+      {"chat", {inbox, email, push}},
+      {"support", {inbox, email, push}},
+      {"account", {inbox, email, sms, push}},
+      {"updates", {inbox}},
   };
   // clang-format on
   return table;
@@ -82,8 +89,9 @@ constexpr notification_rule rules[] = {
     {"payout.returned", audience::seller, "payouts", "/sell/payouts"},
     {"payout_account.updated", audience::seller, "payouts", "/sell/payouts"},
     {"question.approved", audience::seller, "questions", "/listings/{listing_id}"},
-    {"question.rejected", audience::buyer, "updates", "/listings/{listing_id}"},
     {"question.answered", audience::buyer, "questions", "/listings/{listing_id}"},
+    {"case.decided", audience::everybody, "support", "/cases/{id}"},
+    {"support_ticket.answered", audience::everybody, "support", "/support/{id}"},
     {"room.unread", audience::everybody, "chat", "/messages/{id}"},
     {"user.password_reset", audience::everybody, "account", "/account/security"},
     {"user.sign_in_changed", audience::everybody, "account", "/account/security"},

@@ -195,7 +195,8 @@ decision_result handle(const state& s, const post& c, const context& ctx) {
                .image = c.image};
   decision<event> d{.reply = {.content = reply_stored_row{}, .created = true}};
   if (c.screening.action != moderation::rule_action::allow)
-    moderation::submit(content_of(made), c.screening, {}, d.effects);
+    moderation::submit(content_of(made), c.screening,
+                       c.screening.hides() ? moderation::standing{} : public_message, d.effects);
   if (c.screening.hides()) hide_content(made);
   d.events = {posted{.id = made.id,
                      .seq = made.seq,
@@ -244,7 +245,7 @@ decision_result handle(const state& s, const change_message& c, const context& c
   if (changed.deleted) changed.image.reset();
   ++changed.version;
   decision<event> d{.events = {message_changed{changed}}, .reply = {reply_bytes{to_json(changed)}}};
-  moderation::submit(content_of(changed), c.screening, {}, d.effects);
+  moderation::submit(content_of(changed), c.screening, public_message, d.effects);
   store_and_push(s, changed, d.effects);
   if (changed.deleted) picture::report_uses(picture::as_list(found->image), {}, d.effects);
   return d;

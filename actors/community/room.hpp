@@ -99,6 +99,9 @@ RESALEHUB_DESCRIBE(message, id, room_id, seq, sender_id, client_msg_id, text, cr
                    deleted, image, case_id)
 
 moderation::content content_of(message shown);
+/// A room stores no standing for a message. Only a new message can be held, which gives it revision
+/// 1, so all messages have that revision.
+inline constexpr moderation::standing public_message{.revision = 1};
 
 /// Consecutive messages that a member has not read.
 struct unread_run {

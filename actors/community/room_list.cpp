@@ -38,7 +38,7 @@ bool has_blocked(const state& s, const user_id& person) {
 }
 
 result<decision<event>> handle(const state& s, const block& c, const context& ctx) {
-  if (ctx.caller != owner_of(ctx.self)) return entity_not_found();
+  if (ctx.caller != owner_of(ctx.self) || c.person.is_none()) return entity_not_found();
   if (ctx.caller == c.person) return problem{code::forbidden, "you cannot block yourself"};
   const bool changes = has_blocked(s, c.person) != c.on;
   if (changes && c.on && s.blocked.size() >= blocks_max)

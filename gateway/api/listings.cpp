@@ -4,6 +4,7 @@
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/listing_search.hpp"
 #include "gateway/routing/route_templates.hpp"
+#include "gateway/routing/screening.hpp"
 #include "search/matcher.hpp"
 
 namespace resalehub {
@@ -37,7 +38,31 @@ handler_result edit_listing(request_context& context) {
     if (member.name == "category") category = body.values.category.value;
   });
   if (auto refusal = check_category(context, category)) co_return *std::move(refusal);
-  auto command = packed_as<listing::command>(listing::edit{body});
+  const auto text = listing::moderated_text(body.values);
+  const auto screened = co_await screen_text(context, moderation::content_kind::listing, text);
+  if (!screened) co_return screened.problem();
+  auto command = packed_as<listing::command>(listing::edit{.body = body, .screening = *screened});
+  co_return co_await send_to_entity(context, listing_id::kind, request_mode::command,
+                                    std::move(command));
+}
+
+/// Reads the texts of the listing only if there are rules for them.
+handler_result publish_listing(request_context& context) {
+  const auto id = context.path_id<listing_id>();
+  if (!id) co_return id.problem();
+  if (auto refusal = co_await load_moderation_rules(context.loop)) co_return *std::move(refusal);
+  listing::publish publish;
+  if (context.loop.moderation_rules.matcher->has_rules_for(moderation::content_kind::listing)) {
+    const auto read = co_await context.send(context.query<listing::query>(*id, listing::read{}));
+    if (!read) co_return read.problem();
+    const auto draft = from_own_json<listing::view>(read->bytes);
+    if (!draft) co_return draft.problem();
+    const auto text = listing::moderated_text(draft->details);
+    const auto screened = co_await screen_text(context, moderation::content_kind::listing, text);
+    if (!screened) co_return screened.problem();
+    publish = {.screening = *screened, .screened_text = text};
+  }
+  auto command = packed_as<listing::command>(publish);
   co_return co_await send_to_entity(context, listing_id::kind, request_mode::command,
                                     std::move(command));
 }
@@ -194,7 +219,8 @@ api_resource listing_routes() {
                  .kind = parameter_kind::choice,
                  .description = "Only listings with this status. Without it, all but the removed "
                                 "ones.",
-                 .choices = "draft|published|paused|sold_out|closed"}}),
+                 .choices = "draft|published|paused|sold_out|closed|pending_review|changes_"
+                            "requested|rejected"}}),
            .handler = list_own_listings,
            .responses = {page_response_spec<listing::view>()}},
           api::query<listing::read>(
@@ -213,7 +239,7 @@ api_resource listing_routes() {
            .body = &json_body<listing::edit_body>,
            .handler = edit_listing,
            .responses = {json_response_spec<listing::view>()},
-           .problems = {code::invalid_transition, code::currency_mismatch},
+           .problems = {code::invalid_transition, code::currency_mismatch, code::content_blocked},
            .example_values = R"({
              "title": null, "description": null, "category": null, "condition": null,
              "price": {"amount": 3900, "currency": "EUR"}
@@ -225,10 +251,15 @@ api_resource listing_routes() {
                .description = "Nobody but you can see it any more. This cannot be undone.",
                .problems = {code::invalid_transition},
                .example_values = R"({"status": "removed", "allowed_actions": []})"}),
-          api::command<listing::publish>({.method = post,
-                                          .pattern = "/v1/listings/{id}/publish",
-                                          .summary = "Puts a draft on sale.",
-                                          .problems = {code::invalid_transition}}),
+          {.method = post,
+           .pattern = "/v1/listings/{id}/publish",
+           .summary = "Puts a draft on sale.",
+           .description = "If it matches a moderation rule, its status can be `pending_review` or "
+                          "`rejected` instead.",
+           .body = &json_body<empty_body>,
+           .handler = publish_listing,
+           .responses = {json_response_spec<listing::view>()},
+           .problems = {code::invalid_transition}},
           api::command<listing::pause>(
               {.method = post,
                .pattern = "/v1/listings/{id}/pause",

@@ -19,6 +19,7 @@
 #include "gateway/api/event_reading.hpp"
 #include "gateway/api/rooms.hpp"
 #include "gateway/routing/authentication.hpp"
+#include "gateway/routing/screening.hpp"
 
 namespace resalehub {
 namespace {
@@ -262,8 +263,12 @@ task<live_connection::refusal> live_connection::handle_chat_send(const live_enve
   const auto limit =
       co_await take_rate_limit_permit(loop_, rate_class::chat, to_text(claims_.user));
   if (!limit.allowed) co_return rate_limited_problem(limit);
-  auto request =
-      make_post_message_request(loop_.shared.keys.fingerprint, *room, claims_.user, *post);
+  const auto text = post->text.value_or("").value;
+  const auto screened =
+      co_await screen_text(loop_, claims_.user, moderation::content_kind::message, text);
+  if (!screened) co_return screened.problem();
+  auto request = make_post_message_request(loop_.shared.keys.fingerprint, *room, claims_.user,
+                                           *post, *screened);
   request.deadline = loop_.shared.deadline();
   request.trace = trace_;
   auto response = co_await loop_.entities->send(std::move(request));
@@ -271,7 +276,8 @@ task<live_connection::refusal> live_connection::handle_chat_send(const live_enve
   const auto posted = from_own_json<room::message>(response->bytes);
   if (!posted) co_return problem{code::internal, "The server could not read a stored message."};
   const auto data = R"({"message_id":")" + to_text(posted->id) + R"(","seq":)" +
-                    std::to_string(posted->seq) + R"(,"status":"sent"})";
+                    std::to_string(posted->seq) +
+                    (posted->case_id ? R"(,"status":"held"})" : R"(,"status":"sent"})");
   send_message({.type = "ack", .ref = message.message_id(), .channel = channel, .data = data});
   co_return std::nullopt;
 }
@@ -305,7 +311,13 @@ task<live_connection::refusal> live_connection::handle_chat_change(const live_en
       co_await take_rate_limit_permit(loop_, rate_class::chat, to_text(claims_.user));
   if (!limit.allowed) co_return rate_limited_problem(limit);
   room::change_message change{.id = data->message_id, .text = {}, .version = data->version};
-  if (data->text) change.text = data->text->value;
+  if (data->text) {
+    change.text = data->text->value;
+    const auto screened =
+        co_await screen_text(loop_, claims_.user, moderation::content_kind::message, *change.text);
+    if (!screened) co_return screened.problem();
+    change.screening = *screened;
+  }
   auto request =
       make_entity_request(*room, request_mode::command, packed_as<room::command>(change));
   const auto response = co_await loop_.entities->send(std::move(request));

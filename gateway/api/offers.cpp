@@ -9,7 +9,7 @@ namespace {
 handler_result make_offer(request_context& context) {
   const auto listing = context.path_id<listing_id>();
   if (!listing) co_return listing.problem();
-  const auto quote = co_await fetch_quote(context, *listing);
+  const auto quote = co_await fetch_quote_to_contact_seller(context, *listing);
   const auto& options = context.services().options;
   const offer::make command{.body = context.body<offer::make_body>(),
                             .listing = quote ? *quote : listing::quote{},
@@ -57,7 +57,8 @@ api_resource offer_routes() {
            .body = &json_body<offer::make_body>,
            .handler = make_offer,
            .responses = {json_response_spec<offer::view>(201)},
-           .problems = {code::forbidden, code::currency_mismatch, code::insufficient_stock}},
+           .problems = {code::forbidden, code::user_blocked, code::currency_mismatch,
+                        code::insufficient_stock}},
           {.method = get,
            .pattern = "/v1/offers",
            .summary = "Lists your offers, newest first.",

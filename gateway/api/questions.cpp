@@ -2,6 +2,7 @@
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/listing_quotes.hpp"
 #include "gateway/routing/route_templates.hpp"
+#include "gateway/routing/screening.hpp"
 
 namespace resalehub {
 namespace {
@@ -11,19 +12,34 @@ using question::question_id;
 handler_result ask_question(request_context& context) {
   const auto listing = context.path_id<listing_id>();
   if (!listing) co_return listing.problem();
-  const auto quote = co_await fetch_quote(context, *listing);
+  const auto quote = co_await fetch_quote_to_contact_seller(context, *listing);
+  const auto& body = context.body<question::text_body>();
+  const auto screened =
+      co_await screen_text(context, moderation::content_kind::question, body.text.value);
+  if (!screened) co_return screened.problem();
   const question_id id{listing->slot, context.ulid_from_idempotency_key("question")};
   question::submit command{.details = {.id = id,
                                        .listing_id = *listing,
                                        .seller_id = quote ? quote->seller_id : user_id{},
                                        .author = {.id = context.user()},
-                                       .text = context.body<question::text_body>().text,
+                                       .text = body.text,
                                        .created_at = {}},
-                           .blocked_words = context.services().options.blocked_words};
+                           .screening = *screened};
   // Send the command even if the listing could not be read: if this is a retry, the question
   // returns its first response.
   auto response = co_await context.send(context.command<question::command>(id, command));
   co_return to_http_response(replayed_response_or_problem(std::move(response), quote));
+}
+
+handler_result answer_question(request_context& context) {
+  const auto& body = context.body<question::text_body>();
+  const auto screened =
+      co_await screen_text(context, moderation::content_kind::question, body.text.value);
+  if (!screened) co_return screened.problem();
+  auto command =
+      packed_as<question::command>(question::answer_{.body = body, .screening = *screened});
+  co_return co_await send_to_entity(context, question_id::kind, request_mode::command,
+                                    std::move(command));
 }
 
 handler_result list_questions(request_context& context) {
@@ -44,10 +60,9 @@ handler_result list_questions(request_context& context) {
 
 api_resource question_routes() {
   using enum http_method;
-  using api = entity_routes<question_id, question::command, question::query, question::view>;
   return {.name = "Questions",
           .description =
-              "A question is checked first. Until it is approved, only its author can see it.",
+              "Only its author sees a question or an answer that moderation holds or has rejected.",
           .scope = "messages",
           .path_parameters = {{"id", "The id of the listing, or of the question."}},
           .example_values = R"({
@@ -65,8 +80,7 @@ api_resource question_routes() {
                .body = &json_body<question::text_body>,
                .handler = ask_question,
                .responses = {json_response_spec<question::view>(201)},
-               .problems = {code::forbidden},
-               .example_values = R"({"status": "pending"})"},
+               .problems = {code::forbidden, code::user_blocked}},
               {.method = get,
                .pattern = "/v1/listings/{id}/questions",
                .summary = "Lists the questions about a listing, newest first.",
@@ -74,14 +88,17 @@ api_resource question_routes() {
                .parameters = {limit_parameter, cursor_parameter},
                .handler = list_questions,
                .responses = {page_response_spec<question::view>()}},
-              api::command<question::answer_, question::text_body>(
-                  {.method = post,
-                   .pattern = "/v1/questions/{id}/answer",
-                   .summary = "Answers a question about one of your listings.",
-                   .problems = {code::forbidden, code::invalid_transition},
-                   .example_values = R"({
+
+              {.method = post,
+               .pattern = "/v1/questions/{id}/answer",
+               .summary = "Answers a question about one of your listings.",
+               .body = &json_body<question::text_body>,
+               .handler = answer_question,
+               .responses = {json_response_spec<question::view>()},
+               .problems = {code::forbidden, code::invalid_transition, code::content_blocked},
+               .example_values = R"({
                  "text": "Yes, and it works.", "status": "answered", "answer": "Yes, and it works."
-               })"}),
+               })"},
           }};
 }
 

@@ -10,11 +10,13 @@
 #include "gateway/routing/idempotency.hpp"
 #include "gateway/routing/listing_quotes.hpp"
 #include "gateway/routing/route_templates.hpp"
+#include "gateway/routing/screening.hpp"
 
 namespace resalehub {
 
 request_envelope make_post_message_request(const secret_key& fingerprint_key, const room_id& room,
-                                           const user_id& sender, const room::post_body& body) {
+                                           const user_id& sender, const room::post_body& body,
+                                           const moderation::screening& screened) {
   request_envelope out;
   out.to = room;
   out.by = sender;
@@ -23,7 +25,8 @@ request_envelope make_post_message_request(const secret_key& fingerprint_key, co
   out.fingerprint = body_fingerprint_of(fingerprint_key, to_json(body));
   out.body = packed_as<room::command>(room::post{.client_msg_id = body.client_msg_id.value,
                                                  .text = body.text.value_or("").value,
-                                                 .image = body.image});
+                                                 .image = body.image,
+                                                 .screening = screened});
   return out;
 }
 
@@ -40,7 +43,7 @@ task<result<room::subject>> room_subject_for_listing(request_context& context,
   auto existing = co_await context.send(context.query<room::query>(id, room::read{}));
   if (existing) co_return subject;
   if (existing.problem().code != code::not_found) co_return std::move(existing).problem();
-  const auto quote = co_await fetch_quote(context, *listing);
+  const auto quote = co_await fetch_quote_to_contact_seller(context, *listing);
   if (!quote) co_return quote.problem();
   subject.seller = quote->seller_id;
   const auto limit = co_await take_rate_limit_permit(context.loop, rate_class::room_opening,
@@ -144,8 +147,11 @@ RESALEHUB_DESCRIBE(room_page, data, page, unread_total)
 handler_result post_message(request_context& context) {
   auto id = context.path_id<room_id>();
   if (!id) co_return std::move(id).problem();
+  const auto text = context.body<room::post_body>().text.value_or("").value;
+  const auto screened = co_await screen_text(context, moderation::content_kind::message, text);
+  if (!screened) co_return screened.problem();
   auto request = make_post_message_request(context.services().keys.fingerprint, *id, context.user(),
-                                           context.body<room::post_body>());
+                                           context.body<room::post_body>(), *screened);
   request.deadline = context.deadline;
   request.trace = context.request.trace;
   request.expected_version = context.expected_version;
@@ -164,7 +170,13 @@ handler_result change_chat_message(request_context& context) {
   room::change_message change{.id = *id,
                               .text = {},
                               .version = std::exchange(context.expected_version, {})};
-  if (context.row.body != nullptr) change.text = context.body<room::edit_body>().text.value;
+  if (context.row.body != nullptr) {
+    change.text = context.body<room::edit_body>().text.value;
+    const auto screened =
+        co_await screen_text(context, moderation::content_kind::message, *change.text);
+    if (!screened) co_return screened.problem();
+    change.screening = *screened;
+  }
   auto command = packed_as<room::command>(change);
   co_return co_await send_to_entity(context, room_id::kind, request_mode::command,
                                     std::move(command));
@@ -250,7 +262,7 @@ api_resource room_routes() {
            .handler = open_room,
            .responses = {json_response_spec<room::view>(200, "The room that exists already."),
                          json_response_spec<room::view>(201, "A new room.")},
-           .problems = {code::not_found, code::forbidden}},
+           .problems = {code::not_found, code::forbidden, code::user_blocked}},
           {.method = get,
            .pattern = "/v1/rooms",
            .summary = "Lists your chat rooms, latest message first.",
@@ -281,7 +293,7 @@ api_resource room_routes() {
            .responses = {json_response_spec<room::message>(200,
                                                            "The message that was posted before."),
                          json_response_spec<room::message>(201, "The new message.")},
-           .problems = {code::idempotency_key_reused}},
+           .problems = {code::idempotency_key_reused, code::user_blocked}},
           {.method = get,
            .pattern = "/v1/rooms/{id}/messages",
            .summary = "Lists the messages of a chat room.",
@@ -299,7 +311,7 @@ api_resource room_routes() {
            .body = &json_body<room::edit_body>,
            .handler = change_chat_message,
            .responses = {json_response_spec<room::message>()},
-           .problems = {code::invalid_transition}},
+           .problems = {code::invalid_transition, code::user_blocked, code::content_blocked}},
           {.method = del,
            .pattern = "/v1/rooms/{id}/messages/{message_id}",
            .summary = "Deletes the text of one of your chat messages.",

@@ -2,11 +2,22 @@
 
 #include "actors/catalog/listing.hpp"
 
+#include "gateway/routing/screening.hpp"
+
 namespace resalehub {
 
 task<result<listing::quote>> fetch_quote(const request_context& context, listing_id id) {
   co_return unpack_answer<listing::quote>(
       co_await context.send(context.query<listing::query>(id, listing::read_quote{})));
+}
+
+task<result<listing::quote>> fetch_quote_to_contact_seller(const request_context& context,
+                                                           listing_id id) {
+  auto quote = co_await fetch_quote(context, id);
+  if (!quote) co_return quote;
+  if (auto refusal = co_await check_not_blocked(context, quote->seller_id))
+    co_return *std::move(refusal);
+  co_return quote;
 }
 
 task<result<std::vector<std::optional<listing::quote>>>> fetch_quotes(

@@ -16,6 +16,10 @@ namespace resalehub {
 /// Reads a listing's current price and stock. Fails with not_found for a draft or removed listing.
 task<result<listing::quote>> fetch_quote(const request_context& context, listing_id id);
 
+/// Like `fetch_quote`, but fails with user_blocked if the seller has blocked the caller.
+task<result<listing::quote>> fetch_quote_to_contact_seller(const request_context& context,
+                                                           listing_id id);
+
 /// Returns the quotes in the order of the lines; a quote is empty for a listing that no longer
 /// exists.
 task<result<std::vector<std::optional<listing::quote>>>> fetch_quotes(

@@ -72,6 +72,12 @@ task<result<moderation::screening>> screen_text(const request_context& context,
   return screen_content(context.loop, context.caller_id(), {.kind = kind, .text = text});
 }
 
+task<result<moderation::screening>> screen_text(loop_state& loop, const user_id& author,
+                                                moderation::content_kind kind,
+                                                std::string_view text) {
+  return screen_content(loop, author, {.kind = kind, .text = text});
+}
+
 task<result<moderation::screening>> screen_picture(const request_context& context,
                                                    std::uint64_t hash) {
   return screen_content(context.loop, context.caller_id(),

@@ -20,6 +20,9 @@ task<result<moderation::screening>> screen_content(loop_state& loop, entity_id a
 task<result<moderation::screening>> screen_text(const request_context& context,
                                                 moderation::content_kind kind,
                                                 std::string_view text);
+task<result<moderation::screening>> screen_text(loop_state& loop, const user_id& author,
+                                                moderation::content_kind kind,
+                                                std::string_view text);
 /// `hash` is a perceptual hash: similar pictures differ in few bits.
 task<result<moderation::screening>> screen_picture(const request_context& context,
                                                    std::uint64_t hash);

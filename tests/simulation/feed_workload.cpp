@@ -52,8 +52,7 @@ class feed_workload final : public client_workload {
                                             .seller_id = account(client + 1),
                                             .author = {.id = account(client)},
                                             .text = "Is it red?",
-                                            .created_at = {}},
-                                .blocked_words = {}};
+                                            .created_at = {}}};
     send(command_of<question::command>(id, account(client), what, key),
          [this, client, id](const client_response& response) {
            if (response && *response) questions_.push_back(id);

@@ -47,8 +47,7 @@ class notification_workload final : public client_workload {
                                             .seller_id = owner,
                                             .author = {.id = author},
                                             .text = "Is it red?",
-                                            .created_at = {}},
-                                .blocked_words = {}};
+                                            .created_at = {}}};
     send(command_of<question::command>(id, author, what, key),
          [this, client, owner, about](const client_response& response) {
            questions_[owner]["/listings/" + to_text(about)] = response && *response;

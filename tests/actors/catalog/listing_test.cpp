@@ -424,11 +424,37 @@ TEST_CASE("a listing takes every transition and no other") {
     for (const auto& c : std::vector<command>{create_by(ann, 1), edit{}, publish{}, pause{},
                                               resume{}, close{}, remove{}, adjust_by(1)})
       all.push_back({role::seller, ann, c});
+    all.push_back({role::seller, ann, publish{{moderation::rule_action::hold}}});
+    for (const auto status : enum_values<moderation::content_status>)
+      all.push_back({role::system, moderation::case_of(bike),
+                     moderation::verdict{{}, {status, s.review.standing.revision}}});
     return all;
   };
   check_transitions<given_listing>(
-      {nothing()}, commands,
-      {"sold_out publish", "sold_out resume", "paused pause"});  // repetitions
+      {nothing(), given_listing{bike, {made(1), published{noon}, closed{noon}, rejected{noon}}}},
+      commands,
+      {"sold_out publish", "sold_out resume", "paused pause",
+       "pending_review publish"});  // repetitions
+}
+
+TEST_CASE("an approved listing goes on sale only if its seller wants that") {
+  const auto phase_after = [](const std::vector<event>& history) {
+    return given_listing{bike, history}
+        .when(moderation::case_of(bike), moderation::verdict{})
+        .state()
+        .phase;
+  };
+  CHECK(phase_after({made(1), published{noon}, rejected{noon}}) == phase::published);
+  CHECK(phase_after({made(1), published{noon}, paused{noon}, rejected{noon}}) == phase::paused);
+  CHECK(phase_after({made(1), published{noon}, rejected{noon},
+                     vacation_noted{.notice = 1, .is_away = true}}) == phase::paused);
+  CHECK(phase_after({made(1), published{noon}, rejected{noon}, removed{noon}}) == phase::removed);
+}
+
+TEST_CASE("a draft that was edited after its screening is not published") {
+  given_listing{bike, {made(1)}}
+      .when(ann, publish{{}, "Another text"})
+      .refused(code::version_conflict);
 }
 
 TEST_CASE("a restock may overtake the purchase that it undoes") {
@@ -444,12 +470,28 @@ TEST_CASE("golden bytes of listing events decode") {
   e.changes.set(&details::title, "Another");
   e.changes.set(&details::condition, condition::new_);
   e.changes.set(&details::price, nine);
-  check_golden<event>(
-      "listing",
-      {made(2), e, published{noon}, paused{noon}, resumed{noon}, closed{noon}, removed{noon},
-       adjusted(-1, "broken"), stock_ran_out{}, restocked{}, sale_undone{nth<order_id>(1), 1},
-       reserved(3, 2), reservation_released{purchase}, reservation_converted{purchase},
-       offer_added{{nth<offer_id>(2), bob, noon}, nth<offer_id>(1)}, vacation_noted{1}});
+  check_golden<event>("listing", {made(2),
+                                  e,
+                                  published{noon},
+                                  paused{noon},
+                                  resumed{noon},
+                                  closed{noon},
+                                  removed{noon},
+                                  adjusted(-1, "broken"),
+                                  stock_ran_out{},
+                                  restocked{},
+                                  sale_undone{nth<order_id>(1), 1},
+                                  reserved(3, 2),
+                                  reservation_released{purchase},
+                                  reservation_converted{purchase},
+                                  offer_added{{nth<offer_id>(2), bob, noon}, nth<offer_id>(1)},
+                                  vacation_noted{1},
+                                  submitted{1, noon},
+                                  approved{noon},
+                                  changes_requested{noon},
+                                  rejected{noon},
+                                  edit_held{e.changes, 1},
+                                  held_edit_ended{}});
 }
 
 }  // namespace resalehub::listing

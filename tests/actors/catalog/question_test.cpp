@@ -1,47 +1,7 @@
 #include "actors/catalog/question.hpp"
 
-#include "actors/catalog/question_check.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
-
-namespace resalehub::question_check {
-
-DECLARE_RULES()
-
-namespace {
-
-bool accepts(const std::string& text, const std::vector<std::string>& blocked_words) {
-  const given_words::given<state, command, event, query> entity{derive_id(7)};
-  return entity.when(given_words::nth<question::question_id>(1), check{text, blocked_words})
-      .reply_as<verdict>()
-      .accepted;
-}
-
-}  // namespace
-
-TEST_CASE("a question with a blocked word is rejected") {
-  CHECK(accepts("Is it red?", {}));
-  CHECK(accepts("Is it red?", {"blue", ""}));
-  CHECK_FALSE(accepts("Is it red?", {"blue", "red"}));
-  CHECK_FALSE(accepts("RED", {"red"}));
-  CHECK_FALSE(accepts("Bored? No, red.", {"red"}));
-  CHECK(
-      accepts("bored, redder, r\xC3\xA9"
-              "d",
-              {"red"}));
-  CHECK_FALSE(accepts("pay by bank transfer", {"bank transfer"}));
-}
-
-TEST_CASE("only a question asks question_check") {
-  const given_words::given<state, command, event, query> entity{derive_id(7)};
-  entity.when(given_words::nth<user_id>(1), check{"Is it red?", {}}).refused(code::not_found);
-}
-
-TEST_CASE("golden bytes of question_check events decode") {
-  given_words::check_golden<event>("question_check", {checked{true}});
-}
-
-}  // namespace resalehub::question_check
 
 namespace resalehub::question {
 
@@ -66,19 +26,21 @@ details by(const user_id& author, const user_id& seller = ann) {
           .created_at = noon};
 }
 submit question_of(const user_id& author, const user_id& seller = ann) {
-  return {.details = by(author, seller), .blocked_words = {"blue"}};
+  return {.details = by(author, seller), .screening = {moderation::rule_action::hold}};
 }
-receive_answer verdict_of(bool accepted) {
-  return {.tag = "check", .value = packed(question_check::verdict{accepted})};
+const auto its_case = moderation::case_of(self);
+moderation::verdict verdict_of(bool accepted, std::uint32_t revision = 1) {
+  using enum moderation::content_status;
+  return {.content = {}, .standing = {accepted ? approved : rejected, revision}};
 }
 answer_ yes() { return {.body = {.text = "Yes"}}; }
 
 given_question with(std::vector<event> history) { return {self, history}; }
 given_question absent() { return with({}); }
-given_question pending() { return with({submitted{by(bob)}}); }
-given_question approved_one() { return with({submitted{by(bob)}, approved{}}); }
-given_question answered_one() { return with({submitted{by(bob)}, approved{}, answered{"Yes"}}); }
-given_question rejected_one() { return with({submitted{by(bob)}, rejected{}}); }
+given_question pending() { return with({submitted{by(bob), 1}}); }
+given_question approved_one() { return with({submitted{by(bob), 1}, approved{}}); }
+given_question answered_one() { return with({submitted{by(bob), 1}, approved{}, answered{"Yes"}}); }
+given_question rejected_one() { return with({submitted{by(bob), 1}, rejected{}}); }
 
 bool is_visible(const given_question& entity, const entity_id& viewer) {
   return entity.ask(viewer, read{}).ok();
@@ -93,24 +55,19 @@ TEST_CASE("an invalid question is refused") {
   }
 }
 
-TEST_CASE("a new question is pending and is sent to question_check") {
-  const auto d = absent().when(bob, question_of(bob)).then(submitted{by(bob)});
+TEST_CASE("a clean question is public at once, and a held one goes to its case") {
+  CHECK(absent().when(bob, submit{by(bob)}).then_a<submitted, approved>().made().effects.empty());
+  const auto d = absent().when(bob, question_of(bob)).then(submitted{by(bob), 1});
   CHECK(d.made().reply.created);
-  const auto sent = d.effects<send>().at(0);
-  CHECK(sent.to == question_check::derive_id(self.slot));
-  CHECK(sent.tag == "check");
+  CHECK(d.effects<send>().at(0).to == its_case);
   pending().when(bob, question_of(bob)).then();  // a retry
 }
 
-TEST_CASE("the first verdict counts, however late and however often it arrives") {
-  pending().when(self, verdict_of(true)).then(approved{});
-  pending().when(self, verdict_of(false)).then(rejected{});
-  for (const bool accepted : {true, false}) {
-    approved_one().when(self, verdict_of(accepted)).then();
-    answered_one().when(self, verdict_of(accepted)).then();
-    rejected_one().when(self, verdict_of(accepted)).then();
-  }
-  pending().when(eve, verdict_of(true)).refused(code::not_found);
+TEST_CASE("a question follows only the current verdicts of its own case") {
+  pending().when(its_case, verdict_of(true)).then(approved{});
+  pending().when(its_case, verdict_of(false)).then(rejected{});
+  pending().when(its_case, verdict_of(true, 0)).then();
+  pending().when(bob, verdict_of(true)).then();
 }
 
 TEST_CASE("only its author sees a question that is not approved") {
@@ -139,12 +96,13 @@ TEST_CASE("the seller answers an approved question once") {
 TEST_CASE("a question takes every transition of its table and no other") {
   const auto commands = [](const state&) -> std::vector<tried_command<command>> {
     return {{role::anyone, bob, question_of(bob)},
-            {role::system, self, verdict_of(true)},
-            {role::system, self, verdict_of(false)},
+            {role::system, its_case, verdict_of(true)},
+            {role::system, its_case, verdict_of(false)},
             {role::seller, ann, yes()}};
   };
   // The exceptions get not_found, because the caller cannot see the entity then.
-  check_transitions<given_question>({absent()}, commands, {"pending answer", "rejected answer"});
+  check_transitions<given_question>({absent(), answered_one().after(its_case, verdict_of(false))},
+                                    commands, {"pending answer", "rejected answer"});
 }
 
 TEST_CASE("every command in every phase of a question is accepted or refused by name") {
@@ -154,14 +112,15 @@ TEST_CASE("every command in every phase of a question is accepted or refused by 
              {"approved", approved_one()},
              {"answered", answered_one()},
              {"rejected", rejected_one()}},
-            {{bob, question_of(bob)}, {self, verdict_of(true)}, {ann, yes()}}) ==
+            {{bob, question_of(bob)}, {its_case, verdict_of(true)}, {ann, yes()}}) ==
         "submit: ok - - - -\n"
-        "receive_answer: - ok - - -\n"
+        "verdict: not_found ok - - ok\n"
         "answer: not_found not_found ok invalid_transition not_found\n");
 }
 
 TEST_CASE("golden bytes of question events decode") {
-  check_golden<event>("question", {submitted{by(bob)}, approved{}, rejected{}, answered{"Yes"}});
+  check_golden<event>("question", {submitted{by(bob), 1}, approved{}, rejected{}, answered{"Yes"},
+                                   restored{}, answer_moderated{}});
 }
 
 }  // namespace resalehub::question

@@ -225,8 +225,7 @@ class random_marketplace {
                                       .seller_id = facts->seller_id,
                                       .author = {.id = who, .display_name = "p"},
                                       .text = "Is it red?",
-                                      .created_at = {}},
-                          .blocked_words = {"blue"}};
+                                      .created_at = {}}};
     send<question::command>(id, who, std::move(what));
     send<question::command>(id, facts->seller_id, question::answer_{{.text = "Yes"}});
   }

@@ -1,0 +1,113 @@
+#include "actors/catalog/listing_review.hpp"
+
+namespace resalehub::listing {
+namespace {
+
+constexpr std::uint64_t edit_item = 1;
+
+/// Moves the fields that `moderated_text` reads out of `changes`.
+partial<details> take_texts(partial<details>& changes) {
+  partial<details> texts;
+  changes.for_each_present([&](auto member, std::uint64_t bit) {
+    if (member.name != "title" && member.name != "description" && member.name != "location") return;
+    std::swap(member.of(texts.values), member.of(changes.values));
+    texts.present |= bit;
+    changes.present &= ~bit;
+  });
+  return texts;
+}
+
+/// An approval pauses the listing. The following events return it to its earlier phase.
+std::vector<event> approval_events(const state& s, instant now) {
+  if (s.review.phase_if_approved == phase::closed) return {approved{now}, closed{now}};
+  if (s.review.phase_if_approved == phase::paused) return {approved{now}};
+  if (s.is_seller_away) return {approved{now}, paused{.at = now, .for_vacation = true}};
+  if (s.stock() == 0) return {approved{now}, resumed{now}, stock_ran_out{}};
+  return {approved{now}, resumed{now}};
+}
+
+}  // namespace
+
+std::string moderated_text(const details& of) {
+  auto all = of.title.value + '\n' + of.description.value;
+  if (of.location) all += '\n' + of.location->place.value;
+  return all;
+}
+
+bool is_hidden_by_moderation(phase of) {
+  return of == phase::pending_review || of == phase::changes_requested || of == phase::rejected;
+}
+
+moderation::content content_of(const state& s) {
+  moderation::content out{.kind = moderation::content_kind::listing,
+                          .entity = s.id,
+                          .author = s.seller,
+                          .text = moderated_text(s.details),
+                          .link = "/listings/" + to_text(s.id)};
+  if (s.details.images && !s.details.images->empty())
+    out.picture_url = "/v1/media/" + to_text(s.details.images->front());
+  return out;
+}
+
+std::optional<moderation::case_id> hiding_case(const state& s) {
+  if (is_hidden_by_moderation(s.phase)) return moderation::case_of(s.id);
+  if (s.review.held_edit.is_empty()) return std::nullopt;
+  return moderation::case_of(s.id, edit_item);
+}
+
+void review_publication(const state& s, const moderation::screening& screened, instant now,
+                        decision<event>& d) {
+  const auto after = moderation::submit(content_of(s), screened, s.review.standing, d.effects);
+  if (after.is_public()) return;
+  d.events = {submitted{.revision = after.revision, .at = now}};
+  if (after.status == moderation::content_status::rejected) d.events.push_back(rejected{now});
+}
+
+result<decision<event>> review_edit(const state& s, edited e,
+                                    const moderation::screening& screened) {
+  decision<event> d{.events = {e}};
+  const auto texts = take_texts(e.changes);
+  if (texts.is_empty()) return d;
+  if (screened.action == moderation::rule_action::block)
+    return moderation::content_blocked_problem();
+  auto after = s.details;
+  texts.apply_to(after);
+  auto content = content_of(s);
+  content.text = moderated_text(after);
+  if (!screened.hides()) {
+    moderation::submit(content, screened, s.review.standing, d.effects);
+    if (!s.review.held_edit.is_empty()) d.events.push_back(held_edit_ended{});
+    return d;
+  }
+  content.item = edit_item;
+  const auto held =
+      moderation::submit(content, screened, {.revision = s.review.edit_revision}, d.effects);
+  d.events = {edit_held{.changes = texts, .revision = held.revision}};
+  if (!e.changes.is_empty()) d.events.push_back(std::move(e));
+  return d;
+}
+
+decision<event> carry_out_verdict(const state& s, const moderation::verdict& c,
+                                  const context& ctx) {
+  using moderation::content_status;
+  decision<event> d{.reply = empty_reply()};
+  if (s.phase == phase::draft || s.phase == phase::removed) return d;
+  if (c.content.item == edit_item) {
+    // A rejected edit is kept, because an appeal can still approve it.
+    const moderation::standing held{.status = content_status::pending,
+                                    .revision = s.review.edit_revision};
+    if (moderation::is_current(c, held, ctx) && c.standing.is_public() &&
+        !s.review.held_edit.is_empty())
+      d.events = {edited{.changes = s.review.held_edit, .at = ctx.now}, held_edit_ended{}};
+    return d;
+  }
+  // After a request for changes the seller edits freely, so the case no longer knows the texts.
+  if (s.phase == phase::changes_requested || !moderation::is_current(c, s.review.standing, ctx))
+    return d;
+  if (c.standing.is_public()) d.events = approval_events(s, ctx.now);
+  else if (c.standing.status == content_status::rejected) d.events = {rejected{ctx.now}};
+  else d.events = {changes_requested{ctx.now}};
+  return d;
+}
+
+}  // namespace resalehub::listing

@@ -1,0 +1,106 @@
+#pragma once
+/// A conversation between a user and support, with the page from which it was started. It has the
+/// slot of its user. The support desk reads one index for each phase.
+
+#include <optional>
+#include <variant>
+#include <vector>
+
+#include "actors/accounts/person.hpp"
+#include "actors/entity/entity.hpp"
+
+namespace resalehub::support_ticket {
+
+using support_ticket_id = id<kind_prefix{"tkt"}.packed>;
+
+/// The last message is reserved for support, so that every ticket can be answered.
+inline constexpr std::size_t messages_max = 40;
+
+enum class phase { absent, open, answered, closed };
+BOOST_DESCRIBE_ENUM(phase, absent, open, answered, closed)
+
+/// Both indexes have the ticket with the latest change of its phase first.
+std::string user_tickets_index(const user_id& user);
+std::string desk_index(phase of);
+
+using message_text = personal<text<1, 2000, text_form::paragraph>>;
+
+/// The situation in which the user asked for help, as the client describes it.
+struct ticket_context {
+  personal<text<1, 500, text_form::printable_ascii>> page;  ///< a path of the shop
+  std::optional<personal<text<1, 300>>> user_agent = {};
+  std::optional<personal<text<1, 300>>> last_error = {};
+};
+struct open_body {
+  personal<resalehub::text<1, 120>> subject;
+  message_text text;
+  std::optional<ticket_context> context = {};
+};
+struct post_body {
+  message_text text;
+};
+RESALEHUB_DESCRIBE(ticket_context, page, user_agent, last_error)
+RESALEHUB_DESCRIBE(open_body, subject, text, context)
+RESALEHUB_DESCRIBE(post_body, text)
+
+struct ticket_message {
+  bool from_support;
+  message_text text;
+  instant at;
+};
+RESALEHUB_DESCRIBE(ticket_message, from_support, text, at)
+
+/// Also the view, for the user and for staff.
+struct state {
+  support_ticket_id id;
+  person user;
+  personal<text<1, 120>> subject;
+  std::optional<ticket_context> context;
+  std::vector<ticket_message> messages;
+  phase status = phase::absent;
+  instant changed_at;  ///< of the status
+  std::uint64_t version = 0;
+};
+RESALEHUB_DESCRIBE(state, id, user, subject, context, messages, status, changed_at, version)
+
+// -- commands of the user and of staff: the reply is the view -------------------------------------
+
+struct open {
+  open_body body;
+};
+struct post {
+  post_body body;
+};
+struct close {};
+using command = std::variant<open, post, close, erase_person>;
+RESALEHUB_DESCRIBE(open, body)
+RESALEHUB_DESCRIBE(post, body)
+
+// -- events ---------------------------------------------------------------------------------------
+
+struct opened {
+  support_ticket_id id;
+  user_id user;
+  open_body body;
+  instant at;
+};
+struct posted {
+  ticket_message message;
+};
+struct closed {
+  instant at;
+};
+using event = std::variant<opened, posted, closed>;
+RESALEHUB_DESCRIBE(opened, id, user, body, at)
+RESALEHUB_DESCRIBE(posted, message)
+RESALEHUB_DESCRIBE(closed, at)
+
+struct event_data {
+  resalehub::user_id user_id;
+};
+RESALEHUB_DESCRIBE(event_data, user_id)
+
+struct read {};
+using query = std::variant<read>;
+
+}  // namespace resalehub::support_ticket
