@@ -57,6 +57,7 @@ add_library(resalehub_actors STATIC
   accounts/email_claim.cpp
   accounts/one_time_code.cpp
   accounts/quota.cpp
+  accounts/picture.cpp
   accounts/user.cpp
   accounts/user_sign_in_rules.cpp
   accounts/user_access_rules.cpp

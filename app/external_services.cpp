@@ -10,6 +10,7 @@
 #include "actors/runtime/sandbox_payment_port.hpp"
 #include "actors/runtime/sandbox_payout_port.hpp"
 #include "gateway/providers/messaging_drivers.hpp"
+#include "gateway/providers/s3_bucket.hpp"
 #include "gateway/providers/webhook_sender.hpp"
 #include "gateway/routing/sign_in_options.hpp"
 
@@ -18,6 +19,7 @@ namespace {
 
 /// `start` attaches a driver to each of these.
 constexpr std::string_view external_port_names[] = {
+    bucket_port,
     payout_port::name,
     psp::port,
     webhook::port,
@@ -33,6 +35,7 @@ result<done> external_services::configure() {
   auto loaded = stripe::load_settings(options_);
   if (!loaded) return loaded.problem();
   stripe_ = *std::move(loaded);
+  if (auto valid = check_s3_options(options_); !valid) return valid;
   return check_messaging_options(options_);
 }
 
@@ -43,6 +46,10 @@ void external_services::start(entity_router& entities, const secret_key& cluster
   } else {
     attach(psp::port, make_sandbox_payment_port(entities));
     attach(payout_port::name, make_sandbox_payout_port(entities));
+  }
+  if (!options_.s3_url->empty()) {
+    bucket_ = make_s3_bucket(options_, add_client(), clock_);
+    attach(bucket_port, make_bucket_port(*bucket_));
   }
   attach(webhook::port, make_webhook_sender({.keys = derive_secrets(cluster_secret),
                                              .timeout = *options_.webhooks_timeout_ms,

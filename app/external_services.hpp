@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "actors/ports/bucket.hpp"
 #include "actors/runtime/request.hpp"
 #include "config/options.hpp"
 #include "gateway/auth/secrets.hpp"
@@ -34,6 +35,8 @@ class external_services {
   std::optional<psp::webhook_reader> provider_webhooks() const;
   /// Returns the function for `gateway_ports::fetch`.
   std::function<void(client_request, async_client::callback)> make_sign_in_client();
+  /// Returns the bucket at s3.url after `start`, or null if there is none.
+  object_bucket* bucket() const { return bucket_.get(); }
   /// Ends the running calls. Call this before the node stops, because they report to its actors.
   void stop();
 
@@ -51,6 +54,7 @@ class external_services {
   entropy_port& entropy_;
   std::optional<stripe::account_settings> stripe_;
   std::vector<std::unique_ptr<async_client>> clients_;
+  std::unique_ptr<object_bucket> bucket_;
   std::map<std::string_view, std::unique_ptr<port_forwarder>> ports_;
 };
 

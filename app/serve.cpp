@@ -190,6 +190,7 @@ void server::start_gateway(const secret_key& key) {
                             .clock = clock_,
                             .entropy = entropy_,
                             .node = monitor_,
+                            .bucket = services_.bucket(),
                             .cluster = &node_->admin(),
                             .partitions = node_->partitions(),
                             .broadcast = &node_->broadcast(),

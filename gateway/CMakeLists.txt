@@ -66,6 +66,7 @@ add_library(resalehub_gateway STATIC
   api/live_connection.cpp
   api/live_messages.cpp
   api/live_session.cpp
+  api/media.cpp
   api/message_search.cpp
   api/moderation_cases.cpp
   api/moderation_rules.cpp
@@ -79,6 +80,7 @@ add_library(resalehub_gateway STATIC
   api/pages.cpp
   api/passkeys.cpp
   api/payments.cpp
+  api/pictures.cpp
   api/provider_events.cpp
   api/payouts.cpp
   api/questions.cpp
@@ -137,6 +139,8 @@ add_library(resalehub_gateway STATIC
   routing/openapi_examples.cpp
   routing/parameters.cpp
   routing/people.cpp
+  routing/picture_decoder.cpp
+  routing/picture_files.cpp
   routing/request_context.cpp
   routing/request_dispatcher.cpp
   routing/route_matcher.cpp
@@ -145,6 +149,7 @@ add_library(resalehub_gateway STATIC
 )
 target_link_libraries(resalehub_gateway
   PUBLIC resalehub_server resalehub_cluster resalehub_actors PRIVATE resalehub_web_files z)
+target_link_libraries(resalehub_gateway PRIVATE resalehub_rust)
 # g++ 12 warns wrongly that operator new and operator delete of Asio's coroutines do not match.
 target_compile_options(resalehub_gateway PRIVATE -Wno-mismatched-new-delete)
 
@@ -161,6 +166,7 @@ target_link_libraries(resalehub_providers PUBLIC resalehub_base PRIVATE curl)
 add_library(resalehub_drivers STATIC
   providers/mail_format.cpp
   providers/messaging_drivers.cpp
+  providers/s3_bucket.cpp
   providers/stripe.cpp
   providers/stripe_api.cpp
   providers/stripe_payments.cpp

@@ -3,6 +3,7 @@
 #include "actors/entity/row_key.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/listing_search.hpp"
+#include "gateway/routing/picture_files.hpp"
 #include "gateway/routing/route_templates.hpp"
 #include "gateway/routing/screening.hpp"
 #include "search/matcher.hpp"
@@ -19,10 +20,18 @@ std::optional<problem> check_category(const request_context& context,
                        "must be the id of a category: see GET /v1/categories");
 }
 
+task<std::optional<problem>> check_listing_images(const request_context& context,
+                                                  const listing::details& of) {
+  auto images = of.images.value_or(picture::id_list{});
+  if (images.size() > listing::images_max) images.clear();  // the listing refuses that many
+  return check_own_pictures(context.loop, context.user(), std::move(images));
+}
+
 handler_result create_listing(request_context& context) {
   const auto& body = context.body<listing::create_body>();
   if (auto refusal = check_category(context, body.details.category.value))
     co_return *std::move(refusal);
+  if (auto refusal = co_await check_listing_images(context, body.details)) co_return *refusal;
   auto seller = unpack_answer<user::seller_status>(co_await context.send(
       context.internal_query<user::query>(context.user(), user::read_seller_status{})));
   if (!seller) co_return std::move(seller).problem();
@@ -38,6 +47,7 @@ handler_result edit_listing(request_context& context) {
     if (member.name == "category") category = body.values.category.value;
   });
   if (auto refusal = check_category(context, category)) co_return *std::move(refusal);
+  if (auto refusal = co_await check_listing_images(context, body.values)) co_return *refusal;
   const auto text = listing::moderated_text(body.values);
   const auto screened = co_await screen_text(context, moderation::content_kind::listing, text);
   if (!screened) co_return screened.problem();
@@ -195,7 +205,7 @@ api_resource listing_routes() {
            .body = &json_body<listing::create_body>,
            .handler = create_listing,
            .responses = {json_response_spec<listing::view>(201)},
-           .problems = {code::seller_not_ready, code::already_exists},
+           .problems = {code::not_found, code::seller_not_ready, code::already_exists},
            .example_values = R"({
              "status": "draft",
              "published_at": null,

@@ -19,6 +19,7 @@
 #include "gateway/api/event_reading.hpp"
 #include "gateway/api/rooms.hpp"
 #include "gateway/routing/authentication.hpp"
+#include "gateway/routing/picture_files.hpp"
 #include "gateway/routing/screening.hpp"
 
 namespace resalehub {
@@ -263,6 +264,8 @@ task<live_connection::refusal> live_connection::handle_chat_send(const live_enve
   const auto limit =
       co_await take_rate_limit_permit(loop_, rate_class::chat, to_text(claims_.user));
   if (!limit.allowed) co_return rate_limited_problem(limit);
+  const auto images = picture::as_list(post->image);
+  if (auto why = co_await check_own_pictures(loop_, claims_.user, images)) co_return why;
   const auto text = post->text.value_or("").value;
   const auto screened =
       co_await screen_text(loop_, claims_.user, moderation::content_kind::message, text);

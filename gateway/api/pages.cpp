@@ -1,6 +1,8 @@
 #include "gateway/api/pages.hpp"
 
+#include "actors/accounts/picture.hpp"
 #include "actors/catalog/listing.hpp"
+#include "actors/ports/bucket.hpp"
 #include "base/check.hpp"
 #include "base/json.hpp"
 #include "base/message_pack.hpp"
@@ -22,15 +24,16 @@ constexpr std::uint32_t sitemap_listings_max = 1000;
 /// card form (https://docs.stripe.com/security/guide). All pages allow it, because the browser
 /// reaches the checkout without a new document. React sets styles through the DOM, which is
 /// allowed.
-std::string security_policy(bool has_card_form) {
-  const std::string sources =
-      has_card_form
-          ? "connect-src 'self' https://api.stripe.com; "
-            "script-src 'self' https://js.stripe.com https://*.js.stripe.com; "
-            "frame-src https://js.stripe.com https://*.js.stripe.com https://hooks.stripe.com; "
-          : "connect-src 'self'; ";
+std::string security_policy(const gateway_services& shared) {
+  std::string sources = "connect-src 'self'";
+  if (shared.ports.bucket != nullptr) sources += ' ' + shared.ports.bucket->origin();  // uploads
+  if (!shared.options.stripe_publishable_key.empty())
+    sources +=
+        " https://api.stripe.com; "
+        "script-src 'self' https://js.stripe.com https://*.js.stripe.com; "
+        "frame-src https://js.stripe.com https://*.js.stripe.com https://hooks.stripe.com";
   return "default-src 'self'; img-src 'self' data: blob:; " + sources +
-         "object-src 'none'; base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
+         "; object-src 'none'; base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
 }
 
 /// Returns the address of this web site as the client sees it, such as "https://shop.example".
@@ -77,7 +80,7 @@ http_response page_response(const loop_state& loop, const http_request& request,
   check(index != nullptr, "the web build has an index.html");
   http_response out{.status = status, .content_type = "text/html; charset=utf-8", .route = "pages"};
   out.fields = {{"Cache-Control", "no-cache"},
-                {"Content-Security-Policy", security_policy(!stripe_key.empty())},
+                {"Content-Security-Policy", security_policy(loop.shared)},
                 {"Referrer-Policy", "strict-origin-when-cross-origin"}};
   out.body = index->content;
   if (!stripe_key.empty())
@@ -134,6 +137,8 @@ task<http_response> listing_page_response(loop_state& loop, const http_request& 
       .title = details.title.value + " · " + to_text(details.price.value),
       .description = std::string{utf8_prefix(details.description.value, description_bytes_max)},
       .picture_path = category_picture_path(details.category.value)};
+  if (details.images && !details.images->empty())
+    head.picture_path = picture::media_path(details.images->front());
   co_return page_response(loop, request, 200, head);
 }
 

@@ -9,6 +9,7 @@
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/idempotency.hpp"
 #include "gateway/routing/listing_quotes.hpp"
+#include "gateway/routing/picture_files.hpp"
 #include "gateway/routing/route_templates.hpp"
 #include "gateway/routing/screening.hpp"
 
@@ -147,6 +148,9 @@ RESALEHUB_DESCRIBE(room_page, data, page, unread_total)
 handler_result post_message(request_context& context) {
   auto id = context.path_id<room_id>();
   if (!id) co_return std::move(id).problem();
+  const auto images = picture::as_list(context.body<room::post_body>().image);
+  if (auto refusal = co_await check_own_pictures(context.loop, context.user(), images))
+    co_return *refusal;
   const auto text = context.body<room::post_body>().text.value_or("").value;
   const auto screened = co_await screen_text(context, moderation::content_kind::message, text);
   if (!screened) co_return screened.problem();

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "gateway/routing/picture_files.hpp"
 #include "gateway/routing/route_templates.hpp"
 
 namespace resalehub {
@@ -13,6 +14,15 @@ handler_result edit_profile(request_context& context) {
   auto response = co_await context.send(std::move(request));
   forget_name_on_all_loops(context.services(), context.user());
   co_return to_http_response(std::move(response));
+}
+
+handler_result choose_avatar(request_context& context) {
+  const auto& command = context.body<user::set_avatar>();
+  const auto images = picture::as_list(command.image);
+  if (auto refusal = co_await check_own_pictures(context.loop, context.user(), images))
+    co_return *refusal;
+  auto request = context.command<user::command>(context.user(), command);
+  co_return to_http_response(co_await context.send(std::move(request)));
 }
 
 handler_result change_password(request_context& context) {
@@ -106,6 +116,16 @@ api_resource user_routes() {
            .body = &json_body<user::edit_body>,
            .handler = edit_profile,
            .responses = {json_response_spec<user::view>()},
+           .addresses_caller = true},
+          {.method = put,
+           .pattern = "/v1/me/avatar",
+           .summary = "Sets your profile picture.",
+           .description =
+               "`image` is the id of a picture that you have uploaded, or null for none.",
+           .body = &json_body<user::set_avatar>,
+           .handler = choose_avatar,
+           .responses = {json_response_spec<user::view>()},
+           .problems = {code::not_found},
            .addresses_caller = true},
           {.method = post,
            .pattern = "/v1/me/password",

@@ -20,6 +20,20 @@ namespace resalehub {
 class category_tree;
 struct message_renderer;
 
+namespace picture {
+enum class store_kind;
+}
+
+struct picture_options {
+  picture::store_kind store;
+  milliseconds upload_ms;
+  milliseconds unused_ms;
+  std::int64_t upload_bytes_max;
+  std::uint64_t pixels_max;
+  std::size_t threads;
+  std::size_t uploads_max;  ///< limit for uploads that are being received, decoded or stored
+};
+
 struct gateway_options {
   access_token_rules tokens;
   std::int64_t refresh_lifetime_s;
@@ -41,6 +55,7 @@ struct gateway_options {
   std::shared_ptr<const message_renderer> messages;
   std::shared_ptr<const category_tree> categories;
   currency main_currency;  ///< currency for price filters of requests that name no currency
+  picture_options pictures;
   std::int64_t payout_interval_ms;
   std::int64_t payout_amount_min;
   std::int64_t ad_bid_min;

@@ -3,6 +3,7 @@
 #include <fstream>
 #include <iterator>
 
+#include "actors/accounts/picture.hpp"
 #include "actors/catalog/category_tree.hpp"
 #include "actors/ports/sandbox_payment.hpp"
 #include "base/check.hpp"
@@ -95,6 +96,13 @@ gateway_options gateway_options_of(const options& set) {
       .messages = std::make_shared<const message_renderer>(*message_renderer::from_options(set)),
       .categories = std::make_shared<const category_tree>(*std::move(categories)),
       .main_currency = *main_currency,
+      .pictures = {.store = *enum_from_name<picture::store_kind>(*set.pictures_store),
+                   .upload_ms = *set.pictures_upload_ms,
+                   .unused_ms = *set.pictures_unused_ms,
+                   .upload_bytes_max = *set.pictures_upload_bytes,
+                   .pixels_max = set.pictures_pixels,
+                   .threads = set.pictures_threads,
+                   .uploads_max = set.pictures_queue},
       .payout_interval_ms = set.payouts_interval_ms->count(),
       .payout_amount_min = *set.payouts_amount_min,
       .ad_bid_min = *set.ads_bid_min,

@@ -22,6 +22,8 @@
 
 namespace resalehub {
 
+class object_bucket;
+class picture_decoder;
 struct loop_state;
 namespace moderation {
 class rule_matcher;
@@ -41,6 +43,7 @@ struct gateway_ports {
   clock_port& clock;
   entropy_port& entropy;
   node_status& node;
+  object_bucket* bucket = nullptr;   ///< null: s3.url is not set
   cluster_admin* cluster = nullptr;  ///< null: the node has no admin listener
   std::uint32_t partitions = 1;      ///< number of partitions of the cluster
   push_sink* broadcast = nullptr;    ///< reaches the clients of all nodes; null: only of this one
@@ -53,6 +56,7 @@ struct gateway_services {
   gateway_ports ports;
   secrets keys;
   access_token_signer tokens;
+  std::shared_ptr<picture_decoder> pictures;
   std::unique_ptr<password_hasher> passwords;
   std::vector<std::unique_ptr<loop_state>> loops{};
 

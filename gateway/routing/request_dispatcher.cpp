@@ -221,11 +221,20 @@ task<http_response> request_dispatcher::respond(http_request& request) {
     response = outcome ? *std::move(outcome) : to_response(outcome.problem(), request);
   }
   apply_if_none_match(context, response);
+  add_route_headers(context, limit, response);
+  if (response.content_type.starts_with("image/")) co_return response;  // its bytes must not change
   const auto unnamed_people = fill_in_cached_names(loop, response.body);
   if (!unnamed_people.empty()) co_await fill_in_missing_names(loop, unnamed_people, response.body);
-  add_route_headers(context, limit, response);
   compress_response(request, response);
   co_return response;
+}
+
+result<std::shared_ptr<void>> request_dispatcher::admit_large_body(const http_request& request,
+                                                                   std::uint64_t bytes) {
+  const auto matched = matcher_.match(request.method, request.path);
+  if (!matched || matched->row == nullptr || matched->row->admit_large_body == nullptr)
+    return http_application::admit_large_body(request, bytes);
+  return matched->row->admit_large_body(shared_, request, bytes);
 }
 
 task<std::optional<http_response>> request_dispatcher::try_serve_web_page(

@@ -20,6 +20,7 @@
 
 namespace resalehub {
 
+struct gateway_services;
 struct request_context;
 struct websocket_accepted;
 class schema_registry;
@@ -110,6 +111,9 @@ struct route {
   bool is_static_page = false;
   /// The handler reads the bytes of the body itself: they are signed, or are not JSON.
   bool takes_raw_body = false;
+  /// Set if the body may exceed limits.body_bytes: see http_application::admit_large_body().
+  result<std::shared_ptr<void>> (*admit_large_body)(gateway_services&, const http_request&,
+                                                    std::uint64_t bytes) = nullptr;
   /// An API key needs "<scope>:read" for GET, else "<scope>:write". Empty: keys are refused. The
   /// default is the scope of the resource.
   std::string_view scope{};

@@ -78,9 +78,9 @@ task<result<moderation::screening>> screen_text(loop_state& loop, const user_id&
   return screen_content(loop, author, {.kind = kind, .text = text});
 }
 
-task<result<moderation::screening>> screen_picture(const request_context& context,
+task<result<moderation::screening>> screen_picture(loop_state& loop, user_id owner,
                                                    std::uint64_t hash) {
-  return screen_content(context.loop, context.caller_id(),
+  return screen_content(loop, owner,
                         {.kind = moderation::content_kind::picture, .picture_hash = hash});
 }
 

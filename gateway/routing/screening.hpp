@@ -24,7 +24,7 @@ task<result<moderation::screening>> screen_text(loop_state& loop, const user_id&
                                                 moderation::content_kind kind,
                                                 std::string_view text);
 /// `hash` is a perceptual hash: similar pictures differ in few bits.
-task<result<moderation::screening>> screen_picture(const request_context& context,
+task<result<moderation::screening>> screen_picture(loop_state& loop, user_id owner,
                                                    std::uint64_t hash);
 
 /// Refuses with user_blocked if this person has blocked the caller.

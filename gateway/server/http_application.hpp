@@ -11,6 +11,7 @@
 #include <string_view>
 #include <variant>
 
+#include "base/result.hpp"
 #include "gateway/server/http_message.hpp"
 #include "gateway/server/loop.hpp"
 
@@ -90,6 +91,13 @@ class http_application {
   /// body length has neither content-length nor transfer-encoding among its fields, so that a route
   /// that needs a body can answer 411.
   virtual task<http_response> respond(http_request& request) = 0;
+
+  /// Decides by its head whether a PUT may have more than limits.body_bytes, before the body is
+  /// read. The server holds the result as long as the body. Must not block or throw.
+  virtual result<std::shared_ptr<void>> admit_large_body(const http_request&,
+                                                         std::uint64_t /*bytes*/) {
+    return problem{code::payload_too_large, "The body is too large."};
+  }
 
   /// Returns whether a GET of this path is a WebSocket handshake. Other methods go to respond().
   virtual bool is_websocket_path(std::string_view path) const = 0;

@@ -16,6 +16,8 @@ struct http_limits {
   std::size_t header_block_bytes;
   std::size_t header_fields;
   std::size_t body_bytes;
+  /// A PUT with a Content-Length may be this large if the application admits it.
+  std::size_t large_body_bytes = 0;
   /// Size limit for the chunk extensions of all chunks of one body together.
   std::size_t chunk_extension_bytes = 256;
   std::vector<std::string> host_names;  ///< hosts that the Host header may name; empty: any

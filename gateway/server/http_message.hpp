@@ -30,6 +30,7 @@ struct http_request {
   bool uses_tls = false;
   std::string request_id;  ///< unique id that the server assigns to the request
   std::string trace;       ///< trace context as a traceparent header; set by request_dispatcher
+  std::shared_ptr<void> large_body_permit = {};  ///< see http_application::admit_large_body()
 
   /// Returns the value of a header, or nullopt if the header is missing or repeated. `name` is in
   /// lower case, here and in count().

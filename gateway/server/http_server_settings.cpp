@@ -68,6 +68,7 @@ http_limits admin_http_limits(const options& set) {
           .header_block_bytes = set.limits_header_bytes,
           .header_fields = set.limits_header_fields,
           .body_bytes = set.limits_body_bytes,
+          .large_body_bytes = set.pictures_upload_bytes,
           .host_names = {},
           .header_ms = set.limits_header_ms->count(),
           .body_grace_ms = set.limits_body_grace_ms->count(),

@@ -194,6 +194,12 @@ http_session::parse_step http_session::parse() {
   if (!head.has_body()) return classify_request_or_handshake();
   work.in_body = true;
   work.started_us = loop_->now_us();
+  if (head.content_length > loop_->limits().body_bytes) {
+    auto permit = loop_->application().admit_large_body(work.request, head.content_length);
+    if (!permit) return refuse({permit.problem().code, permit.problem().detail});
+    work.request.large_body_permit = *std::move(permit);
+    work.request.body.reserve(head.content_length);
+  }
   if (head.expects_continue) work.out += continue_bytes;
   return parse_body();
 }
@@ -370,6 +376,7 @@ void http_session::queue_response(http_response&& response) {
       .sent_bytes = work.out.size() - size_before,
       .took_us = loop_->now_us() - request_complete_us_,
   });
+  if (std::exchange(work.request.large_body_permit, nullptr)) std::string{}.swap(work.request.body);
   work.head.restart();
   work.in_body = false;
 }

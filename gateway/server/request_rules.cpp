@@ -161,7 +161,9 @@ refusal check_body_and_auth_headers(const request_head& head, const header_summa
   if (known.unknown_expectation && head.version_minor > 0)
     return request_refusal{code::expectation_failed,
                            "The only supported expectation is 100-continue.", head.has_body()};
-  if (head.content_length > limits.body_bytes)
+  const bool may_be_admitted =
+      head.method == http_method::put && head.content_length <= limits.large_body_bytes;
+  if (head.content_length > limits.body_bytes && !may_be_admitted)
     return request_refusal{code::payload_too_large, "The body is too large."};
   if (known.authorization_count > 1)
     return request_refusal{code::malformed_request, "There is more than one Authorization header.",

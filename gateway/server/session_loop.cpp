@@ -55,6 +55,7 @@ std::unique_ptr<request_workspace> session_loop::borrow_workspace() {
 
 void session_loop::return_workspace(std::unique_ptr<request_workspace> work) {
   if (spare_workspaces_.size() >= spare_workspaces_max || !work->is_small_enough_to_reuse()) return;
+  work->request.large_body_permit.reset();
   work->in.clear();
   work->out.clear();
   work->head.restart();

@@ -43,7 +43,7 @@ class Prober:
         kind = path.split("/")[2] if path.startswith(("/v1/", "/admin/")) else ""
         given = {"id": f"{PREFIX.get(kind, 'lst')}_{UNKNOWN}", "line_id": "1",
                  "message_id": f"msg_{UNKNOWN}", "name": "n9",
-                 "provider": "nobody",
+                 "provider": "nobody", "hash": f"pic_{UNKNOWN}",
                  "token": "forged",
                  "number": "99", "code": "no_such_code"} | (path_variables or {})
         for place in operation.path_variables:
@@ -144,6 +144,7 @@ def test_other_users_resources_are_not_found(prober, market):
         "refunds": {"id": refund["id"]},
         "api-keys": owner.create_key("orders:read"),
         "hooks": {},
+        "media": {}, "uploads": {},  # test_pictures.py tries those of other people
         "unsubscribe": {},
         "devices": bea.api.post("/v1/devices", {
             "endpoint": "https://127.0.0.1/", "keys": {"p256dh": "B" * 87, "auth": "A" * 22}}).json,

@@ -193,7 +193,7 @@ def test_every_keyed_operation_declares_its_idempotency_key(document):
     keyed = {one.pattern for one in document.operations if one.requires_key}
     assert keyed == {"/v1/auth/signup", "/v1/listings", "/v1/listings/{id}/stock-adjustments",
                      "/v1/webhook-endpoints", "/v1/webhook-endpoints/{id}/rotate-secret",
-                     "/v1/refunds", "/v1/orders/{id}/disputes",
+                     "/v1/refunds", "/v1/uploads", "/v1/orders/{id}/disputes",
                      "/v1/api-keys", "/v1/api-keys/{id}/rotate", "/v1/admin/approvals",
                      "/v1/payments", "/v1/payments/{id}/confirm",
                      "/v1/listings/{id}/offers", "/v1/carts/{id}/merge",
