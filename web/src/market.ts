@@ -3,6 +3,8 @@ export const currencies = ['EUR', 'CHF', 'GBP', 'DKK', 'SEK', 'NOK', 'PLN', 'CZK
 
 export const conditions = ['new', 'like_new', 'good', 'fair', 'poor'] as const;
 
+export const listingLanguages = { en: 'English', de: 'Deutsch', fr: 'Français', es: 'Español' };
+
 export const shippingMethods = ['standard', 'express', 'pickup'] as const;
 
 /** Countries of the addresses, by ISO 3166 code. */

@@ -92,6 +92,17 @@ async function sendWithProof(request: Request): Promise<Response> {
 
 export const api = createClient<paths>({ baseUrl: location.origin, fetch: sendWithProof });
 
+// Searches wait for the latest change of a listing that this page has made.
+let commitToken: string | null = null;
+api.use({
+  onRequest({ request, schemaPath }) {
+    if (commitToken && ['/v1/search', '/v1/listings'].includes(schemaPath)) request.headers.set('Min-Commit-Token', commitToken);
+  },
+  onResponse({ response, schemaPath }) {
+    if (schemaPath.startsWith('/v1/listings')) commitToken = response.headers.get('Commit-Token') ?? commitToken;
+  },
+});
+
 /** Returns the body of a successful response. Throws a `Problem` for all others. */
 export async function bodyOf<T>(call: Promise<{ data?: T; error?: unknown; response: Response }>): Promise<T> {
   const { data, error, response } = await call;

@@ -69,7 +69,7 @@ export const categoriesQuery = {
 /** Pages of published listings. */
 export function listingsQuery(filters: Filters) {
   return {
-    queryKey: ['listings', filters],
+    queryKey: ['listings', 'views', filters],
     queryFn: ({ pageParam }: { pageParam: string }): Promise<ListingPage> =>
       bodyOf(api.GET('/v1/listings', { params: { query: { ...filters, limit: 24, cursor: pageParam || undefined } } })),
     initialPageParam: '',
@@ -87,7 +87,7 @@ export function listingQuery(id: string) {
 
 /** Returns the listing as a list has shown it, so that its page appears at once. */
 function findInLists(id: string): Listing | undefined {
-  const lists = queryClient.getQueriesData<InfiniteData<ListingPage>>({ queryKey: ['listings'] });
+  const lists = queryClient.getQueriesData<InfiniteData<ListingPage>>({ queryKey: ['listings', 'views'] });
   const pages = lists.flatMap(([, list]) => list?.pages ?? []);
   return pages.flatMap((page) => page.data).find((listing) => listing.id === id);
 }

@@ -10,6 +10,8 @@ export type CartProblem = Schemas['cart_line_problem'];
 export type Category = Schemas['category'];
 export type Checkout = Schemas['checkout_view'];
 export type CheckoutUpdate = Schemas['checkout_update_body_request'];
+export type Coordinates = Schemas['coordinates'];
+export type Hit = Schemas['search_hit_view'];
 export type Coupon = Schemas['coupon_view'];
 export type Dispute = Schemas['dispute_view'];
 export type Remedy = Schemas['dispute_remedy_request'];
@@ -25,6 +27,7 @@ export type WebhookEndpoint = Schemas['webhook_endpoint_view'];
 
 /** The filters of `GET /v1/listings`. */
 export type Filters = NonNullable<operations['get_v1_listings']['parameters']['query']>;
+export type SearchFilters = NonNullable<operations['get_v1_search']['parameters']['query']>;
 
 /** The body of the successful response of an operation. */
 type Body<Name extends keyof operations> = operations[Name] extends {
@@ -37,6 +40,7 @@ export type OfferPage = Body<'get_v1_offers'>;
 export type ListingPage = Body<'get_v1_listings'>;
 export type NotificationPage = Body<'get_v1_notifications'>;
 export type OrderPage = Body<'get_v1_orders'>;
+export type SearchPage = Body<'get_v1_search'>;
 export type StatementPage = Body<'get_v1_disputes_id_messages'>;
 export type QuestionPage = Body<'get_v1_listings_id_questions'>;
 export type RoomPage = Body<'get_v1_rooms'>;

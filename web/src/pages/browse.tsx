@@ -1,19 +1,24 @@
-/** The front page: published listings, with filters and sorting in the address. */
+/** The front page: published listings, with the search, filters and sorting in the address. */
 import './browse.css';
 
 import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { lazy, Suspense, useState } from 'react';
-import { Link, useSearchParams } from 'react-router-dom';
+import { Link, useNavigate, useSearchParams } from 'react-router-dom';
 
-import { filtersOf, sortings } from '../api/filters';
-import { categoriesQuery, listingsQuery } from '../api/queries';
-import type { Category } from '../api/types';
+import { api, bodyOf } from '../api/client';
+import { filtersOf, nearOf, sortingsOf } from '../api/filters';
+import { categoriesQuery } from '../api/queries';
+import type { Category, SearchPage } from '../api/types';
 import { currentLanguage, useTexts } from '../texts/language';
+import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { Icon } from '../ui/icons';
 import { ListingCard, Picture } from '../ui/listing';
 import { More } from '../ui/more';
 import { Load, Loading, Message, Page } from '../ui/page';
+import { findPosition } from '../ui/position';
+import { ProblemNote } from '../ui/problem';
+import { SearchField } from './browse_search';
 
 const FilterPanel = lazy(() => import('./browse_filters'));
 
@@ -23,20 +28,35 @@ export default function Browse() {
   const market = useQuery(categoriesQuery);
   const categories = market.data?.data ?? [];
   const filters = filtersOf(address, market.data?.currency);
+  const to = useAddress();
+  const navigate = useNavigate();
+  // Counting the whole market is slow and says little.
+  const isCounted = !!(filters?.q || filters?.category || filters?.near);
   const listings = useInfiniteQuery({
-    ...listingsQuery(filters ?? {}),
+queryKey: ['listings', 'hits', filters],
+    queryFn: ({ pageParam }): Promise<SearchPage> => {
+      const query = { ...filters, facets: `${isCounted}` as const, limit: 24, cursor: pageParam || undefined };
+      return bodyOf(api.GET('/v1/search', { params: { query } }));
+    },
+    initialPageParam: '',
+    getNextPageParam: (last) => last.page.next_cursor,
+    staleTime: 60_000,
     enabled: !!filters,
     placeholderData: keepPreviousData,
   });
-  const found = filters && listings.data?.pages.flatMap((page) => page.data);
+  const first = listings.data?.pages[0];
+  // A listing whose price changes between two pages can be on both.
+  const found = filters && listings.data?.pages.flatMap((page) => page.hits).filter((hit, index, hits) => hits.findIndex(({ id }) => id === hit.id) === index);
 
   const all = categories.flatMap((one) => [one, ...one.children]);
   const category = all.find((one) => one.id === filters?.category);
   const name = category?.names[currentLanguage()];
   return (
-    <Page title={name ?? 'Resale Hub'} heading={name ?? t.browse.heading}>
-      <CategoryStrip categories={categories} />
-      <Toolbar />
+    <Page title={filters?.q ?? name ?? 'Resale Hub'} heading={name ?? t.browse.heading}>
+      <SearchField value={address.get('q') ?? ''} category={filters?.category} onSearch={(q) => navigate(to({ q }))} />
+<CategoryStrip categories={categories} counts={first?.facets?.category} />
+      <Toolbar counts={first?.facets?.condition} />
+<p className="found quiet" aria-live="polite">{!!first?.total && t.browse.found(first.total, first.approximate)}</p>
       <Load query={{ ...(filters ? listings : market), data: found }} ghost={<Loading shape="card" count={12} />}>
         {(data) =>
           data.length === 0 ? (
@@ -74,24 +94,28 @@ function useAddress() {
   };
 }
 
-function CategoryStrip({ categories }: { categories: Category[] }) {
+type Counts = Record<string, number>;
+
+function CategoryStrip({ categories, counts }: { categories: Category[]; counts?: Counts }) {
   const t = useTexts();
   const language = currentLanguage();
   const to = useAddress();
   const [address] = useSearchParams();
   const chosen = address.get('category') ?? '';
   const parent = categories.find((one) => chosen === one.id || chosen.startsWith(`${one.id}.`));
+  const countOf = (id: string) => id.startsWith(chosen) && counts?.[id] && <span className="facet-count"> {counts[id]}</span>;
+  const withHits = chosen ? [] : categories.filter((one) => counts?.[one.id]);
   return (
     <nav aria-label={t.browse.categories} className="categories">
-      <ul className="category-strip">
-        {categories.map((one) => (
+      <ul className={`category-strip ${withHits.length ? 'counted' : ''}`}>
+        {(withHits.length ? withHits : categories).map((one) => (
           <li key={one.id}>
             <Link
               to={to({ category: one === parent ? '' : one.id })}
               aria-current={one === parent ? 'true' : undefined}
             >
               <Picture category={one.id} id={one.id} />
-              {one.names[language]}
+<span>{one.names[language]}{countOf(one.id)}</span>
             </Link>
           </li>
         ))}
@@ -105,7 +129,8 @@ function CategoryStrip({ categories }: { categories: Category[] }) {
                 to={to({ category: one.id })}
                 aria-current={one.id === chosen ? 'true' : undefined}
               >
-                {one.names[language]}
+{one.names[language]}
+{countOf(one.id)}
               </Link>
             </li>
           ))}
@@ -115,12 +140,16 @@ function CategoryStrip({ categories }: { categories: Category[] }) {
   );
 }
 
-function Toolbar() {
+function Toolbar({ counts }: { counts?: Counts }) {
   const t = useTexts();
   const to = useAddress();
   const [address, setAddress] = useSearchParams();
-  const count = ['condition', 'from', 'to'].filter((name) => address.get(name)).length;
+  const count = ['condition', 'from', 'to', 'radius'].filter((name) => address.get(name)).length;
   const [isOpen, setOpen] = useState(false);
+  const change = (changes: Record<string, string>) =>
+    setAddress(new URL(to(changes), location.origin).searchParams, { replace: true, preventScrollReset: true });
+  const isNear = !!address.get('near');
+  const toggleNear = useAction(async () => change(isNear ? { near: '', radius: '', sort: '' } : { near: nearOf(await findPosition()), sort: 'distance' }));
   return (
     <>
       <div className="toolbar">
@@ -128,24 +157,24 @@ function Toolbar() {
           <Icon name="filter" />
           {t.browse.filters(count)}
         </Button>
+<Button kind={isNear ? 'primary' : 'secondary'} aria-pressed={isNear} onPress={() => toggleNear.run()} isPending={toggleNear.isPending}>
+<Icon name="place" />
+{t.browse.nearMe}
+</Button>
         <nav aria-label={t.browse.sortBy} className="sorting">
-          {sortings.map((sort) => (
+          {sortingsOf(address).map((sort) => (
             <Link key={sort} to={to({ sort })} aria-current={(address.get('sort') ?? '') === sort ? 'true' : undefined}>
-              {t.browse.sortings[sort]}
+              {t.browse.sortings[sort || (address.get('q') ? 'relevance' : '-published_at')]}
             </Link>
           ))}
         </nav>
       </div>
+<ProblemNote error={toggleNear.error} />
       {isOpen && (
         <Suspense fallback={<Loading count={2} />}>
           <FilterPanel
             values={Object.fromEntries(address)}
-            onChange={(changes) =>
-              setAddress(new URL(to(changes), location.origin).searchParams, {
-                replace: true,
-                preventScrollReset: true,
-              })
-            }
+counts={counts} onChange={change}
           />
         </Suspense>
       )}

@@ -1,4 +1,4 @@
-/** The filters for condition and price, loaded when somebody opens them. */
+/** The filters for condition, distance and price, loaded when somebody opens them. */
 import { useState } from 'react';
 import { Label } from 'react-aria-components/Label';
 import { Radio, RadioGroup } from 'react-aria-components/RadioGroup';
@@ -10,10 +10,12 @@ import { Field } from '../ui/form';
 
 interface FilterPanelProps {
   values: Record<string, string>;
+  /** The number of hits in each condition. */
+  counts?: Record<string, number>;
   onChange: (changes: Record<string, string>) => void;
 }
 
-export default function FilterPanel({ values, onChange }: FilterPanelProps) {
+export default function FilterPanel({ values, counts, onChange }: FilterPanelProps) {
   const t = useTexts();
   const [prices, setPrices] = useState({ from: values.from ?? '', to: values.to ?? '' });
   const priceField = (name: 'from' | 'to') => ({
@@ -32,10 +34,15 @@ export default function FilterPanel({ values, onChange }: FilterPanelProps) {
           {['', ...conditions].map((condition) => (
             <Radio key={condition} value={condition} className="react-aria-Radio chip">
               {condition ? t.conditions[condition as (typeof conditions)[number]] : t.browse.any}
+{counts?.[condition] && <span className="facet-count"> {counts[condition]}</span>}
             </Radio>
           ))}
         </div>
       </RadioGroup>
+{values.near && (<RadioGroup className="choices" value={values.radius ?? ''} onChange={(radius) => onChange({ radius })}>
+<Label>{t.browse.distance}</Label>
+<div>{['', '5', '25', '100', '250'].map((radius) => (<Radio key={radius} value={radius} className="react-aria-Radio chip">{radius ? `${radius} km` : t.browse.any}</Radio>))}</div>
+</RadioGroup>)}
       <div className="price-range">
         <Field {...priceField('from')} />
         <Field {...priceField('to')} />
@@ -43,7 +50,7 @@ export default function FilterPanel({ values, onChange }: FilterPanelProps) {
           kind="plain"
           onPress={() => {
             setPrices({ from: '', to: '' });
-            onChange({ from: '', to: '', condition: '' });
+            onChange({ from: '', to: '', condition: '', radius: '' });
           }}
         >
           {t.browse.clear}

@@ -34,6 +34,7 @@ export default function ListingPage() {
           <>
             <ListingDetails key={listing.id} listing={listing} />
             <MoreOfSeller listing={listing} />
+<SimilarListings id={listing.id} />
           </>
         )}
       </Load>
@@ -85,6 +86,7 @@ function ListingDetails({ listing }: { listing: Listing }) {
               <Link to={`/people/${listing.seller_id}`}>{listing.seller.display_name}</Link>
             </dd>
           </div>
+{listing.location?.place && (<div><dt>{t.place.name}</dt><dd>{listing.location.place}</dd></div>)}
           {listing.shipping_options?.map(({ method, price }) => (
             <div key={method}>
               <dt>{t.shipping.methods[method]}</dt>
@@ -121,6 +123,21 @@ function MoreOfSeller({ listing }: { listing: Listing }) {
           <ListingCard key={one.id} listing={{ ...one, seller: undefined }} />
         ))}
       </ul>
+    </section>
+  );
+}
+
+function SimilarListings({ id }: { id: string }) {
+  const t = useTexts();
+  const { data } = useQuery({
+    queryKey: ['listings', 'similar', id],
+    queryFn: () => bodyOf(api.GET('/v1/listings/{id}/similar', { params: { path: { id }, query: { limit: 4 } } })),
+  });
+  if (!data?.hits.length) return null;
+  return (
+    <section className="more-of-seller" aria-labelledby="similar">
+      <h2 id="similar">{t.browse.similar}</h2>
+      <ul className="cards">{data.hits.map((one) => (<ListingCard key={one.id} listing={{ ...one, seller: undefined, snippet: [] }} />))}</ul>
     </section>
   );
 }

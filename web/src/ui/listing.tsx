@@ -1,7 +1,7 @@
 /** A listing in lists: picture, price sticker, title, condition and seller. */
 import { Link } from 'react-router-dom';
 
-import type { Listing } from '../api/types';
+import type { Hit, Listing } from '../api/types';
 import { formatMoney, type Money } from '../texts/format';
 import { useTexts } from '../texts/language';
 
@@ -30,18 +30,26 @@ export function Price({ price, size = 'small' }: { price: Money; size?: 'small' 
   return <span className={`sticker ${size}`}>{price.amount === 0 ? t.listing.free : formatMoney(price, 'short')}</span>;
 }
 
-export function ListingCard({ listing }: { listing: Omit<Listing, 'seller'> & { seller?: Listing['seller'] } }) {
+type CardListing = Omit<Listing | Hit, 'seller'> & Partial<Omit<Hit, 'published_at'>>;
+
+export function ListingCard({ listing }: { listing: CardListing }) {
   const t = useTexts();
+  const { snippet = [], distance_m } = listing;
+  const marked = snippet.map(({ text, highlighted }, index) => (highlighted ? <mark key={index}>{text}</mark> : text));
+  const isTitleMarked = snippet.map(({ text }) => text).join('') === listing.title;
+  const place = [typeof distance_m === 'number' && t.browse.away(Math.round(distance_m / 1000)), listing.location?.place].filter(Boolean);
   return (
     <li className="card">
       <Link to={`/listings/${listing.id}`}>
         <Picture category={listing.category} id={listing.id} />
         <Price price={listing.price} />
-        <h2>{listing.title}</h2>
+        <h2>{isTitleMarked ? marked : listing.title}</h2>
         <p>
           {t.conditions[listing.condition]}
           {listing.seller && ` · ${listing.seller.display_name}`}
         </p>
+{place.length > 0 && <p>{place.join(' · ')}</p>}
+{marked.length > 0 && !isTitleMarked && <p className="snippet">{marked}</p>}
       </Link>
     </li>
   );

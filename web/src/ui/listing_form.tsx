@@ -1,19 +1,24 @@
 /** The fields of a listing, for creating and editing one. */
 import { useQuery } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { FieldError } from 'react-aria-components/FieldError';
 import { Label } from 'react-aria-components/Label';
 import { Radio, RadioGroup } from 'react-aria-components/RadioGroup';
 
 import { categoriesQuery } from '../api/queries';
 import type { Listing, ListingDetails } from '../api/types';
-import { conditions, currencies, shippingMethods } from '../market';
+import { conditions, currencies, listingLanguages, shippingMethods } from '../market';
 import { moneyForField } from '../texts/format';
-import { useTexts } from '../texts/language';
+import { currentLanguage, useTexts } from '../texts/language';
+import { useAction } from './action';
+import { Button } from './button';
 import { useCategoryChoices } from './category';
 import { Field, Form } from './form';
+import { Icon } from './icons';
 import { moneyIn } from './money_field';
 import { Load } from './page';
+import { findPosition } from './position';
+import { ProblemNote } from './problem';
 import { Select } from './select';
 
 interface ListingFormProps {
@@ -40,6 +45,8 @@ function Fields({
   const t = useTexts();
   const categories = useCategoryChoices();
   const currency = listing?.price.currency ?? mainCurrency;
+  const [coordinates, setCoordinates] = useState(listing?.location?.coordinates ?? null);
+  const togglePosition = useAction(async () => setCoordinates(coordinates ? null : await findPosition()));
   function send(values: Record<string, string>) {
     const price = moneyIn(values, 'price', values.currency || currency);
     const shipping_options = shippingMethods
@@ -55,6 +62,8 @@ function Fields({
         price,
         shipping_options,
         allow_offers: values.offers === 'yes',
+language: (values.language || undefined) as Listing['language'],
+location: { place: values.location ?? '', coordinates },
       },
       values,
     );
@@ -112,6 +121,16 @@ function Fields({
         rows={7}
         maxLength={20000}
       />
+<div className="side-by-side">
+<Field name="location" label={t.place.name} defaultValue={listing?.location?.place} maxLength={80} />
+<Select name="language" label={t.place.language} placeholder={t.sell.choose} choices={Object.entries(listingLanguages).map(([id, name]) => ({ id, name }))} defaultValue={listing ? (listing.language ?? undefined) : currentLanguage()} />
+</div>
+<div className="field">
+<div className="buttons"><Button onPress={() => togglePosition.run()} isPending={togglePosition.isPending}><Icon name={coordinates ? 'close' : 'place'} />
+{coordinates ? t.place.remove : t.place.add}</Button></div>
+<span slot="description">{t.place.hint}</span>
+<ProblemNote error={togglePosition.error} />
+</div>
       <fieldset className="field-group">
         <legend>{t.shipping.title}</legend>
         <p className="quiet">{t.shipping.hint}</p>
