@@ -21,6 +21,7 @@ from playwright.sync_api import expect
 # braces are keys of `ids`.
 PAGES = {
     "browse": (None, "/"),
+    "search": (None, "/?q=bike&near=51.34,12.37"),
     "category": (None, "/?category=bikes&sort=price"),
     "listing": (None, "/listings/{listing}"),
     "person": (None, "/people/{aino}"),

@@ -17,6 +17,7 @@ std::unique_ptr<workload> make_timer_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_cart_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_room_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_list_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_search_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_bicycle_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_bargain_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_purchase_workload(simulated_cluster& cluster);
@@ -41,6 +42,7 @@ inline constexpr std::array workload_rows{
     workload_row{"carts", make_cart_workload},
     workload_row{"rooms", make_room_workload},
     workload_row{"lists", make_list_workload},
+    workload_row{"searches", make_search_workload},
     workload_row{"bicycle", make_bicycle_workload},
     workload_row{"purchases", make_purchase_workload},
     workload_row{"money", make_money_workload},

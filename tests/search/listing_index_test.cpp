@@ -1,0 +1,173 @@
+#include "search/listing_index.hpp"
+
+#include <catch2/catch.hpp>
+
+#include "search/client.hpp"
+#include "tests/support/search_samples.hpp"
+
+namespace resalehub::search {
+namespace {
+
+document with_texts(const std::string& title, std::string description = {}) {
+  return {.card = {.id = {0, derive_ulid(title)}, .title = title, .category = "bikes"},
+          .description = std::move(description)};
+}
+
+/// Also checks that the index and the matcher agree.
+bool finds(request wanted, const document& listing) {
+  listing_index index;
+  index.put(0, listing);
+  wanted.with_json = false;
+  const bool is_found = index.search(wanted, {0}, {}).total == 1;
+  CHECK(is_found == matcher{wanted}.score(listing).has_value());
+  return is_found;
+}
+
+TEST_CASE("forms, accents and case of a word match in both directions") {
+  using enum listing::language;
+  const auto [language, a, b] =
+      GENERATE(table<listing::language, std::string, std::string>({{en, "Bicycles", "bicycle"},
+                                                                   {en, "running", "RUNS"},
+                                                                   {en, "dying", "die"},
+                                                                   {en, "batteries", "battery"},
+                                                                   {de, "Fahrräder", "fahrrad"},
+                                                                   {de, "Straße", "STRASSE"},
+                                                                   {de, "Müller", "mueller"},
+                                                                   {de, "Öl", "ol"},
+                                                                   {de, "Sofas", "Sofa"},
+                                                                   {de, "Handys", "Handy"},
+                                                                   {fr, "vélos", "VELO"},
+                                                                   {fr, "cœur", "coeur"},
+                                                                   {fr, "chevaux", "cheval"},
+                                                                   {fr, "bijoux", "bijou"},
+                                                                   {fr, "École", "e\u0301coles"},
+                                                                   {es, "camión", "camiones"},
+                                                                   {es, "niños", "NINO"}}));
+  for (const auto& pair : {std::pair{a, b}, std::pair{b, a}}) {
+    CAPTURE(pair.first, pair.second);
+    auto listing = with_texts("(" + pair.first + ")");
+    CHECK(finds({.criteria = {.q = pair.second}}, listing));
+    listing.language = language;
+    CHECK(finds({.criteria = {.q = pair.second}}, listing));
+    CHECK_FALSE(finds({.criteria = {.q = pair.second + " piano"}}, listing));
+  }
+}
+
+TEST_CASE("one typo is allowed from four letters, and two from eight") {
+  const auto listing = with_texts("Red lamp, bicycle, keyboard 1200");
+  for (const auto* typed : {"lanp", "lmap", "bicycel", "bicyle", "kayboart", "keyb"}) {
+    CAPTURE(typed);
+    CHECK(finds({.criteria = {.q = typed}, .words = word_mode::approximate}, listing));
+    CHECK_FALSE(finds({.criteria = {.q = typed}}, listing));
+  }
+  for (const auto* typed : {"rad", "lunp", "bacycla", "kaybuart", "ramp", "1300", "ke"}) {
+    CAPTURE(typed);
+    CHECK_FALSE(finds({.criteria = {.q = typed}, .words = word_mode::approximate}, listing));
+  }
+}
+
+TEST_CASE("a word counts more in the title than in the description, and more than its stem") {
+  const matcher lamp{{.criteria = {.q = "lamp"}}};
+  CHECK(lamp.score(with_texts("Lamp")) > lamp.score(with_texts("Lamps")));
+  CHECK(lamp.score(with_texts("Lamps")) > lamp.score(with_texts("Desk", "lamp lamp lamp")));
+}
+
+TEST_CASE("filters have exact bounds") {
+  auto listing = with_texts("Boat");
+  listing.card.published_at = {5};
+  CHECK(finds({.published_after = instant{4}, .published_until = instant{5}}, listing));
+  CHECK_FALSE(finds({.published_after = instant{5}}, listing));
+  CHECK_FALSE(finds({.published_until = instant{4}}, listing));
+  CHECK_FALSE(finds({.criteria = {.category = "bike"}}, listing));
+  const coordinates across_the_date_line{0, -179'500'000};
+  CHECK_FALSE(finds({.criteria = {.near = across_the_date_line}}, listing));
+  listing.card.location = {.coordinates = coordinates{0, 179'500'000}};
+  CHECK(finds({.criteria = {.near = across_the_date_line, .radius_km = 112}}, listing));
+  CHECK_FALSE(finds({.criteria = {.near = across_the_date_line, .radius_km = 111}}, listing));
+}
+
+TEST_CASE("a snippet marks the matches and does not split characters") {
+  const auto snippet_of = [](const document& listing) {
+    std::string text;
+    for (const auto& part : matcher{{.criteria = {.q = "velo"}}}.make_view(listing).snippet)
+      text += part.highlighted ? '[' + part.text + ']' : part.text;
+    return text;
+  };
+  CHECK(snippet_of(with_texts("Vélo", "(Deux vélos, un VELO.)")) == "(Deux [vélos], un [VELO].)");
+  CHECK(snippet_of(with_texts("Un vélo", "Rouge")) == "Un [vélo]");
+  const std::string dots(151, '.');
+  CHECK(snippet_of(with_texts("x", "a" + dots + "un vélo" + dots + "é")) ==
+        "…un [vélo]" + dots + "…");
+}
+
+TEST_CASE("completions come from the titles of listings that have the other words") {
+  listing_index index;
+  for (const auto* title : {"Red Vélo", "Blue vélo", "Red vest", "Red veil"})
+    index.put(0, with_texts(title, "very good"));
+  index.erase(with_texts("Red veil").card.id);
+  const auto complete = [&](const char* typed) {
+    return index.search({.criteria = {.q = typed}, .words = word_mode::complete}, {0}, {})
+        .completions;
+  };
+  CHECK(complete("VE") == counts{{"vélo", 2}, {"vest", 1}});
+  CHECK(complete("blue ve") == counts{{"vélo", 1}});
+  CHECK(complete("v").empty());
+  CHECK(complete("?").empty());
+}
+
+TEST_CASE("merged pages equal a scan while listings change") {
+  const bool is_full_size = std::getenv("RESALEHUB_FULL_SIZE") != nullptr;
+  const std::size_t listings = is_full_size ? 20'000 : 500;
+  const std::size_t queries = is_full_size ? 1000 : 150;
+  testing::search_samples samples{1, listings};
+  testing::documents_by_id all;
+  listing_index index;
+  const auto put = [&](const document& one) {
+    index.put(one.card.id.slot % 3, all[one.card.id] = one);
+  };
+  for (std::size_t number = 0; number < listings; ++number) put(samples.next_document(number));
+  std::size_t next_pages = 0;
+  request wanted;
+  for (std::size_t query = 0; query < queries; ++query) {
+    CAPTURE(query);
+    std::vector<listed_row> parts;
+    wanted.with_json = false;
+    for (const auto& partitions : {partition_list{0, 2}, partition_list{1}})
+      parts.push_back({.value = packed(index.search(wanted, partitions, {}))});
+    const auto found = *merge_results(parts, wanted.limit);
+    REQUIRE(found == testing::scan_documents(all, wanted));
+    for (int change = 0; change < 10; ++change) {
+      const auto one = samples.next_document(samples.below(listings));
+      if (change > 0) put(one);
+      else if (all.erase(one.card.id) > 0) index.erase(one.card.id);
+    }
+    if (found.has_more && wanted.after.empty()) {
+      wanted.after = found.hits.back().key;
+      ++next_pages;
+    } else {
+      wanted = samples.next_request(std::next(all.begin(), samples.below(all.size()))->second.card);
+    }
+  }
+  CHECK(next_pages > queries / 8);
+  CHECK(3 * index.dead_entries() <= index.size());
+}
+
+TEST_CASE("browsing skips no block that has a hit") {
+  testing::search_samples samples{2, 10};
+  testing::documents_by_id all;
+  listing_index index;
+  for (std::size_t change = 0; change < 600; ++change) {
+    auto one = samples.next_document(samples.below(400));
+    one.card.published_at.unix_ms /= 20;  // many equal times
+    index.put(0, all[one.card.id] = one);
+  }
+  request wanted{.limit = 2, .with_counts = false, .with_json = false};
+  for (int page = 0; page < 10; ++page) {
+    const auto found = index.search(wanted, {0}, {});
+    REQUIRE(found == testing::scan_documents(all, wanted));
+    wanted.after = found.hits.back().key;
+  }
+}
+
+}  // namespace
+}  // namespace resalehub::search
