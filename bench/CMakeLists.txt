@@ -24,11 +24,12 @@ add_executable(resalehub_bench EXCLUDE_FROM_ALL
   readers.cpp
   reads.cpp
   report.cpp
+  search.cpp
   shoppers.cpp
   test_data.cpp
   websocket.cpp
 )
-target_link_libraries(resalehub_bench PRIVATE resalehub_flags)
+target_link_libraries(resalehub_bench PRIVATE resalehub_search resalehub_actors)
 
 # Programs that use only Beast or only RocksDB. Benchmarks print their speed as the upper limit for
 # Resale Hub.

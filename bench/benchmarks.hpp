@@ -13,6 +13,8 @@ void measure_checkout(const settings& all, report& into);
 void measure_hot(const settings& all, report& into);
 void measure_channel(const settings& all, report& into);
 void measure_consumer(const settings& all, report& into);
+void measure_search_queries(const settings& all, report& into);
+void measure_search_rebuild(const settings& all, report& into);
 void measure_memory(const settings& all, report& into);
 
 // -- several nodes on this machine ----------------------------------------------------------------

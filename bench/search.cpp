@@ -1,0 +1,195 @@
+// The benchmarks `search.*`. `queries` compares searches over HTTP with the same index called
+// directly, and measures how soon a change is found. `rebuild` starts a node with many listings.
+
+#include <future>
+#include <thread>
+
+#include "base/json.hpp"
+#include "bench/benchmarks.hpp"
+#include "bench/readers.hpp"
+#include "search/listing_index.hpp"
+#include "tests/support/search_samples.hpp"
+
+namespace resalehub::bench {
+namespace {
+
+constexpr std::size_t vocabulary = 30'000;
+constexpr std::uint64_t queried_listings_max = 100'000;
+
+struct catalog {
+  std::vector<person> sellers;
+  std::vector<std::string> paths;
+  std::string_view token_of(std::size_t which) const {
+    return sellers[which % sellers.size()].token;
+  }
+};
+
+catalog publish_samples(const server& node, std::size_t count,
+                        const std::function<void(std::string_view json)>& on_published) {
+  testing::search_samples samples{1, vocabulary};
+  catalog made{.paths = std::vector<std::string>(count)};
+  for (int i = 0; i < 64; ++i) made.sellers.push_back(sign_up_seller(node.http()));
+  const auto create = [&](std::size_t which) {
+    return request{.method = "POST",
+                   .path = "/v1/listings",
+                   .token = made.token_of(which),
+                   .body = to_json(listing::create_body{samples.next_details(), 1}),
+                   .keyed = true};
+  };
+  send_all(node.http(),
+           {.count = count, .at = create, .take = [&](std::size_t which, const reply& answer) {
+              expect(answer, 201);
+              made.paths[which] = "/v1/listings/" + std::string{text_in(answer.body, "id")};
+            }});
+  const auto publish = [&](std::size_t which) {
+    return request{.method = "POST",
+                   .path = made.paths[which] + "/publish",
+                   .token = made.token_of(which),
+                   .body = "{}"};
+  };
+  send_all(node.http(),
+           {.count = count, .at = publish, .take = [&](std::size_t, const reply& answer) {
+              expect(answer, 200);
+              on_published(answer.body);
+            }});
+  return made;
+}
+
+request search_for(std::string_view words) {
+  request made{.method = "GET", .path = "/v1/search?q="};
+  for (const unsigned char byte : words)
+    made.path += {'%', "0123456789ABCDEF"[byte >> 4], "0123456789ABCDEF"[byte & 15]};
+  return made;
+}
+
+double seconds_since(std::int64_t begin_ns) {
+  return static_cast<double>(now_ns() - begin_ns) / 1e9;
+}
+
+/// Gives listings a new word at a fixed rate. Measures from the acknowledgement of each change to
+/// the first response that has the listing; the searches have no commit token.
+latency_histogram change_and_search(const server& node, const catalog& made, std::size_t first,
+                                    std::size_t count, std::int64_t interval_ns) {
+  latency_histogram latency;
+  const auto begin = now_ns();
+  std::int64_t acknowledged_at = 0;
+  const auto ask = [&](std::size_t, std::string& out) {
+    if (latency.count() == count) return false;
+    const auto word = "x" + std::to_string(first + latency.count()) + "x";
+    const auto which = (first + latency.count()) % made.paths.size();
+    if (acknowledged_at != 0) {
+      if (seconds_since(acknowledged_at) > 10) throw std::runtime_error("a change is not found");
+      append(out, search_for(word));
+    } else {
+      const auto due = begin + static_cast<std::int64_t>(latency.count()) * interval_ns;
+      std::this_thread::sleep_for(std::chrono::nanoseconds{due - now_ns()});
+      append(out, {.method = "PATCH",
+                   .path = made.paths[which],
+                   .token = made.token_of(which),
+                   .body = R"({"title":")" + word + R"("})"});
+    }
+    return true;
+  };
+  const auto take = [&](std::size_t, const reply& answer) {
+    expect(answer, 200);
+    if (acknowledged_at == 0) acknowledged_at = now_ns();
+    else if (number_in(answer.body, "total") > 0)
+      latency.record(now_ns() - std::exchange(acknowledged_at, 0));
+  };
+  run_load(node.http(), {}, {.ask = ask, .take = take});
+  return latency;
+}
+
+void measure_visibility(const settings& all, const server& node, const catalog& made,
+                        report& into) {
+  constexpr std::size_t editors = 4;
+  constexpr std::chrono::nanoseconds between_changes = std::chrono::milliseconds{5};
+  const auto each = static_cast<std::size_t>(all.seconds * all.rounds * 200 / editors);
+  const auto begin = now_ns();
+  std::vector<std::future<latency_histogram>> running;
+  for (std::size_t i = 0; i < editors; ++i) {
+    running.push_back(std::async(std::launch::async, [&, i] {
+      return change_and_search(node, made, i * each, each, editors * between_changes.count());
+    }));
+    std::this_thread::sleep_for(between_changes);
+  }
+  latency_histogram latency;
+  for (auto& one : running) latency.add(one.get());
+  into.add({.name = "search.visible_p99",
+            .value = latency.quantile_us(0.99) / 1000,
+            .unit = "ms",
+            .most = 10,
+            .details = {
+                {"p50_us", latency.quantile_us(0.5)},
+                {"changes_per_s", static_cast<double>(latency.count()) / seconds_since(begin)}}});
+}
+
+}  // namespace
+
+void measure_search_queries(const settings& all, report& into) {
+  const work_directory place(all.directory);
+  const server node(all, place.path());
+  testing::search_samples samples{2, vocabulary};
+  testing::documents_by_id documents;
+  search::listing_index index;
+  std::vector<std::string> queries, requests;
+  const auto made = publish_samples(
+      node, std::min(all.listings, queried_listings_max), [&](std::string_view json) {
+        const auto one = search::make_document(*from_own_json<listing::view>(json));
+        index.put(0, documents[one.card.id] = one);
+        if (queries.size() < 1000) queries.push_back(samples.next_query(one.card.title));
+      });
+  for (const auto& words : queries) append(requests.emplace_back(), search_for(words));
+
+  const auto direct_per_s = [&](bool with_json) {
+    const auto begin = now_ns();
+    std::size_t count = 0;
+    for (; seconds_since(begin) < all.seconds; ++count)
+      index.search({.criteria = {.q = queries[count % queries.size()]}, .with_json = with_json},
+                   {0}, [&](auto, const listing_id& id) { return documents.at(id); });
+    return static_cast<double>(count) / seconds_since(begin);
+  };
+  std::vector<double> per_s, ceiling_per_s;
+  latency_histogram latency;
+  for (int round = 0; round < all.rounds; ++round) {
+    ceiling_per_s.push_back(direct_per_s(true));
+    const auto run = read_for(all.seconds, {node.http()}, requests);
+    per_s.push_back(run.per_s());
+    latency.add(run.latency);
+  }
+  figure found{.name = "search.queries",
+               .value = median(per_s),
+               .unit = "queries/s",
+               .ceiling = median(ceiling_per_s),
+               .floor = 0.5,
+               .details = {{"listings", static_cast<double>(index.size())},
+                           {"direct_ids_only_per_s", direct_per_s(false)}}};
+  add_latency(found, latency);
+  into.add(std::move(found));
+  into.note("The ceiling also counts facets and renders 20 hits with snippets, from memory.");
+  measure_visibility(all, node, made, into);
+}
+
+void measure_search_rebuild(const settings& all, report& into) {
+  const std::vector<std::string> minimal_cache{"storage.state_cache_bytes=1048576"};
+  const work_directory place(all.directory);
+  const auto empty_bytes = resident_bytes(server(all, place.path(), minimal_cache).id());
+  publish_samples(server(all, place.path()), all.listings, [](std::string_view) {});
+  const auto begin = now_ns();
+  const server node(all, place.path(), minimal_cache);
+  while (metric(node.metrics(), "resalehub_search_built_percent") < 100)
+    std::this_thread::sleep_for(std::chrono::milliseconds{50});
+  into.add({.name = "search.rebuild",
+            .value = seconds_since(begin),
+            .unit = "s",
+            .details = {{"listings", metric(node.metrics(), "resalehub_search_listings")}}});
+  into.add({.name = "search.memory",
+            .value = (static_cast<double>(resident_bytes(node.id())) -
+                      static_cast<double>(empty_bytes)) /
+                     1e6,
+            .unit = "MB",
+            .most = 400,
+            .details = {{"empty_node_mb", static_cast<double>(empty_bytes) / 1e6}}});
+}
+
+}  // namespace resalehub::bench
