@@ -60,6 +60,17 @@ def money(text):
             "currency": currency or "EUR"}
 
 
+def location_of(row):
+    """Each seller lives in one town."""
+    towns = [("Leipzig", 51.34, 12.37), ("Berlin", 52.52, 13.40), ("Hamburg", 53.55, 9.99),
+             ("Halle", 51.48, 11.97), ("Wien", 48.21, 16.37), ("Malmö", 55.60, 13.00),
+             ("Zürich", 47.38, 8.54)]
+    with_address = {"mara": 0, "tove": 5, "luca": 6}
+    place, north, east = towns[with_address.get(row["seller"], sum(row["seller"].encode()) % 5)]
+    return {"place": place,
+            "coordinates": {"latitude_e6": round(north * 1e6), "longitude_e6": round(east * 1e6)}}
+
+
 def shipping_options(row):
     """Everything can be picked up. What is not bulky and has a price in euros is also sent."""
     currency = money(row["price"])["currency"]
@@ -132,7 +143,7 @@ class Shop:
         body = {name: row[name] for name in ("title", "category", "condition")} | {
             "description": row["description"].replace("\\n", "\n"),
             "price": money(row["price"]), "quantity": int(row["quantity"]),
-            "shipping_options": shipping_options(row)}
+            "shipping_options": shipping_options(row), "location": location_of(row)}
         listing = self.post(row["seller"], "/v1/listings", body, key=row["title"])
         self.listings[row["title"]] = listing["id"], row["seller"]
         self.post(row["seller"], f"/v1/listings/{listing['id']}/publish", statuses=DONE)

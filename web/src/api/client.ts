@@ -96,7 +96,8 @@ export const api = createClient<paths>({ baseUrl: location.origin, fetch: sendWi
 let commitToken: string | null = null;
 api.use({
   onRequest({ request, schemaPath }) {
-    if (commitToken && ['/v1/search', '/v1/listings'].includes(schemaPath)) request.headers.set('Min-Commit-Token', commitToken);
+    if (commitToken && ['/v1/search', '/v1/listings'].includes(schemaPath))
+      request.headers.set('Min-Commit-Token', commitToken);
   },
   onResponse({ response, schemaPath }) {
     if (schemaPath.startsWith('/v1/listings')) commitToken = response.headers.get('Commit-Token') ?? commitToken;

@@ -20,9 +20,9 @@ export function filtersOf(address: URLSearchParams, currency?: string): SearchFi
   const sort = sortingsOf(address).find((one) => one === address.get('sort')) || undefined;
   const near = address.get('near') || undefined;
   return {
- q: address.get('q') || undefined,
- near,
- radius_km: (near && Number(address.get('radius'))) || undefined,
+    q: address.get('q') || undefined,
+    near,
+    radius_km: (near && Number(address.get('radius'))) || undefined,
     category: address.get('category') || undefined,
     condition: conditions.find((one) => one === address.get('condition')),
     sort,

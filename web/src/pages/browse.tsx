@@ -33,7 +33,7 @@ export default function Browse() {
   // Counting the whole market is slow and says little.
   const isCounted = !!(filters?.q || filters?.category || filters?.near);
   const listings = useInfiniteQuery({
-queryKey: ['listings', 'hits', filters],
+    queryKey: ['listings', 'hits', filters],
     queryFn: ({ pageParam }): Promise<SearchPage> => {
       const query = { ...filters, facets: `${isCounted}` as const, limit: 24, cursor: pageParam || undefined };
       return bodyOf(api.GET('/v1/search', { params: { query } }));
@@ -46,7 +46,11 @@ queryKey: ['listings', 'hits', filters],
   });
   const first = listings.data?.pages[0];
   // A listing whose price changes between two pages can be on both.
-  const found = filters && listings.data?.pages.flatMap((page) => page.hits).filter((hit, index, hits) => hits.findIndex(({ id }) => id === hit.id) === index);
+  const found =
+    filters &&
+    listings.data?.pages
+      .flatMap((page) => page.hits)
+      .filter((hit, index, hits) => hits.findIndex(({ id }) => id === hit.id) === index);
 
   const all = categories.flatMap((one) => [one, ...one.children]);
   const category = all.find((one) => one.id === filters?.category);
@@ -54,9 +58,11 @@ queryKey: ['listings', 'hits', filters],
   return (
     <Page title={filters?.q ?? name ?? 'Resale Hub'} heading={name ?? t.browse.heading}>
       <SearchField value={address.get('q') ?? ''} category={filters?.category} onSearch={(q) => navigate(to({ q }))} />
-<CategoryStrip categories={categories} counts={first?.facets?.category} />
+      <CategoryStrip categories={categories} counts={first?.facets?.category} />
       <Toolbar counts={first?.facets?.condition} />
-<p className="found quiet" aria-live="polite">{!!first?.total && t.browse.found(first.total, first.approximate)}</p>
+      <p className="found quiet" aria-live="polite">
+        {!!first?.total && t.browse.found(first.total, first.approximate)}
+      </p>
       <Load query={{ ...(filters ? listings : market), data: found }} ghost={<Loading shape="card" count={12} />}>
         {(data) =>
           data.length === 0 ? (
@@ -103,7 +109,8 @@ function CategoryStrip({ categories, counts }: { categories: Category[]; counts?
   const [address] = useSearchParams();
   const chosen = address.get('category') ?? '';
   const parent = categories.find((one) => chosen === one.id || chosen.startsWith(`${one.id}.`));
-  const countOf = (id: string) => id.startsWith(chosen) && counts?.[id] && <span className="facet-count"> {counts[id]}</span>;
+  const countOf = (id: string) =>
+    id.startsWith(chosen) && counts?.[id] && <span className="facet-count"> {counts[id]}</span>;
   const withHits = chosen ? [] : categories.filter((one) => counts?.[one.id]);
   return (
     <nav aria-label={t.browse.categories} className="categories">
@@ -115,7 +122,10 @@ function CategoryStrip({ categories, counts }: { categories: Category[]; counts?
               aria-current={one === parent ? 'true' : undefined}
             >
               <Picture category={one.id} id={one.id} />
-<span>{one.names[language]}{countOf(one.id)}</span>
+              <span>
+                {one.names[language]}
+                {countOf(one.id)}
+              </span>
             </Link>
           </li>
         ))}
@@ -129,8 +139,8 @@ function CategoryStrip({ categories, counts }: { categories: Category[]; counts?
                 to={to({ category: one.id })}
                 aria-current={one.id === chosen ? 'true' : undefined}
               >
-{one.names[language]}
-{countOf(one.id)}
+                {one.names[language]}
+                {countOf(one.id)}
               </Link>
             </li>
           ))}
@@ -149,7 +159,9 @@ function Toolbar({ counts }: { counts?: Counts }) {
   const change = (changes: Record<string, string>) =>
     setAddress(new URL(to(changes), location.origin).searchParams, { replace: true, preventScrollReset: true });
   const isNear = !!address.get('near');
-  const toggleNear = useAction(async () => change(isNear ? { near: '', radius: '', sort: '' } : { near: nearOf(await findPosition()), sort: 'distance' }));
+  const toggleNear = useAction(async () =>
+    change(isNear ? { near: '', radius: '', sort: '' } : { near: nearOf(await findPosition()), sort: 'distance' }),
+  );
   return (
     <>
       <div className="toolbar">
@@ -157,10 +169,15 @@ function Toolbar({ counts }: { counts?: Counts }) {
           <Icon name="filter" />
           {t.browse.filters(count)}
         </Button>
-<Button kind={isNear ? 'primary' : 'secondary'} aria-pressed={isNear} onPress={() => toggleNear.run()} isPending={toggleNear.isPending}>
-<Icon name="place" />
-{t.browse.nearMe}
-</Button>
+        <Button
+          kind={isNear ? 'primary' : 'secondary'}
+          aria-pressed={isNear}
+          onPress={() => toggleNear.run()}
+          isPending={toggleNear.isPending}
+        >
+          <Icon name="place" />
+          {t.browse.nearMe}
+        </Button>
         <nav aria-label={t.browse.sortBy} className="sorting">
           {sortingsOf(address).map((sort) => (
             <Link key={sort} to={to({ sort })} aria-current={(address.get('sort') ?? '') === sort ? 'true' : undefined}>
@@ -169,13 +186,10 @@ function Toolbar({ counts }: { counts?: Counts }) {
           ))}
         </nav>
       </div>
-<ProblemNote error={toggleNear.error} />
+      <ProblemNote error={toggleNear.error} />
       {isOpen && (
         <Suspense fallback={<Loading count={2} />}>
-          <FilterPanel
-            values={Object.fromEntries(address)}
-counts={counts} onChange={change}
-          />
+          <FilterPanel values={Object.fromEntries(address)} counts={counts} onChange={change} />
         </Suspense>
       )}
     </>

@@ -34,15 +34,23 @@ export default function FilterPanel({ values, counts, onChange }: FilterPanelPro
           {['', ...conditions].map((condition) => (
             <Radio key={condition} value={condition} className="react-aria-Radio chip">
               {condition ? t.conditions[condition as (typeof conditions)[number]] : t.browse.any}
-{counts?.[condition] && <span className="facet-count"> {counts[condition]}</span>}
+              {counts?.[condition] && <span className="facet-count"> {counts[condition]}</span>}
             </Radio>
           ))}
         </div>
       </RadioGroup>
-{values.near && (<RadioGroup className="choices" value={values.radius ?? ''} onChange={(radius) => onChange({ radius })}>
-<Label>{t.browse.distance}</Label>
-<div>{['', '5', '25', '100', '250'].map((radius) => (<Radio key={radius} value={radius} className="react-aria-Radio chip">{radius ? `${radius} km` : t.browse.any}</Radio>))}</div>
-</RadioGroup>)}
+      {values.near && (
+        <RadioGroup className="choices" value={values.radius ?? ''} onChange={(radius) => onChange({ radius })}>
+          <Label>{t.browse.distance}</Label>
+          <div>
+            {['', '5', '25', '100', '250'].map((radius) => (
+              <Radio key={radius} value={radius} className="react-aria-Radio chip">
+                {radius ? `${radius} km` : t.browse.any}
+              </Radio>
+            ))}
+          </div>
+        </RadioGroup>
+      )}
       <div className="price-range">
         <Field {...priceField('from')} />
         <Field {...priceField('to')} />

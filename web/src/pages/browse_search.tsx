@@ -17,7 +17,8 @@ function useSuggestions(typed: string, category?: string): string[] {
   }, [typed]);
   const { data } = useQuery({
     queryKey: ['suggestions', q, category],
-    queryFn: () => (q.length < 2 ? null : bodyOf(api.GET('/v1/search/suggest', { params: { query: { q, category } } }))),
+    queryFn: () =>
+      q.length < 2 ? null : bodyOf(api.GET('/v1/search/suggest', { params: { query: { q, category } } })),
     placeholderData: keepPreviousData,
     retry: false,
   });
@@ -52,7 +53,14 @@ export function SearchField({ value, category, onSearch }: SearchFieldProps) {
     setOpen(event.key !== 'Escape');
   }
   return (
-    <form role="search" className="search-field" onSubmit={(event) => { event.preventDefault(); search(suggestions[active] ?? typed); }}>
+    <form
+      role="search"
+      className="search-field"
+      onSubmit={(event) => {
+        event.preventDefault();
+        search(suggestions[active] ?? typed);
+      }}
+    >
       <input
         role="combobox"
         aria-label={t.browse.searchLabel}
@@ -65,17 +73,40 @@ export function SearchField({ value, category, onSearch }: SearchFieldProps) {
         enterKeyHint="search"
         maxLength={64}
         value={typed}
-        onChange={(event) => { setTyped(event.target.value); setMarked(undefined); setOpen(true); }}
+        onChange={(event) => {
+          setTyped(event.target.value);
+          setMarked(undefined);
+          setOpen(true);
+        }}
         onKeyDown={onKeyDown}
         onBlur={() => setOpen(false)}
       />
-      {typed && (<Button kind="round" aria-label={t.browse.clearSearch} onPress={() => search('')}><Icon name="close" /></Button>)}
-      <Button kind="round" type="submit" aria-label={t.browse.search}><Icon name="search" /></Button>
-      <ul id="suggestions" role="listbox" aria-label={t.browse.suggestions} className="popover" hidden={suggestions.length === 0}
+      {typed && (
+        <Button kind="round" aria-label={t.browse.clearSearch} onPress={() => search('')}>
+          <Icon name="close" />
+        </Button>
+      )}
+      <Button kind="round" type="submit" aria-label={t.browse.search}>
+        <Icon name="search" />
+      </Button>
+      <ul
+        id="suggestions"
+        role="listbox"
+        aria-label={t.browse.suggestions}
+        className="popover"
+        hidden={suggestions.length === 0}
         onMouseDown={(event) => event.preventDefault()} // keeps the focus in the field
       >
         {suggestions.map((words, index) => (
-          <li key={words} id={`suggestion-${index}`} role="option" aria-selected={index === active} onClick={() => search(words)}>{words}</li>
+          <li
+            key={words}
+            id={`suggestion-${index}`}
+            role="option"
+            aria-selected={index === active}
+            onClick={() => search(words)}
+          >
+            {words}
+          </li>
         ))}
       </ul>
     </form>

@@ -34,7 +34,7 @@ export default function ListingPage() {
           <>
             <ListingDetails key={listing.id} listing={listing} />
             <MoreOfSeller listing={listing} />
-<SimilarListings id={listing.id} />
+            <SimilarListings id={listing.id} />
           </>
         )}
       </Load>
@@ -86,7 +86,12 @@ function ListingDetails({ listing }: { listing: Listing }) {
               <Link to={`/people/${listing.seller_id}`}>{listing.seller.display_name}</Link>
             </dd>
           </div>
-{listing.location?.place && (<div><dt>{t.place.name}</dt><dd>{listing.location.place}</dd></div>)}
+          {listing.location?.place && (
+            <div>
+              <dt>{t.place.name}</dt>
+              <dd>{listing.location.place}</dd>
+            </div>
+          )}
           {listing.shipping_options?.map(({ method, price }) => (
             <div key={method}>
               <dt>{t.shipping.methods[method]}</dt>
@@ -137,7 +142,11 @@ function SimilarListings({ id }: { id: string }) {
   return (
     <section className="more-of-seller" aria-labelledby="similar">
       <h2 id="similar">{t.browse.similar}</h2>
-      <ul className="cards">{data.hits.map((one) => (<ListingCard key={one.id} listing={{ ...one, seller: undefined, snippet: [] }} />))}</ul>
+      <ul className="cards">
+        {data.hits.map((one) => (
+          <ListingCard key={one.id} listing={{ ...one, seller: undefined, snippet: [] }} />
+        ))}
+      </ul>
     </section>
   );
 }

@@ -37,7 +37,10 @@ export function ListingCard({ listing }: { listing: CardListing }) {
   const { snippet = [], distance_m } = listing;
   const marked = snippet.map(({ text, highlighted }, index) => (highlighted ? <mark key={index}>{text}</mark> : text));
   const isTitleMarked = snippet.map(({ text }) => text).join('') === listing.title;
-  const place = [typeof distance_m === 'number' && t.browse.away(Math.round(distance_m / 1000)), listing.location?.place].filter(Boolean);
+  const place = [
+    typeof distance_m === 'number' && t.browse.away(Math.round(distance_m / 1000)),
+    listing.location?.place,
+  ].filter(Boolean);
   return (
     <li className="card">
       <Link to={`/listings/${listing.id}`}>
@@ -48,8 +51,8 @@ export function ListingCard({ listing }: { listing: CardListing }) {
           {t.conditions[listing.condition]}
           {listing.seller && ` · ${listing.seller.display_name}`}
         </p>
-{place.length > 0 && <p>{place.join(' · ')}</p>}
-{marked.length > 0 && !isTitleMarked && <p className="snippet">{marked}</p>}
+        {place.length > 0 && <p>{place.join(' · ')}</p>}
+        {marked.length > 0 && !isTitleMarked && <p className="snippet">{marked}</p>}
       </Link>
     </li>
   );

@@ -62,8 +62,8 @@ function Fields({
         price,
         shipping_options,
         allow_offers: values.offers === 'yes',
-language: (values.language || undefined) as Listing['language'],
-location: { place: values.location ?? '', coordinates },
+        language: (values.language || undefined) as Listing['language'],
+        location: { place: values.location ?? '', coordinates },
       },
       values,
     );
@@ -121,16 +121,26 @@ location: { place: values.location ?? '', coordinates },
         rows={7}
         maxLength={20000}
       />
-<div className="side-by-side">
-<Field name="location" label={t.place.name} defaultValue={listing?.location?.place} maxLength={80} />
-<Select name="language" label={t.place.language} placeholder={t.sell.choose} choices={Object.entries(listingLanguages).map(([id, name]) => ({ id, name }))} defaultValue={listing ? (listing.language ?? undefined) : currentLanguage()} />
-</div>
-<div className="field">
-<div className="buttons"><Button onPress={() => togglePosition.run()} isPending={togglePosition.isPending}><Icon name={coordinates ? 'close' : 'place'} />
-{coordinates ? t.place.remove : t.place.add}</Button></div>
-<span slot="description">{t.place.hint}</span>
-<ProblemNote error={togglePosition.error} />
-</div>
+      <div className="side-by-side">
+        <Field name="location" label={t.place.name} defaultValue={listing?.location?.place} maxLength={80} />
+        <Select
+          name="language"
+          label={t.place.language}
+          placeholder={t.sell.choose}
+          choices={Object.entries(listingLanguages).map(([id, name]) => ({ id, name }))}
+          defaultValue={listing ? (listing.language ?? undefined) : currentLanguage()}
+        />
+      </div>
+      <div className="field">
+        <div className="buttons">
+          <Button onPress={() => togglePosition.run()} isPending={togglePosition.isPending}>
+            <Icon name={coordinates ? 'close' : 'place'} />
+            {coordinates ? t.place.remove : t.place.add}
+          </Button>
+        </div>
+        <span slot="description">{t.place.hint}</span>
+        <ProblemNote error={togglePosition.error} />
+      </div>
       <fieldset className="field-group">
         <legend>{t.shipping.title}</legend>
         <p className="quiet">{t.shipping.hint}</p>
