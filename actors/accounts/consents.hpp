@@ -1,0 +1,52 @@
+#pragma once
+/// The revisions of the legal pages that one person has accepted, and when. A consent is never
+/// changed or removed.
+
+#include "actors/accounts/legal_pages.hpp"
+#include "actors/entity/ids.hpp"
+
+namespace resalehub::consents {
+
+using consents_id = id<kind_prefix{"csn"}.packed>;
+inline consents_id derive_id(const user_id& person) { return {person.slot, person.unique}; }
+
+struct page_revision {
+  legal_pages::page page;
+  bounded_integer<1, legal_pages::revisions_max> revision;
+};
+RESALEHUB_DESCRIBE_GROUP(page_revision, page, revision)
+
+struct accepted {
+  resalehub::user_id user_id;
+  page_revision subject;
+  instant accepted_at;
+};
+using event = std::variant<accepted>;
+RESALEHUB_DESCRIBE(accepted, user_id, subject, accepted_at)
+
+enum class phase { active };
+BOOST_DESCRIBE_ENUM(phase, active)
+
+struct state {
+  std::vector<accepted> history;  ///< oldest first
+  std::uint64_t version = 0;
+};
+RESALEHUB_DESCRIBE(state, history, version)
+
+/// Sent by the person. The reply is the `view`. A repetition keeps the time of the first consent.
+struct accept {
+  page_revision subject;
+  std::int64_t latest_revision;  ///< of that page, as the gateway has read it
+};
+using command = std::variant<accept>;
+RESALEHUB_DESCRIBE(accept, subject, latest_revision)
+
+struct read {};  ///< Sent by the person. The reply is the `view`.
+using query = std::variant<read>;
+
+struct view {
+  std::vector<accepted> data;
+};
+RESALEHUB_DESCRIBE(view, data)
+
+}  // namespace resalehub::consents

@@ -1,0 +1,83 @@
+#pragma once
+/// The terms, the privacy notice and the imprint of the market (docs/legal.md). An administrator
+/// publishes revisions. Each one is a row that never changes, so a consent always refers to a known
+/// text. The market has one such entity, which no purchase and no sign-in uses.
+
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "actors/entity/entity.hpp"
+#include "base/bounded.hpp"
+
+namespace resalehub::legal_pages {
+
+using legal_pages_id = id<kind_prefix{"lgl"}.packed>;
+inline legal_pages_id market_pages_id() { return {derive_slot("legal"), derive_ulid("legal")}; }
+
+enum class page { terms, privacy, imprint };
+BOOST_DESCRIBE_ENUM(page, terms, privacy, imprint)
+
+/// Limit for one page. It also limits the number of a person's consents.
+inline constexpr std::int64_t revisions_max = 1000;
+
+struct translations {
+  text<1, 100'000, text_form::paragraph> en;
+  std::optional<text<1, 100'000, text_form::paragraph>> de = {};
+};
+RESALEHUB_DESCRIBE(translations, en, de)
+
+struct summary {
+  legal_pages::page page;
+  std::int64_t revision = 0;  ///< counted from 1 for each page
+  /// People need a consent to this revision or a later one. 0: the page needs no consent.
+  std::int64_t required_revision = 0;
+  instant published_at = {};
+};
+RESALEHUB_DESCRIBE_GROUP(summary, page, revision, required_revision, published_at)
+
+/// Returns the index of the revisions of a page by number. A value is the JSON of a `document`.
+std::string revisions_index(page which);
+struct document {
+  legal_pages::summary summary;
+  translations text;
+};
+RESALEHUB_DESCRIBE(document, summary, text)
+
+enum class phase { active };
+BOOST_DESCRIBE_ENUM(phase, active)
+
+struct state {
+  std::vector<summary> latest;  ///< of the published pages, in the order of `page`
+  std::uint64_t version = 0;
+};
+RESALEHUB_DESCRIBE(state, latest, version)
+
+/// Sent by an administrator. The reply is the `document`.
+struct publish {
+  legal_pages::page page;
+  translations text;
+  bool requires_consent;  ///< false keeps earlier consents valid
+};
+using command = std::variant<publish>;
+RESALEHUB_DESCRIBE(publish, page, text, requires_consent)
+
+struct published {
+  legal_pages::summary summary;
+};
+using event = std::variant<published>;
+RESALEHUB_DESCRIBE(published, summary)
+
+struct read {};  ///< The reply is the `view`.
+using query = std::variant<read>;
+
+struct view {
+  std::vector<summary> data;
+};
+RESALEHUB_DESCRIBE(view, data)
+
+/// Returns the summary of a page, with revision 0 if it was never published.
+summary find_summary(const std::vector<summary>& latest, page which);
+
+}  // namespace resalehub::legal_pages
