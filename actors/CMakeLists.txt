@@ -54,10 +54,12 @@ const std::string_view built_in_categories = R"json(@BUILT_IN_CATEGORIES@)json";
 
 # The rules of the market.
 add_library(resalehub_actors STATIC
+  accounts/consents.cpp
   accounts/email_claim.cpp
   accounts/one_time_code.cpp
   accounts/quota.cpp
   accounts/picture.cpp
+  accounts/legal_pages.cpp
   accounts/user.cpp
   accounts/user_sign_in_rules.cpp
   accounts/user_access_rules.cpp
@@ -99,6 +101,8 @@ add_library(resalehub_actors STATIC
   money/payout.cpp
   money/payout_account.cpp
   feed/webhook_endpoint.cpp
+  promotion/auction.cpp
+  promotion/campaign.cpp
   trade/cart.cpp
   trade/checkout.cpp
   trade/checkout_saga.cpp

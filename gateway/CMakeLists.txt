@@ -49,6 +49,7 @@ add_library(resalehub_gateway STATIC
   api/audit_log.cpp
   api/blocks.cpp
   api/books.cpp
+  api/campaigns.cpp
   api/carts.cpp
   api/checkouts.cpp
   api/cluster_admin.cpp
@@ -62,6 +63,7 @@ add_library(resalehub_gateway STATIC
   api/event_stream.cpp
   api/events.cpp
   api/gateway.cpp
+  api/legal_pages.cpp
   api/listings.cpp
   api/live_connection.cpp
   api/live_messages.cpp
@@ -101,6 +103,7 @@ add_library(resalehub_gateway STATIC
   api/webhook_endpoints.cpp
   api/wishlists.cpp
   auth/access_token.cpp
+  auth/ad_token.cpp
   auth/base64url.cpp
   auth/digest.cpp
   auth/guest_token.cpp

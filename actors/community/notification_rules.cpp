@@ -82,6 +82,8 @@ constexpr notification_rule rules[] = {
     {"offer.expired", audience::everybody, "updates", "/offers"},
     {"offer.superseded", audience::buyer, "updates", "/offers"},
     {"earning.available", audience::seller, "updates", "/sell/payouts"},
+    {"campaign.exhausted", audience::seller, "updates", "/sell/campaigns/{id}"},
+    {"campaign.out_of_credit", audience::seller, "payouts", "/sell/campaigns/{id}"},
     {"payout.created", audience::seller, "updates", "/sell/payouts"},
     {"payout.paid", audience::seller, "payouts", "/sell/payouts"},
     {"payout.failed", audience::seller, "payouts", "/sell/payouts"},

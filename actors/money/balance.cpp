@@ -33,9 +33,15 @@ void apply_event(state& s, const booked& e) {
   sums.frozen += e.change.frozen;
   sums.available += e.change.available;
 }
+void apply_event(state& s, const advertising_charged& e) {
+  auto& one = find_or_add(s, e.cost.currency);
+  one.sums.available -= e.cost.amount;
+  one.advertising += e.cost.amount;
+}
 void apply_event(state& s, const claimed& e) {
   auto& one = find_or_add(s, e.amount.currency);
   ++one.payouts;
+  one.advertising = 0;
   if (has_bug(bug::earning_claimed_twice) && one.payouts == 1) return;
   one.sums.available -= e.amount.amount;
 }
@@ -130,6 +136,24 @@ result<decision<event>> handle(const state& s, const reopen& c, const context& c
   ledger::post_payout(d.effects, ctx, ledger::reason::release, ctx.caller, seller_of(ctx.self),
                       c.amount);
   return d;
+}
+
+/// All clicks until the next payout are one item, whose row each charge replaces.
+result<decision<event>> handle(state s, const charge_advertising& c, const context& ctx) {
+  if (!campaign_id::has_same_kind(ctx.caller)) return entity_not_found();
+  const auto& one = find_or_add(s, c.cost.currency);
+  const auto funds = one.sums.pending + one.sums.available - c.cost.amount;
+  decision<event> d{.reply = {.content = reply_bytes{packed(funds)}}};
+  if (c.cost.amount == 0) return d;
+  const payout_item item{.payout_id = next_payout_id(ctx.self, one),
+                         .source_id = ctx.self,
+                         .amount = {-one.advertising - c.cost.amount, one.currency},
+                         .created_at = ctx.now};
+  d.events = {advertising_charged{c.cost}};
+  d.effects = {store_row{.index = std::string{items_index},
+                         .key = to_text(item.payout_id) + "advertising",
+                         .value = packed(item)}};
+  return with_schedule(std::move(s), std::move(d), ctx);
 }
 
 result<decision<event>> handle(const state& s, const set_destination& c, const context& ctx) {

@@ -28,7 +28,8 @@ inline constexpr std::string_view payable_index = "payable";
 inline constexpr std::string_view items_index = "payout_items";
 struct payout_item {
   resalehub::payout_id payout_id;
-  /// The order whose earning has changed, or an earlier payout whose money came back.
+  /// The order whose earning has changed, an earlier payout whose money came back, or the balance
+  /// itself for all advertising since the previous payout.
   entity_id source_id;
   money amount;  ///< negative if an available earning was frozen or reduced
   instant created_at;
@@ -65,6 +66,7 @@ struct currency_balance {
   resalehub::currency currency;
   amounts sums = {};
   std::uint64_t payouts = 0;  ///< number of payouts so far
+  std::int64_t advertising = 0;  ///< charged since the latest payout
 };
 struct state {
   balance_id id;  ///< none until there is a payout account
@@ -76,7 +78,7 @@ struct state {
   instant held_until = {};  ///< no payout starts before this time
   standing_notice standing = {};
 };
-RESALEHUB_DESCRIBE(currency_balance, currency, sums, payouts)
+RESALEHUB_DESCRIBE(currency_balance, currency, sums, payouts, advertising)
 RESALEHUB_DESCRIBE(state, id, phase, currencies, destination, next_payout_at, version, held_until,
                    standing)
 
@@ -95,6 +97,11 @@ struct book {
 struct reopen {
   money amount;
 };
+/// Sent by a campaign. The reply is the packed sum of the pending and the available amount after
+/// the charge.
+struct charge_advertising {
+  money cost;
+};
 struct set_destination {  ///< Sent by the payout account. The reply is empty.
   balance::destination destination;
 };
@@ -102,9 +109,10 @@ struct hold {  ///< Sent by the seller's user entity to delay all payouts. The r
   instant until;
 };
 struct pay_out {};  ///< Sent by the timer or an operator. The reply is empty.
-using command = std::variant<book, reopen, set_destination, pay_out, hold, standing_notice>;
+using command = std::variant<book, reopen, charge_advertising, set_destination, pay_out, hold, standing_notice>;
 RESALEHUB_DESCRIBE(book, order, currency, change)
 RESALEHUB_DESCRIBE(reopen, amount)
+RESALEHUB_DESCRIBE(charge_advertising, cost)
 RESALEHUB_DESCRIBE(set_destination, destination)
 RESALEHUB_DESCRIBE(hold, until)
 RESALEHUB_DESCRIBE(pay_out)
@@ -114,6 +122,9 @@ RESALEHUB_DESCRIBE(pay_out)
 struct booked {
   resalehub::currency currency;
   amounts change;
+};
+struct advertising_charged {
+  money cost;
 };
 struct claimed {
   payout_id payout;
@@ -131,8 +142,9 @@ struct scheduled {
 };
 struct unscheduled {};
 using event =
-    std::variant<booked, claimed, destination_set, scheduled, unscheduled, held, standing_notice>;
+    std::variant<booked, advertising_charged, claimed, destination_set, scheduled, unscheduled, held, standing_notice>;
 RESALEHUB_DESCRIBE(booked, currency, change)
+RESALEHUB_DESCRIBE(advertising_charged, cost)
 RESALEHUB_DESCRIBE(claimed, payout, amount)
 RESALEHUB_DESCRIBE(destination_set, id, destination)
 RESALEHUB_DESCRIBE(held, until)

@@ -113,4 +113,10 @@ void post_payout(std::vector<effect>& effects, const context& ctx, reason step,
   post(effects, ctx, step, amount.currency, {other, {account_kind::payout, payout, credit}});
 }
 
+void post_advertising(std::vector<effect>& effects, const context& ctx, const user_id& seller,
+                      const money& cost) {
+  post(effects, ctx, reason::advertising, cost.currency,
+       {{account_kind::seller, seller, -cost.amount}, {account_kind::commission, {}, cost.amount}});
+}
+
 }  // namespace resalehub::ledger

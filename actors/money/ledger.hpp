@@ -39,9 +39,10 @@ enum class reason {
   payout,
   bank_return,
   release,
+  advertising,
 };
 BOOST_DESCRIBE_ENUM(reason, capture, refund, chargeback, loss, sale, sale_adjustment, claim, payout,
-                    bank_return, release)
+                    bank_return, release, advertising)
 
 struct ledger_entry {
   account_kind account;
@@ -118,5 +119,9 @@ void post_sale(std::vector<effect>& effects, const context& ctx, const sale& bef
 /// Posts one step of a payout. `step` is claim, payout, bank_return or release.
 void post_payout(std::vector<effect>& effects, const context& ctx, reason step,
                  const entity_id& payout, const user_id& seller, const money& amount);
+
+/// Posts the cost of a click that the campaign `ctx.self` has counted.
+void post_advertising(std::vector<effect>& effects, const context& ctx, const user_id& seller,
+                      const money& cost);
 
 }  // namespace resalehub::ledger

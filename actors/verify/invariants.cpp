@@ -10,6 +10,7 @@
 #include "actors/money/earning.hpp"
 #include "actors/money/payment_books.hpp"
 #include "actors/money/payout.hpp"
+#include "actors/promotion/campaign.hpp"
 #include "actors/trade/checkout.hpp"
 #include "actors/trade/offer.hpp"
 #include "actors/trade/order.hpp"
@@ -20,7 +21,7 @@ bool is_state_checked(kind_prefix kind) {
   static const std::set<kind_prefix> checked{
       listing_id::kind, offer_id::kind,     checkout_id::kind, order_id::kind,
       payment_id::kind, earning_id::kind,   balance_id::kind,  payout_id::kind,
-      room_id::kind,    event_log_id::kind, review_id::kind,   user_id::kind};
+      room_id::kind,    event_log_id::kind, review_id::kind,   user_id::kind, campaign_id::kind};
   return checked.contains(kind);
 }
 
@@ -55,6 +56,7 @@ class checker {
     check_all<earning_id>(&checker::check_earning);
     check_all<payment_id>(&checker::check_payment);
     check_all<payout_id>(&checker::check_payout);
+    check_all<campaign_id>(&checker::check_campaign);
     check_all<listing_id>(&checker::check_listing);
     check_all<room_id>(&checker::check_room);
     check_all<review_id>(&checker::note_review);
@@ -234,6 +236,15 @@ class checker {
            items_from_source_[id], carried);
     expect(money_accounted, between({id}), "the money on its way to the bank",
            by_owner_[{account_kind::payout, id, unit}], amount - paid - carried);
+  }
+
+  void check_campaign(const campaign_id& id, const campaign::state& s) {
+    const auto [spent, unit] = s.totals.spent;
+    if (spent > s.settings.budget.value.amount)
+      report(money_accounted, {{id}, true}, "more than the budget is spent");
+    expect(money_accounted, within(id), "the posted cost of the clicks",
+           -by_source_[{account_kind::seller, id, unit}], spent);
+    sales_of_seller_[s.seller].involved.push_back(id);
   }
 
   void check_balance(const user_id& seller, seller_sales sales) {

@@ -183,4 +183,18 @@ handler_result respond_with_index_rows(const request_context& context, list_quer
   co_return list_response(context, items, page->last_key);
 }
 
+handler_result respond_with_rows_of_entity(const request_context& context, kind_prefix kind,
+                                           std::string query,
+                                           std::string (*index_of)(const entity_id&)) {
+  const auto id = entity_id_from_text(context.path_parameters.at(0));
+  if (!id || id->kind != kind)
+    co_return problem{code::not_found, "There is no resource at this address."};
+  if (auto page = page_request_of(context); !page) co_return std::move(page).problem();
+  auto request = context.make_request(*id, request_mode::query, std::move(query));
+  if (auto seen = co_await context.send(std::move(request)); !seen) co_return seen.problem();
+  list_query rows{.index = index_of(*id), .slot = id->slot};
+  const auto value_of = +[](listed_row& row) -> result<std::string> { return std::move(row.value); };
+  co_return co_await respond_with_index_rows(context, std::move(rows), value_of);
+}
+
 }  // namespace resalehub

@@ -71,4 +71,10 @@ task<result<index_page>> read_index_page(const request_context& context, const l
 handler_result respond_with_index_rows(const request_context& context, list_query list,
                                        result<std::string> (*to_item)(listed_row& row));
 
+/// Responds with one page of the JSON rows of the entity that the path names, if that entity
+/// answers the caller's packed `query`.
+handler_result respond_with_rows_of_entity(const request_context& context, kind_prefix kind,
+                                           std::string query,
+                                           std::string (*index_of)(const entity_id&));
+
 }  // namespace resalehub

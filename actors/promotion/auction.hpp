@@ -1,0 +1,36 @@
+#pragma once
+/// The auction for the sponsored places of a page: a generalised second-price auction with one bid
+/// for each seller. Each partition collects the best bids for the listings that match a search, and
+/// the gateway merges them and sets the prices. Values and pure functions, any thread.
+
+#include <string_view>
+#include <vector>
+
+#include "actors/entity/ids.hpp"
+
+namespace resalehub::auction {
+
+/// Each listing of an active campaign has a row in this index. Its value is a `bid`.
+inline constexpr std::string_view bids_index = "ad_bids";
+struct bid {
+  campaign_id campaign;
+  user_id seller;
+  listing_id listing;
+  std::int64_t amount;  ///< for a click, in minor units of the market's main currency
+};
+RESALEHUB_DESCRIBE(bid, campaign, seller, listing, amount)
+
+/// A page has at most one sponsored place for this many results.
+inline constexpr std::size_t results_per_place = 5;
+inline constexpr std::size_t places_max = 4;
+
+/// Adds a bid to `ranking` if it is the best of its seller and can win a place or set a price.
+/// `seed` decides between equal amounts. The order of the calls does not matter.
+void add_bid(std::vector<bid>& ranking, const bid& offered, std::uint64_t seed);
+
+/// Returns the winners for a page with this number of results, best first. Each has its price as
+/// `amount`: the next lower bid, or `bid_min` without one, but never more than its own bid.
+std::vector<bid> choose_winners(std::vector<bid> ranking, std::size_t results,
+                                std::int64_t bid_min);
+
+}  // namespace resalehub::auction

@@ -1,0 +1,185 @@
+#pragma once
+/// A seller's advertising campaign (docs/advertising.md). While it is active, its bid takes part in
+/// the auctions for sponsored places. It counts impressions and clicks, and charges each click to
+/// the seller's balance. Auctions may use an outdated bid, but only this entity decides the cost of
+/// a click, so `totals.spent` never exceeds the budget.
+
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "actors/entity/entity.hpp"
+#include "actors/entity/ids.hpp"
+#include "base/partial.hpp"
+
+namespace resalehub::campaign {
+
+inline constexpr std::size_t listings_max = 20;
+
+struct period {
+  std::optional<instant> starts_at = {};
+  std::optional<instant> ends_at = {};
+};
+RESALEHUB_DESCRIBE(period, starts_at, ends_at)
+
+/// The fields that the seller can edit.
+struct settings {
+  std::vector<listing_id> listing_ids;
+  price bid;  ///< the highest price of a click
+  price budget;
+  std::optional<price> daily_budget = {};
+  std::optional<period> schedule = {};
+};
+RESALEHUB_DESCRIBE_GROUP(settings, listing_ids, bid, budget, daily_budget, schedule)
+/// A separate type, because its name becomes the name of the schema in the API.
+struct edit_body : partial<settings> {};
+
+struct terms {  ///< The options of the market.
+  money bid_min;
+  std::int64_t credit = 0;  ///< the campaign pauses when the seller owes this much
+};
+RESALEHUB_DESCRIBE(terms, bid_min, credit)
+
+struct figures {
+  std::int64_t impressions = 0;
+  std::int64_t clicks = 0;
+  money spent;
+};
+RESALEHUB_DESCRIBE_GROUP(figures, impressions, clicks, spent)
+
+struct day_figures {
+  instant day;  ///< its start, in UTC
+  campaign::figures figures = {};
+};
+RESALEHUB_DESCRIBE(day_figures, day, figures)
+
+/// Returns the index of a seller's campaigns, newest first. The rows have no value.
+std::string seller_campaigns_index(const user_id& seller);
+/// Returns the index of the days on which a campaign has counted something, newest first. A value
+/// is the JSON of `day_figures`.
+std::string days_index(const entity_id& campaign);
+
+// -- state ----------------------------------------------------------------------------------------
+
+/// A campaign is `exhausted` while its budget or its daily budget is spent.
+enum class phase { absent, draft, scheduled, active, exhausted, paused, ended };
+BOOST_DESCRIBE_ENUM(phase, absent, draft, scheduled, active, exhausted, paused, ended)
+
+struct state {
+  campaign_id id;  ///< has the slot of the seller
+  user_id seller;
+  campaign::settings settings;
+  std::int64_t credit = 0;
+  campaign::phase phase = phase::absent;
+  bool is_out_of_credit = false;  ///< this is the reason of the current pause
+  figures totals;
+  std::optional<day_figures> latest_day;
+  instant created_at;
+  std::uint64_t version = 0;
+  /// Impressions and clicks do not change this version, so that If-Match works while they arrive.
+  std::uint64_t version_for_clients = 0;
+};
+RESALEHUB_DESCRIBE(state, id, seller, settings, credit, phase, is_out_of_credit, totals, latest_day,
+                   created_at, version, version_for_clients)
+
+// -- commands -------------------------------------------------------------------------------------
+
+// The seller sends these, and the reply is the view.
+struct create {
+  campaign::settings settings;
+  campaign::terms terms;
+  bool owns_listings = true;  ///< as the gateway has found out
+};
+struct edit {
+  edit_body changes;
+  campaign::terms terms;
+  bool owns_listings = true;
+};
+struct start {};
+struct pause {};
+struct resume {};
+struct end {};
+
+enum class interaction { impression, click };
+BOOST_DESCRIBE_ENUM(interaction, impression, click)
+
+/// Sent by the gateway for a valid token. Repetitions have the same request id, so the runtime
+/// keeps them away. The reply is the JSON of a `receipt`.
+struct record {
+  interaction type;
+  std::int64_t click_price;  ///< the result of the auction
+};
+struct receipt {
+  bool counted;
+};
+struct check_schedule {};  ///< Sent by the timer.
+using command =
+    std::variant<create, edit, start, pause, resume, end, record, check_schedule, receive_answer, erase_person>;
+RESALEHUB_DESCRIBE(create, settings, terms, owns_listings)
+RESALEHUB_DESCRIBE(edit, changes, terms, owns_listings)
+RESALEHUB_DESCRIBE(record, type, click_price)
+RESALEHUB_DESCRIBE(receipt, counted)
+
+// -- events ---------------------------------------------------------------------------------------
+
+struct created {
+  campaign_id id;
+  user_id seller;
+  campaign::settings settings;
+  std::int64_t credit;
+  instant at;
+};
+struct edited {
+  campaign::settings settings;
+  std::int64_t credit;
+};
+struct scheduled {};
+struct activated {};
+struct exhausted {};
+struct paused {
+  bool is_out_of_credit = false;
+};
+struct ended {};
+struct counted {
+  interaction type;
+  std::int64_t cost;
+  instant day;
+  static constexpr bool changes_index_rows = false;
+};
+using event =
+    std::variant<created, edited, scheduled, activated, exhausted, paused, ended, counted>;
+RESALEHUB_DESCRIBE(created, id, seller, settings, credit, at)
+RESALEHUB_DESCRIBE(edited, settings, credit)
+RESALEHUB_DESCRIBE(scheduled)
+RESALEHUB_DESCRIBE(activated)
+RESALEHUB_DESCRIBE(exhausted)
+RESALEHUB_DESCRIBE(paused, is_out_of_credit)
+RESALEHUB_DESCRIBE(ended)
+RESALEHUB_DESCRIBE(counted, type, cost, day)
+
+struct event_data {
+  user_id seller_id;
+  money spent;
+};
+RESALEHUB_DESCRIBE(event_data, seller_id, spent)
+
+// -- queries --------------------------------------------------------------------------------------
+
+struct read {};  ///< Sent by the seller. The reply is the `view`.
+using query = std::variant<read>;
+
+struct view {
+  campaign_id id;
+  campaign::settings settings;
+  figures totals;
+  phase status;
+  bool is_out_of_credit;
+  instant created_at;
+  std::uint64_t version;
+  std::vector<std::string> allowed_actions;
+};
+RESALEHUB_DESCRIBE(view, id, settings, totals, status, is_out_of_credit, created_at, version,
+                   allowed_actions)
+
+}  // namespace resalehub::campaign
