@@ -4,6 +4,8 @@ import type { components, operations } from './schema';
 type Schemas = components['schemas'];
 
 export type Address = Schemas['user_address_view'];
+export type Campaign = Schemas['campaign_view'];
+export type CampaignSettings = Schemas['campaign_settings_request'];
 export type Cart = Schemas['cart_view'];
 export type CartLine = Schemas['line_view'];
 export type CartProblem = Schemas['cart_line_problem'];
@@ -14,6 +16,8 @@ export type Coordinates = Schemas['coordinates'];
 export type Hit = Schemas['search_hit_view'];
 export type Coupon = Schemas['coupon_view'];
 export type Dispute = Schemas['dispute_view'];
+export type ImportJob = Schemas['import_job_view'];
+export type LegalPage = Schemas['legal_pages_summary'];
 export type Remedy = Schemas['dispute_remedy_request'];
 export type Listing = Schemas['listing_view'];
 export type ListingDetails = Omit<Schemas['listing_create_body_request'], 'quantity'>;

@@ -1,7 +1,7 @@
 /** A seller's balance, payout account, payouts and earnings. */
 import './payouts.css';
 
-import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { Link, useNavigate, useSearchParams } from 'react-router-dom';
 
@@ -13,25 +13,11 @@ import { useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { Icon } from '../ui/icons';
-import { More } from '../ui/more';
 import { BackLink, Load, Loading, Page } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
+import { Rows, usePages } from '../ui/rows';
 
 type Schemas = components['schemas'];
-
-function usePages<Item>(
-  name: string,
-  load: (cursor?: string) => Promise<{ data: Item[]; page: { next_cursor?: string | null } }>,
-) {
-  const query = useInfiniteQuery({
-    queryKey: ['money', name],
-    queryFn: ({ pageParam }) => load(pageParam || undefined),
-    initialPageParam: '',
-    getNextPageParam: (last) => last.page.next_cursor,
-    staleTime: 0,
-  });
-  return { ...query, data: query.data?.pages.flatMap((page) => page.data) };
-}
 
 export default function Payouts() {
   const t = useTexts();
@@ -159,30 +145,9 @@ function SandboxOnboarding() {
   );
 }
 
-function Rows<Item>(props: {
-  query: ReturnType<typeof usePages<Item>>;
-  none?: string;
-  children: (item: Item, index: number) => React.ReactNode;
-}) {
-  return (
-    <>
-      <Load query={props.query}>
-        {(items) =>
-          items.length === 0 ? (
-            <p className="row quiet">{props.none}</p>
-          ) : (
-            <ul className="rows">{items.map(props.children)}</ul>
-          )
-        }
-      </Load>
-      <More query={props.query} />
-    </>
-  );
-}
-
 function PayoutList() {
   const t = useTexts().payouts;
-  const query = usePages('payouts', (cursor) =>
+  const query = usePages(['money', 'payouts'], (cursor) =>
     bodyOf(api.GET('/v1/me/seller/payouts', { params: { query: { cursor } } })),
   );
   return (
@@ -218,7 +183,7 @@ function PayoutRow({ payout }: { payout: Schemas['payout_view'] }) {
 
 function PayoutItems({ id }: { id: string }) {
   const t = useTexts().payouts;
-  const query = usePages(id, (cursor) =>
+  const query = usePages(['money', id], (cursor) =>
     bodyOf(api.GET('/v1/payouts/{id}/items', { params: { path: { id }, query: { cursor } } })),
   );
   return (
@@ -231,7 +196,7 @@ function PayoutItems({ id }: { id: string }) {
                 <OrderTitle id={source_id} />
               </Link>
             ) : (
-              t.earlierPayout
+              source_id.startsWith('bal_') ? t.advertising : t.earlierPayout
             )}
           </span>
           {formatMoney(amount)}
@@ -243,7 +208,7 @@ function PayoutItems({ id }: { id: string }) {
 
 function EarningList() {
   const t = useTexts().payouts;
-  const query = usePages('earnings', (cursor) =>
+  const query = usePages(['money', 'earnings'], (cursor) =>
     bodyOf(api.GET('/v1/me/seller/earnings', { params: { query: { cursor } } })),
   );
   return (

@@ -14,8 +14,10 @@ import {
 } from '../api/sign_in';
 import { currentLanguage, useTexts } from '../texts/language';
 import { ActionButton } from '../ui/action_button';
+import { Checkbox } from '../ui/checkbox';
 import { CodeForm } from '../ui/code_form';
 import { Field, Form } from '../ui/form';
+import { giveConsent, RevisionLinks, useRequiredPages } from '../ui/legal';
 import { Page } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
 import { Welcome } from '../ui/welcome';
@@ -25,6 +27,7 @@ export default function SignUp() {
   const t = useTexts();
   const navigate = useNavigate();
   const next = useNext();
+  const toAccept = useRequiredPages();
   const methods = useMethods();
   const invitation = useSearchParams()[0].get('invitation') ?? undefined;
   const [step, setStep] = useState<{ values: Record<string, string>; sent: SentCode }>();
@@ -33,6 +36,7 @@ export default function SignUp() {
     const body = { email: email.trim(), password, display_name, locale, invitation, ...entry, ...sessionChoices() };
     const call = api.POST('/v1/auth/signup', { params: { header: keyed }, body });
     enterSession(await bodyOf(call).catch(renameProblem('already_exists', 'email_taken')));
+    await giveConsent(toAccept).catch(() => undefined); // if this fails, the next page asks again
     navigate(next, { replace: true });
   }
   async function sendCode(values: Record<string, string>) {
@@ -65,6 +69,7 @@ export default function SignUp() {
             minLength={8}
             isRequired
           />
+{toAccept.length > 0 && (<Checkbox required>{t.legal.iAccept} <RevisionLinks pages={toAccept} target="_blank" /></Checkbox>)}
         </Form>
       </div>
       <div className="buttons other-ways">

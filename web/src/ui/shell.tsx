@@ -12,6 +12,7 @@ import { chooseLanguage, currentLanguage, languages, useTexts } from '../texts/l
 import { Bell } from './bell';
 import { Button } from './button';
 import { Icon, type IconName } from './icons';
+import { ConsentRequest } from './legal';
 import { Notices } from './notices';
 import { chooseNextScheme, useScheme } from './scheme';
 
@@ -52,6 +53,7 @@ export function Shell() {
       <Progress />
       <OfflineNote />
       <AccountNote />
+      <ConsentRequest />
       <Outlet />
       <Notices />
       <Suspense>{needsProof && <ProofDialog />}</Suspense>

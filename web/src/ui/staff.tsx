@@ -18,6 +18,7 @@ interface Desk {
 const desks: Desk[] = [
   { path: '/staff/people', roles: ['moderator', 'support'], name: (t) => t.staff.people },
   { path: '/staff/approvals', roles: ['support'], name: (t) => t.staff.approvals },
+  { path: '/staff/legal', roles: ['administrator'], name: (t) => t.legal.title },
   { path: '/staff/audit-log', roles: ['administrator'], name: (t) => t.staff.auditLog },
 ];
 

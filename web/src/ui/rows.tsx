@@ -1,0 +1,41 @@
+/** A list of the API, which is loaded page by page. */
+import { useInfiniteQuery } from '@tanstack/react-query';
+
+import { More } from './more';
+import { Load } from './page';
+
+export function usePages<Item>(
+  queryKey: unknown[],
+  load: (cursor?: string) => Promise<{ data: Item[]; page: { next_cursor?: string | null } }>,
+) {
+  const query = useInfiniteQuery({
+    queryKey,
+    queryFn: ({ pageParam }) => load(pageParam || undefined),
+    initialPageParam: '',
+    getNextPageParam: (last) => last.page.next_cursor,
+    staleTime: 0,
+  });
+  return { ...query, data: query.data?.pages.flatMap((page) => page.data) };
+}
+
+export function Rows<Item>(props: {
+  query: ReturnType<typeof usePages<Item>>;
+  none?: string;
+  children: (item: Item, index: number) => React.ReactNode;
+}) {
+  return (
+    <>
+      <Load query={props.query}>
+        {(items) =>
+          items.length === 0 ? (
+            <p className="row quiet">{props.none}</p>
+          ) : (
+            <ul className="rows">{items.map(props.children)}</ul>
+          )
+        }
+      </Load>
+      <More query={props.query} />
+    </>
+  );
+}
+
