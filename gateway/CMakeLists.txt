@@ -98,6 +98,7 @@ add_library(resalehub_gateway STATIC
   api/sign_up.cpp
   api/staff.cpp
   api/support_tickets.cpp
+  api/sponsored_hits.cpp
   api/users.cpp
   api/vacations.cpp
   api/webhook_endpoints.cpp

@@ -6,4 +6,4 @@ add_library(resalehub_search STATIC
   matcher.cpp
   words.cpp
 )
-target_link_libraries(resalehub_search PUBLIC resalehub_entity resalehub_storage PRIVATE stemmer)
+target_link_libraries(resalehub_search PUBLIC resalehub_actors resalehub_storage PRIVATE stemmer)

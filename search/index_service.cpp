@@ -27,11 +27,18 @@ document decode_document(std::string_view row) {
   return listing;
 }
 
+auction::bid decode_bid(std::string_view row) {
+  auction::bid offered{};
+  check(unpack(row, offered), "a stored bid can be read");
+  return offered;
+}
+
 }  // namespace
 
 index_service::index_service(const index_ports& ports, std::size_t searches_max)
     : ports_(ports), searches_max_(searches_max), build_from_(documents_prefix(0)) {
   ports_.store.watch_index(documents_index);
+  ports_.store.watch_index(auction::bids_index);
   schedule_step();
 }
 
@@ -52,6 +59,7 @@ void index_service::step() {
     build_from_ = read_page(build_from_, [this](auto partition, const document& listing) {
       index_.put(partition, listing);
     });
+    if (build_from_.empty()) read_all_bids();
     built_percent_ = build_from_.empty() ? 100
                                          : 100 * std::size_t{keys::partition_of_key(build_from_)} /
                                                ports_.readable.size();
@@ -101,10 +109,28 @@ void index_service::refresh(keys::partition_number partition) {
   auto& rows = found->second;
   for (std::size_t count = 0; count < changes_per_step && !rows.empty(); ++count) {
     const auto key = rows.extract(rows.begin());
-    if (const auto listing = read_document(key.value())) index_.put(partition, *listing);
+    if (keys::is_in_index(key.value(), auction::bids_index)) refresh_bid(key.value());
+    else if (const auto listing = read_document(key.value())) index_.put(partition, *listing);
     else index_.erase(*row_key::id_at_end<listing_id>(key.value()));
   }
   if (rows.empty()) changed_.erase(found);
+}
+
+void index_service::refresh_bid(std::string_view key) {
+  if (const auto row = ports_.store.get(family::rows, key)) return index_.put_bid(decode_bid(*row));
+  index_.erase_bid(*row_key::id_at_end<campaign_id>(key.substr(0, key.size() - row_key::id_bytes)),
+                   *row_key::id_at_end<listing_id>(key));
+}
+
+void index_service::read_all_bids() {
+  for (keys::partition_number partition = 0; partition < ports_.readable.size(); ++partition) {
+    const auto prefix = keys::index_row_key(partition, auction::bids_index, "");
+    ports_.store.scan({family::rows, prefix, keys::prefix_end_key(prefix)},
+                      [this](std::string_view, std::string_view value) {
+                        index_.put_bid(decode_bid(value));
+                        return true;
+                      });
+  }
 }
 
 // -- searches -------------------------------------------------------------------------------------

@@ -65,6 +65,8 @@ class index_service {
   std::optional<document> read_document(const std::string& key) const;
   void take_changes();
   void refresh(keys::partition_number partition);
+  void refresh_bid(std::string_view key);
+  void read_all_bids();
   result<results> try_search(const local_search& part);
   void respond_or_wait(waiting_search waiting);
   result<std::vector<listed_row>> verify_page(const std::string& from);

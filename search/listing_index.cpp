@@ -48,7 +48,8 @@ void listing_index::put(keys::partition_number partition, const document& listin
   entries_.push_back({.listing = attributes_of(listing.card, listing.created_at),
                       .category = static_cast<std::uint32_t>(category - categories_.begin()),
                       .partition = partition,
-                      .is_dead = false});
+                      .is_dead = false,
+.has_bids = bids_.contains(listing.card.id)});
   add_to_last_block(number);
 }
 
@@ -78,6 +79,26 @@ void listing_index::drop_dead_entries() {
   for (auto& category : categories_) renumber_postings(category.entries, new_numbers);
   for (auto& [seller, entries] : sellers_) renumber_postings(entries, new_numbers);
   std::erase_if(sellers_, [](const auto& seller) { return seller.second.empty(); });
+}
+
+void listing_index::put_bid(const auction::bid& offered) {
+  erase_bid(offered.campaign, offered.listing);
+  auto& bids = bids_[offered.listing];
+  const auto rank = [](const auction::bid& one) { return std::pair{-one.amount, one.campaign}; };
+  bids.insert(std::ranges::lower_bound(bids, rank(offered), {}, rank), offered);
+  update_has_bids(offered.listing);
+}
+
+void listing_index::erase_bid(const campaign_id& campaign, const listing_id& listing) {
+  auto& bids = bids_[listing];
+  std::erase_if(bids, [&](const auction::bid& one) { return one.campaign == campaign; });
+  if (bids.empty()) bids_.erase(listing);
+  update_has_bids(listing);
+}
+
+void listing_index::update_has_bids(const listing_id& id) {
+  if (const auto found = numbers_.find(id); found != numbers_.end())
+    entries_[found->second].has_bids = bids_.contains(id);
 }
 
 // -- verification ---------------------------------------------------------------------------------
@@ -118,7 +139,8 @@ class listing_index::query_run {
   }
 
   results find_hits(const document_reader& read) {
-    if (const auto candidates = find_candidates()) {
+    const auto candidates = find_candidates();
+    if (candidates) {
       for (const auto& one : *candidates) collect_if_matching(one);
     } else {
       collect_from_all_entries();
@@ -129,6 +151,9 @@ class listing_index::query_run {
     for (; !best_.empty(); best_.pop()) found.hits.push_back(make_hit(best_.top(), read));
     std::reverse(found.hits.begin(), found.hits.end());
     if (wanted_.with_counts) add_counts(found);
+    if (wanted_.auction_seed && !index_.bids_.empty())
+      for (const auto& bid : rank_bids(candidates))
+        found.bids.push_back({.bid = bid, .json = make_hit({0, bid.listing}, read).json});
     return found;
   }
 
@@ -241,6 +266,25 @@ class listing_index::query_run {
     if ((after_ && at <= *after_) || (is_page_full() && at > best_.top())) return;
     if (is_page_full()) best_.pop();
     best_.push(at);
+  }
+
+  /// Returns the best bids for matching listings.
+  std::vector<auction::bid> rank_bids(const std::optional<std::vector<candidate>>& candidates) const {
+    std::vector<auction::bid> ranking;
+    const auto offer = [&](const entry& one) {
+      if (one.has_bids && passes_filters(one))
+        auction::add_bid(ranking, index_.bids_.at(one.listing.id).front(), *wanted_.auction_seed);
+    };
+    if (candidates) {
+      for (const auto& one : *candidates) offer(index_.entries_[one.number]);
+      return ranking;
+    }
+    for (const auto& [id, bids] : index_.bids_) {
+      if (auction::is_too_low(ranking, bids.front())) continue;
+      if (const auto found = index_.numbers_.find(id); found != index_.numbers_.end())
+        offer(index_.entries_[found->second]);
+    }
+    return ranking;
   }
 
   /// One hit beyond the limit shows that there is a next page.

@@ -26,6 +26,9 @@ class listing_index {
  public:
   void put(keys::partition_number partition, const document& listing);
   void erase(const listing_id& id);
+  /// A bid counts only while the index has its listing.
+  void put_bid(const auction::bid& offered);
+  void erase_bid(const campaign_id& campaign, const listing_id& listing);
 
   /// Searches the listings of these partitions. Calls `read` for each hit that needs JSON.
   results search(const request& wanted, const partition_list& partitions,
@@ -43,6 +46,7 @@ class listing_index {
     std::uint32_t category;  ///< position in `categories_`
     keys::partition_number partition;
     bool is_dead;
+    bool has_bids;
   };
   struct category_entries {
     std::string id;
@@ -52,6 +56,7 @@ class listing_index {
 
   void add_to_last_block(std::uint32_t number);
   void drop_dead_entries();
+  void update_has_bids(const listing_id& id);
 
   std::vector<entry> entries_;
   /// The latest publication in each block of entries. Browsing skips blocks that are too old.
@@ -60,6 +65,8 @@ class listing_index {
   dictionary words_;
   std::vector<category_entries> categories_;
   std::map<user_id, postings> sellers_;
+  /// The bids for each listing, the highest first. No list is empty.
+  boost::unordered_flat_map<listing_id, std::vector<auction::bid>, std::hash<listing_id>> bids_;
 };
 
 }  // namespace resalehub::search

@@ -59,8 +59,8 @@ void state_batch::clear() {
 }
 
 void state_batch::record_if_watched(family column_family, std::string_view key) {
-  if (column_family == family::rows && !watched_index_.empty() &&
-      keys::is_in_index(key, watched_index_))
+  if (column_family != family::rows) return;
+  for (const auto& index : watched_indexes_) if (keys::is_in_index(key, index))
     watched_keys_.emplace_back(key);
 }
 

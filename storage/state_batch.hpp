@@ -52,9 +52,9 @@ class state_batch final : public write_visitor {
   void put_group_members(keys::partition_number partition, std::string_view members);
   void erase_position(keys::partition_number partition);
 
-  void watch_index(std::string_view index) { watched_index_ = index; }
-  const std::string& watched_index() const { return watched_index_; }
-  /// Returns the keys of the watched index that this batch puts or erases.
+  void watch_index(std::string_view index) { watched_indexes_.emplace_back(index); }
+  const std::vector<std::string>& watched_indexes() const { return watched_indexes_; }
+  /// Returns the keys of the watched indexes that this batch puts or erases.
   const std::vector<std::string>& watched_keys() const { return watched_keys_; }
 
   void clear();
@@ -66,7 +66,7 @@ class state_batch final : public write_visitor {
   rocksdb::DB& database_;
   const state_families families_;
   const std::unique_ptr<rocksdb::WriteBatch> batch_;
-  std::string watched_index_;
+  std::vector<std::string> watched_indexes_;
   std::vector<std::string> watched_keys_;
 };
 

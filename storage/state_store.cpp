@@ -255,7 +255,7 @@ void rocks_state_store::drop_partition(partition_number partition) {
   const auto to = keys::prefix_end_key(from);
   const rocksdb::Slice begin = from, end = to;
   // Deleting whole files would not record the watched keys.
-  if (const auto& index = batch_.watched_index(); !index.empty())
+  for (const auto& index : batch_.watched_indexes())
     erase_in_batches(family::rows, keys::index_row_key(partition, index, ""));
   for (int f = 0; f < family_count; ++f) {
     const auto column_family = static_cast<family>(f);

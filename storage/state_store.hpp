@@ -117,7 +117,7 @@ class state_store {
   /// text if they were never stored.
   virtual std::string members(keys::partition_number partition) const = 0;
 
-  // -- following the rows of one index ------------------------------------------------------------
+  // -- following the rows of some indexes ---------------------------------------------------------
   /// From now on, records the key of each row of this index that is put or erased, also by a
   /// snapshot or `drop_partition`. Call it before the applier starts.
   virtual void watch_index(std::string_view index) = 0;

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "actors/catalog/listing.hpp"
+#include "actors/promotion/auction.hpp"
 
 namespace resalehub::search {
 
@@ -82,9 +83,10 @@ struct request {
   bool with_counts = true;  ///< fill `total` and `facets`
   bool with_json = true;
   std::vector<commit_token> min_commits = {};  ///< the results must include these commits
+  std::optional<std::uint64_t> auction_seed = {};  ///< if present, the results have `bids`
 };
 RESALEHUB_DESCRIBE(request, criteria, published_after, published_until, except_seller, words, sort,
-                   after, limit, with_counts, with_json, min_commits)
+                   after, limit, with_counts, with_json, min_commits, auction_seed)
 
 // -- results --------------------------------------------------------------------------------------
 
@@ -99,9 +101,10 @@ struct hit_view {
   std::vector<snippet_part> snippet;
   std::optional<std::int64_t> distance_m;
   bool sponsored = false;
+  std::optional<std::string> ad_token = {};
 };
 RESALEHUB_DESCRIBE(snippet_part, text, highlighted)
-RESALEHUB_DESCRIBE(hit_view, card, seller, snippet, distance_m, sponsored)
+RESALEHUB_DESCRIBE(hit_view, card, seller, snippet, distance_m, sponsored, ad_token)
 
 struct hit {
   std::string key;  ///< hits are sorted by it; it ends with the id
@@ -109,6 +112,12 @@ struct hit {
   /// The `hit_view`. Empty without `with_json`, and if the listing has just ceased to match.
   std::string json = {};
 };
+
+struct matching_bid {
+  auction::bid bid;
+  std::string json;  ///< of its listing, as in a `hit`
+};
+RESALEHUB_DESCRIBE(matching_bid, bid, json)
 
 using counts = std::map<std::string, std::uint64_t>;
 struct facet_counts {
@@ -123,9 +132,10 @@ struct results {
   facet_counts facets;
   counts completions;           ///< for each word, the number of titles that contain it
   std::uint64_t index_seq = 0;  ///< sum of the log indexes up to which the partitions are indexed
+  std::vector<matching_bid> bids = {};  ///< the best ones of each node
 };
 RESALEHUB_DESCRIBE(hit, key, id, json)
 RESALEHUB_DESCRIBE(facet_counts, category, condition)
-RESALEHUB_DESCRIBE(results, hits, has_more, total, facets, completions, index_seq)
+RESALEHUB_DESCRIBE(results, hits, has_more, total, facets, completions, index_seq, bids)
 
 }  // namespace resalehub::search

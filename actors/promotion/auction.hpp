@@ -1,6 +1,6 @@
 #pragma once
 /// The auction for the sponsored places of a page: a generalised second-price auction with one bid
-/// for each seller. Each partition collects the best bids for the listings that match a search, and
+/// for each seller. Each node collects the best bids for the listings that match a search, and
 /// the gateway merges them and sets the prices. Values and pure functions, any thread.
 
 #include <string_view>
@@ -10,7 +10,8 @@
 
 namespace resalehub::auction {
 
-/// Each listing of an active campaign has a row in this index. Its value is a `bid`.
+/// Each listing of an active campaign has a row in this index. Its value is a `bid`, and its key
+/// is row_key::of_id of the campaign and of the listing.
 inline constexpr std::string_view bids_index = "ad_bids";
 struct bid {
   campaign_id campaign;
@@ -23,6 +24,11 @@ RESALEHUB_DESCRIBE(bid, campaign, seller, listing, amount)
 /// A page has at most one sponsored place for this many results.
 inline constexpr std::size_t results_per_place = 5;
 inline constexpr std::size_t places_max = 4;
+
+/// A quick test that rules out most bids before `add_bid`.
+inline bool is_too_low(const std::vector<bid>& ranking, const bid& offered) {
+  return ranking.size() > places_max && offered.amount < ranking.back().amount;
+}
 
 /// Adds a bid to `ranking` if it is the best of its seller and can win a place or set a price.
 /// `seed` decides between equal amounts. The order of the calls does not matter.

@@ -300,7 +300,7 @@ void add_index_rows(const state& s, std::vector<index_row>& rows) {
   if (s.phase != phase::active) return;
   for (const auto& listing : s.settings.listing_ids)
     rows.push_back({.index = std::string{auction::bids_index},
-                    .key = to_text(s.id) + to_text(listing),
+                    .key = row_key::of_id(s.id) + row_key::of_id(listing),
                     .value = packed(auction::bid{.campaign = s.id,
                                                  .seller = s.seller,
                                                  .listing = listing,

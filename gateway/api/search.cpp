@@ -1,3 +1,4 @@
+#include "gateway/api/sponsored_hits.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/listing_search.hpp"
 #include "gateway/routing/route_templates.hpp"
@@ -51,6 +52,8 @@ handler_result search_listings(request_context& context) {
     wanted->after = page->after->substr(1);
   }
   wanted->with_counts = context.query_parameters.text_value("facets") == "true";
+  if (!page->after && context.query_parameters.text_value("sponsored") == "true")
+    wanted->auction_seed = context.services().ports.entropy.next();
   auto found = co_await run_search(context.loop, *wanted, context.deadline);
   if (found && found->hits.empty() && wanted->criteria.q && !page->after) {
     wanted->words = search::word_mode::approximate;
@@ -59,6 +62,7 @@ handler_result search_listings(request_context& context) {
   if (!found) co_return std::move(found).problem();
   std::string last_key;
   if (found->has_more) last_key = static_cast<char>(wanted->words) + found->hits.back().key;
+  if (wanted->auction_seed) insert_sponsored_hits(context, *wanted->auction_seed, *found);
   search_summary summary{.total = {},
                          .facets = {},
                          .approximate = wanted->words == search::word_mode::approximate,
@@ -145,7 +149,7 @@ api_resource search_routes() {
         "title": "City bicycle, 28 inches", "category": "bikes.city", "condition": "good",
         "display_name": "Mara", "text": "bicycle", "highlighted": true, "total": 1,
         "facets": {"category": {"bikes": 1, "bikes.city": 1}, "condition": {"good": 1}},
-        "suggestions": ["city bicycle"], "differences": []
+        "suggestions": ["city bicycle"], "differences": [], "sponsored": false, "ad_token": null
       })",
       .routes = {
           {.method = get,
@@ -172,6 +176,11 @@ api_resource search_routes() {
                                 "`distance` needs `near`.",
                  .choices = "relevance|-published_at|-created_at|price|-price|distance",
                  .default_value = "relevance"},
+{.name = "sponsored",
+.kind = parameter_kind::choice,
+.description = "Whether to add sponsored hits to the first page, beyond `limit` and at most one in five. Mark them, and report them to /v1/ads/events.",
+.choices = "true|false",
+.default_value = "false"},
                 {.name = "facets",
                  .kind = parameter_kind::choice,
                  .description = "Whether to count all matches for `total` and `facets`.",

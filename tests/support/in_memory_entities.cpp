@@ -239,6 +239,9 @@ listed_row in_memory_entities::search_listings(const std::string& packed_request
   for (const auto& [place, row] : rows_)
     if (search::document one{}; place.first == search::documents_index && unpack(row.value, one))
       index.put(0, listings[one.card.id] = one);
+  for (const auto& [place, row] : rows_)
+    if (auction::bid one{}; place.first == auction::bids_index && unpack(row.value, one))
+      index.put_bid(one);
   search::request wanted;
   check(unpack(packed_request, wanted), "a search can be read");
   const auto read = [&](auto, const listing_id& id) { return listings.at(id); };

@@ -23,7 +23,9 @@ const fileBytesMax = 1 << 20;
 
 /** Saves each part of the export as a file. */
 async function download(format: (typeof formats)[number], cursor?: string, part = 1): Promise<void> {
-  const call = api.GET('/v1/me/listings/export', { params: { query: { format, cursor } }, parseAs: 'blob' });
+  const separator = format === 'csv' ? 'comma' : 'semicolon';
+  const call = format === 'ndjson' ? api.GET('/v1/exports/ndjson', { params: { query: { cursor } }, parseAs: 'blob' })
+   : api.GET('/v1/exports/csv', { params: { query: { separator, cursor } }, parseAs: 'blob' });
   const link = document.createElement('a');
   link.href = URL.createObjectURL(await bodyOf(call));
   link.download = `listings${part > 1 ? `-${part}` : ''}.${format === 'ndjson' ? format : 'csv'}`;
