@@ -64,8 +64,10 @@ add_library(resalehub_actors STATIC
   accounts/user_sign_in_rules.cpp
   accounts/user_access_rules.cpp
   catalog/category_tree.cpp
+  catalog/import_job.cpp
   catalog/listing.cpp
   catalog/listing_batch.cpp
+  catalog/listing_import.cpp
   catalog/listing_watching.cpp
   catalog/listing_review.cpp
   catalog/question.cpp

@@ -735,7 +735,7 @@ struct options {
       all,
       "links.frame_bytes",
       8 * mib,
-      {2 * mib, 16 * mib},
+      {4 * mib, 16 * mib},
       "Largest message between nodes; a log entry must fit. Use the same value on all nodes."};
   option<std::int64_t> links_urgent_bytes{
       all,

@@ -63,7 +63,9 @@ add_library(resalehub_gateway STATIC
   api/event_stream.cpp
   api/events.cpp
   api/gateway.cpp
+  api/imports.cpp
   api/legal_pages.cpp
+  api/listing_files.cpp
   api/listings.cpp
   api/live_connection.cpp
   api/live_messages.cpp
@@ -127,6 +129,7 @@ add_library(resalehub_gateway STATIC
   routing/compression.cpp
   routing/content_negotiation.cpp
   routing/cors.cpp
+  routing/csv.cpp
   routing/cursor.cpp
   routing/entity_client.cpp
   routing/entity_lists.cpp

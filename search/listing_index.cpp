@@ -49,7 +49,7 @@ void listing_index::put(keys::partition_number partition, const document& listin
                       .category = static_cast<std::uint32_t>(category - categories_.begin()),
                       .partition = partition,
                       .is_dead = false,
-.has_bids = bids_.contains(listing.card.id)});
+                      .has_bids = bids_.contains(listing.card.id)});
   add_to_last_block(number);
 }
 
@@ -269,7 +269,8 @@ class listing_index::query_run {
   }
 
   /// Returns the best bids for matching listings.
-  std::vector<auction::bid> rank_bids(const std::optional<std::vector<candidate>>& candidates) const {
+  std::vector<auction::bid> rank_bids(
+      const std::optional<std::vector<candidate>>& candidates) const {
     std::vector<auction::bid> ranking;
     const auto offer = [&](const entry& one) {
       if (one.has_bids && passes_filters(one))

@@ -60,8 +60,8 @@ void state_batch::clear() {
 
 void state_batch::record_if_watched(family column_family, std::string_view key) {
   if (column_family != family::rows) return;
-  for (const auto& index : watched_indexes_) if (keys::is_in_index(key, index))
-    watched_keys_.emplace_back(key);
+  for (const auto& index : watched_indexes_)
+    if (keys::is_in_index(key, index)) watched_keys_.emplace_back(key);
 }
 
 void state_batch::put(family column_family, std::string_view key, std::string_view value) {

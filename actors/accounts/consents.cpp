@@ -21,7 +21,9 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
     return invalid_field("/revision", code::out_of_range, "must be a published revision");
   for (const auto& earlier : s.history)
     if (earlier.subject == subject) return decision<event>{};
-  return decision<event>{.events = {accepted{.user_id = user_id{ctx.caller}, .subject = subject, .accepted_at = ctx.now}}};
+  return decision<event>{
+      .events = {
+          accepted{.user_id = user_id{ctx.caller}, .subject = subject, .accepted_at = ctx.now}}};
 }
 
 void apply(state& s, const event& e) {
@@ -45,7 +47,7 @@ const entity_kind& kind() {
                                 .name = "consents",
                                 .make_entity = make_entity<state, command, event, query>,
                                 .transitions = table.describe(),
-.personal_data = personal_data_use::exported_view};
+                                .personal_data = personal_data_use::exported_view};
   return made;
 }
 

@@ -60,7 +60,7 @@ const entity_kind& kind() {
                                 .make_entity = make_entity<state, command, event, query>,
                                 .transitions = table.describe(),
                                 .event_types = describe_events(legal_events),
-.personal_data = personal_data_use::none};
+                                .personal_data = personal_data_use::none};
   return made;
 }
 

@@ -4,6 +4,7 @@
 
 #include "actors/accounts/picture_use.hpp"
 #include "actors/catalog/listing_batch.hpp"
+#include "actors/catalog/listing_import.hpp"
 #include "actors/catalog/listing_review.hpp"
 #include "actors/catalog/listing_watching.hpp"
 #include "actors/catalog/search.hpp"
@@ -406,13 +407,15 @@ bool changes_view(const event& e) {
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   auto made = std::visit(
       [&]<class Command>(const Command& one) -> decision_result {
-        if constexpr (!std::is_same_v<Command, create> && !std::is_same_v<Command, restock>) {
+        if constexpr (!std::is_same_v<Command, create> && !std::is_same_v<Command, restock> &&
+                      !std::is_same_v<Command, import_line>) {
           if (s.phase == phase::absent) return entity_not_found();
           if (!may_send_listing_command<Command>(s, ctx.caller)) return entity_not_found();
         }
         return handle(s, one, ctx);
       },
       c);
+  if (std::holds_alternative<import_line>(c)) return made;  // its steps have added these effects
   if (made && std::any_of(made->events.begin(), made->events.end(), ends_offers))
     for (const auto& offer : s.offers) made->effects.push_back(supersede_offer(offer.id));
   if (made)

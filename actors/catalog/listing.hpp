@@ -180,6 +180,19 @@ struct adjust_stock {
   adjust_stock_body body;
 };
 
+/// A line changes an existing listing, or creates one with this status.
+enum class import_mode { draft, published, update };
+BOOST_DESCRIBE_ENUM(import_mode, draft, published, update)
+/// Sent by an import job for its seller. The reply is packed: true if the listing is new.
+struct import_line {
+  user_id seller;
+  import_mode mode = import_mode::draft;
+  edit_body fields = {};
+  std::optional<std::int64_t> quantity = {};
+  moderation::screening screening = {};
+};
+RESALEHUB_DESCRIBE(import_line, seller, mode, fields, quantity, screening)
+
 // -- commands of a checkout: the reply is a packed `availability` ---------------------------------
 
 /// Sent by a checkout to reserve stock. The reply is an `availability`. Refused with
@@ -223,9 +236,9 @@ RESALEHUB_DESCRIBE(supersede)
 struct restock {
   std::int64_t quantity;
 };
-using command =
-    std::variant<create, edit, publish, pause, resume, close, remove, adjust_stock, hold, release,
-                 convert, add_offer, vacation::notice, restock, set_watched, moderation::verdict>;
+using command = std::variant<create, edit, publish, pause, resume, close, remove, adjust_stock,
+                             import_line, hold, release, convert, add_offer, vacation::notice,
+                             restock, set_watched, moderation::verdict>;
 RESALEHUB_DESCRIBE(create, body, seller)
 RESALEHUB_DESCRIBE(edit, body, screening)
 RESALEHUB_DESCRIBE(publish, screening, screened_text)

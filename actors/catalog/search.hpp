@@ -82,7 +82,7 @@ struct request {
   std::uint32_t limit = 20;
   bool with_counts = true;  ///< fill `total` and `facets`
   bool with_json = true;
-  std::vector<commit_token> min_commits = {};  ///< the results must include these commits
+  std::vector<commit_token> min_commits = {};      ///< the results must include these commits
   std::optional<std::uint64_t> auction_seed = {};  ///< if present, the results have `bids`
 };
 RESALEHUB_DESCRIBE(request, criteria, published_after, published_until, except_seller, words, sort,

@@ -65,7 +65,7 @@ BOOST_DESCRIBE_ENUM(phase, collecting, payable)
 struct currency_balance {
   resalehub::currency currency;
   amounts sums = {};
-  std::uint64_t payouts = 0;  ///< number of payouts so far
+  std::uint64_t payouts = 0;     ///< number of payouts so far
   std::int64_t advertising = 0;  ///< charged since the latest payout
 };
 struct state {
@@ -109,7 +109,8 @@ struct hold {  ///< Sent by the seller's user entity to delay all payouts. The r
   instant until;
 };
 struct pay_out {};  ///< Sent by the timer or an operator. The reply is empty.
-using command = std::variant<book, reopen, charge_advertising, set_destination, pay_out, hold, standing_notice>;
+using command =
+    std::variant<book, reopen, charge_advertising, set_destination, pay_out, hold, standing_notice>;
 RESALEHUB_DESCRIBE(book, order, currency, change)
 RESALEHUB_DESCRIBE(reopen, amount)
 RESALEHUB_DESCRIBE(charge_advertising, cost)
@@ -141,8 +142,8 @@ struct scheduled {
   instant at;
 };
 struct unscheduled {};
-using event =
-    std::variant<booked, advertising_charged, claimed, destination_set, scheduled, unscheduled, held, standing_notice>;
+using event = std::variant<booked, advertising_charged, claimed, destination_set, scheduled,
+                           unscheduled, held, standing_notice>;
 RESALEHUB_DESCRIBE(booked, currency, change)
 RESALEHUB_DESCRIBE(advertising_charged, cost)
 RESALEHUB_DESCRIBE(claimed, payout, amount)

@@ -262,7 +262,8 @@ bool may_send(const state& s, const command& c, const context& ctx) {
   using std::holds_alternative;
   if (s.phase == phase::absent)
     return holds_alternative<create>(c) && user_id::has_same_kind(ctx.caller);
-  if (holds_alternative<check_schedule>(c) || holds_alternative<receive_answer>(c) || holds_alternative<erase_person>(c))
+  if (holds_alternative<check_schedule>(c) || holds_alternative<receive_answer>(c) ||
+      holds_alternative<erase_person>(c))
     return ctx.caller == ctx.self;
   return holds_alternative<record>(c) || ctx.caller == s.seller;
 }
@@ -338,7 +339,7 @@ const entity_kind& kind() {
                                 .make_entity = make_entity<state, command, event, query>,
                                 .transitions = table.describe(),
                                 .event_types = describe_events(campaign_events),
-.personal_data = personal_data_use::exported_view};
+                                .personal_data = personal_data_use::exported_view};
   return made;
 }
 

@@ -114,8 +114,8 @@ struct receipt {
   bool counted;
 };
 struct check_schedule {};  ///< Sent by the timer.
-using command =
-    std::variant<create, edit, start, pause, resume, end, record, check_schedule, receive_answer, erase_person>;
+using command = std::variant<create, edit, start, pause, resume, end, record, check_schedule,
+                             receive_answer, erase_person>;
 RESALEHUB_DESCRIBE(create, settings, terms, owns_listings)
 RESALEHUB_DESCRIBE(edit, changes, terms, owns_listings)
 RESALEHUB_DESCRIBE(record, type, click_price)

@@ -19,9 +19,9 @@ namespace resalehub::verify {
 
 bool is_state_checked(kind_prefix kind) {
   static const std::set<kind_prefix> checked{
-      listing_id::kind, offer_id::kind,     checkout_id::kind, order_id::kind,
-      payment_id::kind, earning_id::kind,   balance_id::kind,  payout_id::kind,
-      room_id::kind,    event_log_id::kind, review_id::kind,   user_id::kind, campaign_id::kind};
+      listing_id::kind, offer_id::kind,   checkout_id::kind, order_id::kind, payment_id::kind,
+      earning_id::kind, balance_id::kind, payout_id::kind,   room_id::kind,  event_log_id::kind,
+      review_id::kind,  user_id::kind,    campaign_id::kind};
   return checked.contains(kind);
 }
 

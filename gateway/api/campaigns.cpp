@@ -36,8 +36,10 @@ handler_result create_campaign(request_context& context) {
   const auto owns = co_await owns_listings(context, body.listing_ids);
   if (!owns) co_return owns.problem();
   const campaign_id id{context.user().slot, context.ulid_from_idempotency_key("campaign")};
-  auto request = context.command<campaign::command>(
-      id, campaign::create{.settings = body, .terms = advertising_terms(context), .owns_listings = *owns});
+  auto request =
+      context.command<campaign::command>(id, campaign::create{.settings = body,
+                                                              .terms = advertising_terms(context),
+                                                              .owns_listings = *owns});
   co_return to_http_response(co_await context.send(std::move(request)));
 }
 
@@ -86,8 +88,9 @@ api_resource campaign_routes() {
   using api = entity_routes<campaign_id, campaign::command, campaign::query, campaign::view>;
   return {
       .name = "Advertising",
-      .description = "A campaign bids for the sponsored places of searches that its listings "
-                     "match. A click costs the next lower bid and is taken from your balance.",
+      .description =
+          "A campaign bids for the sponsored places of searches that its listings "
+          "match. A click costs the next lower bid and is taken from your balance.",
       .scope = "advertising",
       .path_parameters = {{"id", "The id of the campaign."}},
       .example_values = R"({

@@ -57,8 +57,8 @@ handler_result give_consent(request_context& context) {
 }
 
 handler_result list_own_consents(request_context& context) {
-  return forward_legal_request(
-      context, context.query<consents::query>(consents::derive_id(context.user()), consents::read{}));
+  return forward_legal_request(context, context.query<consents::query>(
+                                            consents::derive_id(context.user()), consents::read{}));
 }
 
 }  // namespace

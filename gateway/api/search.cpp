@@ -176,11 +176,13 @@ api_resource search_routes() {
                                 "`distance` needs `near`.",
                  .choices = "relevance|-published_at|-created_at|price|-price|distance",
                  .default_value = "relevance"},
-{.name = "sponsored",
-.kind = parameter_kind::choice,
-.description = "Whether to add sponsored hits to the first page, beyond `limit` and at most one in five. Mark them, and report them to /v1/ads/events.",
-.choices = "true|false",
-.default_value = "false"},
+                {.name = "sponsored",
+                 .kind = parameter_kind::choice,
+                 .description =
+                     "Whether to add sponsored hits to the first page, beyond `limit` and at most "
+                     "one in five. Mark them, and report them to /v1/ads/events.",
+                 .choices = "true|false",
+                 .default_value = "false"},
                 {.name = "facets",
                  .kind = parameter_kind::choice,
                  .description = "Whether to count all matches for `total` and `facets`.",

@@ -33,8 +33,9 @@ void insert_sponsored_hits(const request_context& context, std::uint64_t auction
     sponsored.push_back({.key = {}, .id = winner.listing, .json = to_json(*view)});
   }
   for (std::size_t rank = 0; rank < sponsored.size(); ++rank)
-    found.hits.insert(found.hits.begin() + static_cast<std::ptrdiff_t>(rank * auction::results_per_place),
-                      std::move(sponsored[rank]));
+    found.hits.insert(
+        found.hits.begin() + static_cast<std::ptrdiff_t>(rank * auction::results_per_place),
+        std::move(sponsored[rank]));
 }
 
 }  // namespace resalehub

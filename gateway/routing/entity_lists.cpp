@@ -193,7 +193,8 @@ handler_result respond_with_rows_of_entity(const request_context& context, kind_
   auto request = context.make_request(*id, request_mode::query, std::move(query));
   if (auto seen = co_await context.send(std::move(request)); !seen) co_return seen.problem();
   list_query rows{.index = index_of(*id), .slot = id->slot};
-  const auto value_of = +[](listed_row& row) -> result<std::string> { return std::move(row.value); };
+  const auto value_of =
+      +[](listed_row& row) -> result<std::string> { return std::move(row.value); };
   co_return co_await respond_with_index_rows(context, std::move(rows), value_of);
 }
 

@@ -43,19 +43,26 @@ export default function CampaignPage() {
     notify(t.sell.saved);
   }
   return (
-    <Page title={useCampaignName(query.data?.listing_ids)} width="medium" above={<BackLink to="/sell/campaigns" name={t.ads.title} />}>
+    <Page
+      title={useCampaignName(query.data?.listing_ids)}
+      width="medium"
+      above={<BackLink to="/sell/campaigns" name={t.ads.title} />}
+    >
       <Load query={query}>
         {(campaign) => (
           <>
             <div className="toolbar">
               <p className="campaign-status" role="status">
-                <strong>{t.ads.statuses[campaign.status]}</strong> · {t.ads.spentOf(formatMoney(campaign.spent), formatMoney(campaign.budget))}
+                <strong>{t.ads.statuses[campaign.status]}</strong> ·{' '}
+                {t.ads.spentOf(formatMoney(campaign.spent), formatMoney(campaign.budget))}
               </p>
-              {actions.filter((one) => campaign.allowed_actions.includes(one)).map((one) => (
-                <Button key={one} onPress={() => act.run(one)} isPending={act.isPending && act.input === one}>
-                  {t.ads.actions[one]}
-                </Button>
-              ))}
+              {actions
+                .filter((one) => campaign.allowed_actions.includes(one))
+                .map((one) => (
+                  <Button key={one} onPress={() => act.run(one)} isPending={act.isPending && act.input === one}>
+                    {t.ads.actions[one]}
+                  </Button>
+                ))}
             </div>
             <ProblemNote error={act.error} />
             {campaign.is_out_of_credit && <ProblemNote>{t.ads.outOfCredit}</ProblemNote>}
@@ -63,7 +70,12 @@ export default function CampaignPage() {
             {campaign.allowed_actions.includes('edit') && (
               <section aria-labelledby="settings">
                 <h2 id="settings">{t.ads.settings}</h2>
-                <CampaignForm saved={campaign} currency={campaign.bid.currency} submit={t.actions.save} onSubmit={save} />
+                <CampaignForm
+                  saved={campaign}
+                  currency={campaign.bid.currency}
+                  submit={t.actions.save}
+                  onSubmit={save}
+                />
               </section>
             )}
           </>
@@ -83,7 +95,8 @@ function Plot({ campaign }: { campaign: Campaign }) {
     queryFn: () => bodyOf(api.GET('/v1/campaigns/{id}/stats', { params })),
     ...polled,
   });
-  const valueOf = (sums: Pick<Campaign, Figure>, figure: Figure) => (figure === 'spent' ? sums.spent.amount : sums[figure]);
+  const valueOf = (sums: Pick<Campaign, Figure>, figure: Figure) =>
+    figure === 'spent' ? sums.spent.amount : sums[figure];
   const format = (amount: number, figure = shown) =>
     figure === 'spent' ? formatMoney({ ...campaign.spent, amount }) : amount.toLocaleString(currentLanguage());
 

@@ -18,7 +18,9 @@ export default function Campaigns() {
   const t = useTexts();
   const navigate = useNavigate();
   const market = useQuery(categoriesQuery);
-  const query = usePages(['campaigns'], (cursor) => bodyOf(api.GET('/v1/campaigns', { params: { query: { cursor } } })));
+  const query = usePages(['campaigns'], (cursor) =>
+    bodyOf(api.GET('/v1/campaigns', { params: { query: { cursor } } })),
+  );
   async function start(body: CampaignSettings) {
     const { id } = await bodyOf(api.POST('/v1/campaigns', { params: { header: keyed }, body }));
     // If this fails, the next page shows the draft with a button to start it.
@@ -49,7 +51,8 @@ function CampaignRow({ campaign }: { campaign: Campaign }) {
         <span className="row-text">
           <strong>{useCampaignName(campaign.listing_ids)}</strong>
           <span className="quiet">
-            {t.statuses[campaign.status]} · {t.figures.clicks}: {campaign.clicks} · {t.spentOf(formatMoney(campaign.spent), formatMoney(campaign.budget))}
+            {t.statuses[campaign.status]} · {t.figures.clicks}: {campaign.clicks} ·{' '}
+            {t.spentOf(formatMoney(campaign.spent), formatMoney(campaign.budget))}
           </span>
         </span>
       </Link>

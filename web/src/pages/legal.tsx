@@ -13,7 +13,9 @@ export default function Legal() {
   const [address] = useSearchParams();
   const query = useQuery(legalTextQuery(name, Number(address.get('revision')) || undefined));
   const latest = useQuery(legalQuery).data?.data.find(({ page }) => page === name)?.revision ?? 0;
-  const consent = useConsents()?.filter(({ page }) => page === name).at(-1);
+  const consent = useConsents()
+    ?.filter(({ page }) => page === name)
+    .at(-1);
   return (
     <Page title={query.data ? t.pages[query.data.page] : t.title} width="narrow">
       <Load query={query}>
@@ -38,10 +40,15 @@ export default function Legal() {
 
 /** An empty line separates paragraphs, and a line that starts with "# " is a heading. The rest is plain text. */
 export function LegalText({ text, language }: { text: string; language: string }) {
-  const blocks = text.split(/^(# .+)$|\n\s*\n/m).map((block) => block?.trim()).filter(Boolean);
+  const blocks = text
+    .split(/^(# .+)$|\n\s*\n/m)
+    .map((block) => block?.trim())
+    .filter(Boolean);
   return (
     <div className="legal-text" lang={language}>
-      {blocks.map((block, index) => block.startsWith('# ') ? <h2 key={index}>{block.slice(2)}</h2> : <p key={index}>{block}</p>)}
+      {blocks.map((block, index) =>
+        block.startsWith('# ') ? <h2 key={index}>{block.slice(2)}</h2> : <p key={index}>{block}</p>,
+      )}
     </div>
   );
 }

@@ -195,8 +195,10 @@ function PayoutItems({ id }: { id: string }) {
               <Link to={`/orders/${source_id}`}>
                 <OrderTitle id={source_id} />
               </Link>
+            ) : source_id.startsWith('bal_') ? (
+              t.advertising
             ) : (
-              source_id.startsWith('bal_') ? t.advertising : t.earlierPayout
+              t.earlierPayout
             )}
           </span>
           {formatMoney(amount)}

@@ -42,8 +42,12 @@ export default function Sell() {
         </Link>
         {isSeller && (
           <>
-<Link className="button secondary" to="/sell/campaigns">{t.ads.title}</Link>
-<Link className="button secondary" to="/sell/import">{t.imports.title}</Link>
+            <Link className="button secondary" to="/sell/campaigns">
+              {t.ads.title}
+            </Link>
+            <Link className="button secondary" to="/sell/import">
+              {t.imports.title}
+            </Link>
             <Link className="button secondary" to="/sell/coupons">
               {t.coupons.title}
             </Link>

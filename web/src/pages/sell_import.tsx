@@ -24,8 +24,10 @@ const fileBytesMax = 1 << 20;
 /** Saves each part of the export as a file. */
 async function download(format: (typeof formats)[number], cursor?: string, part = 1): Promise<void> {
   const separator = format === 'csv' ? 'comma' : 'semicolon';
-  const call = format === 'ndjson' ? api.GET('/v1/exports/ndjson', { params: { query: { cursor } }, parseAs: 'blob' })
-   : api.GET('/v1/exports/csv', { params: { query: { separator, cursor } }, parseAs: 'blob' });
+  const call =
+    format === 'ndjson'
+      ? api.GET('/v1/exports/ndjson', { params: { query: { cursor } }, parseAs: 'blob' })
+      : api.GET('/v1/exports/csv', { params: { query: { separator, cursor } }, parseAs: 'blob' });
   const link = document.createElement('a');
   link.href = URL.createObjectURL(await bodyOf(call));
   link.download = `listings${part > 1 ? `-${part}` : ''}.${format === 'ndjson' ? format : 'csv'}`;
@@ -51,7 +53,9 @@ export default function SellImport() {
       body: file as never, // the schema has only JSON bodies
       bodySerializer: (body) => body,
     });
-    await bodyOf(call).catch((error: Problem) => (error.status === 422 ? setRefusal(error.detail) : Promise.reject(error)));
+    await bodyOf(call).catch((error: Problem) =>
+      error.status === 422 ? setRefusal(error.detail) : Promise.reject(error),
+    );
     await jobs.refetch();
   }
   return (
@@ -61,20 +65,33 @@ export default function SellImport() {
         <pre className="import-example">{t.example}</pre>
         <label className="field">
           <span className="react-aria-Label">{t.file}</span>
-          <input type="file" accept=".csv,.tsv,.txt,.ndjson,.jsonl" onChange={({ target }) => setFile(target.files?.[0])} required />
+          <input
+            type="file"
+            accept=".csv,.tsv,.txt,.ndjson,.jsonl"
+            onChange={({ target }) => setFile(target.files?.[0])}
+            required
+          />
         </label>
         <Checkbox name="publish">{t.publish}</Checkbox>
-        {refusal && <ProblemNote>{t.refused} {refusal}</ProblemNote>}
+        {refusal && (
+          <ProblemNote>
+            {t.refused} {refusal}
+          </ProblemNote>
+        )}
       </Form>
       <section aria-labelledby="imports">
         <h2 id="imports">{t.history}</h2>
-        <Rows query={jobs} none={t.none}>{(job) => <JobRow key={job.id} listed={job} />}</Rows>
+        <Rows query={jobs} none={t.none}>
+          {(job) => <JobRow key={job.id} listed={job} />}
+        </Rows>
       </section>
       <section aria-labelledby="export">
         <h2 id="export">{t.export}</h2>
         <div className="toolbar">
           {formats.map((one) => (
-            <Button key={one} onPress={() => save.run(one)} isPending={save.isPending && save.input === one}>{t.formats[one]}</Button>
+            <Button key={one} onPress={() => save.run(one)} isPending={save.isPending && save.input === one}>
+              {t.formats[one]}
+            </Button>
           ))}
         </div>
         <ProblemNote error={save.error} />
@@ -98,10 +115,20 @@ function JobRow({ listed }: { listed: ImportJob }) {
     <li className="import-job">
       <strong>{formatDate(created_at, { dateStyle: 'medium', timeStyle: 'short' })}</strong>
       {status === 'running' && (
-        <progress aria-label={t.running} max={progress.total} value={progress.created + progress.updated + progress.failed} />
+        <progress
+          aria-label={t.running}
+          max={progress.total}
+          value={progress.created + progress.updated + progress.failed}
+        />
       )}
-      <p role="status">{status === 'running' ? t.running : t.result(progress.created, progress.updated, progress.failed)}</p>
-      {ignored_columns.length > 0 && <p className="quiet">{t.ignored} {ignored_columns.join(', ')}</p>}
+      <p role="status">
+        {status === 'running' ? t.running : t.result(progress.created, progress.updated, progress.failed)}
+      </p>
+      {ignored_columns.length > 0 && (
+        <p className="quiet">
+          {t.ignored} {ignored_columns.join(', ')}
+        </p>
+      )}
       {status !== 'running' && progress.failed > 0 && (
         <details onToggle={(event) => setOpen(event.currentTarget.open)}>
           <summary>{t.showErrors}</summary>
@@ -122,7 +149,9 @@ function LineErrors({ id }: { id: string }) {
       {({ line, detail }) => (
         <li key={line} className="row">
           <strong>{t.line(line)}</strong>
-          <span className="row-text" lang="en">{detail}</span>
+          <span className="row-text" lang="en">
+            {detail}
+          </span>
         </li>
       )}
     </Rows>

@@ -69,7 +69,11 @@ export default function SignUp() {
             minLength={8}
             isRequired
           />
-{toAccept.length > 0 && (<Checkbox required>{t.legal.iAccept} <RevisionLinks pages={toAccept} target="_blank" /></Checkbox>)}
+          {toAccept.length > 0 && (
+            <Checkbox required>
+              {t.legal.iAccept} <RevisionLinks pages={toAccept} target="_blank" />
+            </Checkbox>
+          )}
         </Form>
       </div>
       <div className="buttons other-ways">

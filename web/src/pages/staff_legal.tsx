@@ -21,18 +21,25 @@ export default function StaffLegal() {
   const page = legalPages.find((one) => one === address.get('page')) ?? 'terms';
   const query = useQuery({
     queryKey: ['legal', page, 'editor'],
-    queryFn: () => legalTextQuery(page).queryFn().catch((error: Problem) => (error.status === 404 ? null : Promise.reject(error))),
+    queryFn: () =>
+      legalTextQuery(page)
+        .queryFn()
+        .catch((error: Problem) => (error.status === 404 ? null : Promise.reject(error))),
   });
   return (
     <StaffPage title={t.title} width="medium">
       <ul className="chips">
         {legalPages.map((one) => (
           <li key={one}>
-            <Link className="chip" to={`?page=${one}`} aria-current={one === page ? 'true' : undefined}>{t.pages[one]}</Link>
+            <Link className="chip" to={`?page=${one}`} aria-current={one === page ? 'true' : undefined}>
+              {t.pages[one]}
+            </Link>
           </li>
         ))}
       </ul>
-      <Load query={query}>{(saved) => <Editor key={`${page} ${saved?.revision}`} page={page} saved={saved?.text} />}</Load>
+      <Load query={query}>
+        {(saved) => <Editor key={`${page} ${saved?.revision}`} page={page} saved={saved?.text} />}
+      </Load>
     </StaffPage>
   );
 }
@@ -56,7 +63,11 @@ function Editor({ page, saved }: { page: LegalPage['page']; saved?: { en: string
         <LegalText text={en} language="en" />
         <LegalText text={de} language="de" />
       </details>
-      {page !== 'imprint' && <Checkbox name="requires_consent" defaultChecked={!saved}>{t.requiresConsent}</Checkbox>}
+      {page !== 'imprint' && (
+        <Checkbox name="requires_consent" defaultChecked={!saved}>
+          {t.requiresConsent}
+        </Checkbox>
+      )}
     </Form>
   );
 }

@@ -427,7 +427,14 @@ const de: Texts = {
     outOfCredit: 'Dein Guthaben reicht nicht für weitere Klicks. Nach deinem nächsten Verkauf kannst du fortsetzen.',
     figures: { impressions: 'Ansichten', clicks: 'Klicks', spent: 'Kosten' },
     actions: { start: 'Kampagne starten', pause: 'Pausieren', resume: 'Fortsetzen', end: 'Endgültig beenden' },
-    statuses: { draft: 'Entwurf', scheduled: 'Geplant', active: 'Läuft', exhausted: 'Budget verbraucht', paused: 'Pausiert', ended: 'Beendet' },
+    statuses: {
+      draft: 'Entwurf',
+      scheduled: 'Geplant',
+      active: 'Läuft',
+      exhausted: 'Budget verbraucht',
+      paused: 'Pausiert',
+      ended: 'Beendet',
+    },
   },
   imports: {
     title: 'Import und Export',
@@ -446,7 +453,8 @@ const de: Texts = {
     showErrors: 'Fehler anzeigen',
     line: (number) => `Zeile ${number}`,
     export: 'Export',
-    exportText: 'Du kannst die Datei bearbeiten und wieder importieren. Eine Zeile mit id ändert den bestehenden Eintrag.',
+    exportText:
+      'Du kannst die Datei bearbeiten und wieder importieren. Eine Zeile mit id ändert den bestehenden Eintrag.',
     formats: { csv: 'CSV mit Kommas', csv_semicolon: 'CSV mit Semikolons', ndjson: 'NDJSON' },
   },
   legal: {

@@ -417,7 +417,14 @@ const en = {
     outOfCredit: 'Your balance does not cover more clicks. You can resume after your next sale.',
     figures: { impressions: 'Views', clicks: 'Clicks', spent: 'Cost' },
     actions: { start: 'Start campaign', pause: 'Pause', resume: 'Resume', end: 'End for good' },
-    statuses: { draft: 'Draft', scheduled: 'Scheduled', active: 'Running', exhausted: 'Budget spent', paused: 'Paused', ended: 'Ended' },
+    statuses: {
+      draft: 'Draft',
+      scheduled: 'Scheduled',
+      active: 'Running',
+      exhausted: 'Budget spent',
+      paused: 'Paused',
+      ended: 'Ended',
+    },
   },
   imports: {
     title: 'Import and export',
@@ -431,7 +438,8 @@ const en = {
     history: 'Your imports',
     none: 'You have not imported anything yet.',
     running: 'Importing',
-    result: (created: number, updated: number, failed: number) => `${created} new, ${updated} updated, ${failed} failed`,
+    result: (created: number, updated: number, failed: number) =>
+      `${created} new, ${updated} updated, ${failed} failed`,
     ignored: 'Ignored columns:',
     showErrors: 'Show the errors',
     line: (number: number) => `Row ${number}`,

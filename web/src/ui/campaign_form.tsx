@@ -66,19 +66,45 @@ export function CampaignForm({ saved, currency, submit, onSubmit }: Props) {
         <legend>{t.ads.listings}</legend>
         <div className="campaign-listings">
           {listings.map(({ id, title }) => (
-            <Checkbox key={id} name={id} defaultChecked={chosen.includes(id)}>{title}</Checkbox>
+            <Checkbox key={id} name={id} defaultChecked={chosen.includes(id)}>
+              {title}
+            </Checkbox>
           ))}
           {onSale.data && listings.length === 0 && <p className="quiet">{t.ads.noListings}</p>}
           {onSale.hasNextPage && <Button onPress={() => void onSale.fetchNextPage()}>{t.states.more}</Button>}
         </div>
       </fieldset>
-      <Field name="bid" label={`${t.ads.bid} (${currency})`} hint={t.ads.bidHint} inputMode="decimal" defaultValue={saved && moneyForField(saved.bid)} isRequired />
+      <Field
+        name="bid"
+        label={`${t.ads.bid} (${currency})`}
+        hint={t.ads.bidHint}
+        inputMode="decimal"
+        defaultValue={saved && moneyForField(saved.bid)}
+        isRequired
+      />
       <div className="side-by-side">
-        <Field name="budget" label={t.ads.budget} inputMode="decimal" defaultValue={saved && moneyForField(saved.budget)} isRequired />
-        <Field name="daily_budget" label={t.ads.dailyBudget} placeholder={t.coupons.noLimit} inputMode="decimal" defaultValue={saved?.daily_budget && hasDailyLimit ? moneyForField(saved.daily_budget) : ''} />
+        <Field
+          name="budget"
+          label={t.ads.budget}
+          inputMode="decimal"
+          defaultValue={saved && moneyForField(saved.budget)}
+          isRequired
+        />
+        <Field
+          name="daily_budget"
+          label={t.ads.dailyBudget}
+          placeholder={t.coupons.noLimit}
+          inputMode="decimal"
+          defaultValue={saved?.daily_budget && hasDailyLimit ? moneyForField(saved.daily_budget) : ''}
+        />
       </div>
       <div className="side-by-side">
-        <Field name="first_day" type="date" label={t.ads.firstDay} defaultValue={dayForField(saved?.schedule?.starts_at)} />
+        <Field
+          name="first_day"
+          type="date"
+          label={t.ads.firstDay}
+          defaultValue={dayForField(saved?.schedule?.starts_at)}
+        />
         <Field name="schedule" type="date" label={t.ads.lastDay} defaultValue={dayForField(saved?.schedule?.ends_at)} />
       </div>
     </Form>

@@ -45,7 +45,9 @@ export function RevisionLinks({ pages, target }: { pages: LegalPage[]; target?: 
   return pages.map(({ page, revision }, index) => (
     <Fragment key={page}>
       {index > 0 && ', '}
-      <Link to={`/legal/${page}?revision=${revision}`} target={target}>{t.pages[page]}</Link>
+      <Link to={`/legal/${page}?revision=${revision}`} target={target}>
+        {t.pages[page]}
+      </Link>
     </Fragment>
   ));
 }
@@ -60,8 +62,12 @@ export function ConsentRequest() {
   if (open.length === 0) return null;
   return (
     <aside className="consent-request" aria-label={t.consent}>
-      <p>{t.pleaseAccept} <RevisionLinks pages={open} /></p>
-      <Button kind="primary" onPress={() => accept.run(open)} isPending={accept.isPending}>{t.accept}</Button>
+      <p>
+        {t.pleaseAccept} <RevisionLinks pages={open} />
+      </p>
+      <Button kind="primary" onPress={() => accept.run(open)} isPending={accept.isPending}>
+        {t.accept}
+      </Button>
       <ProblemNote error={accept.error} />
     </aside>
   );
@@ -70,6 +76,8 @@ export function ConsentRequest() {
 export function LegalLinks() {
   const t = useTexts().legal;
   return useQuery(legalQuery).data?.data.map(({ page }) => (
-    <Link key={page} to={`/legal/${page}`}>{t.pages[page]}</Link>
+    <Link key={page} to={`/legal/${page}`}>
+      {t.pages[page]}
+    </Link>
   ));
 }

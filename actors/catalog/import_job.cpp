@@ -1,0 +1,199 @@
+#include "actors/catalog/import_job.hpp"
+
+#include <span>
+
+#include "actors/entity/refusals.hpp"
+#include "actors/entity/row_key.hpp"
+#include "actors/entity/typed_entity.hpp"
+#include "actors/ports/index_rows.hpp"
+#include "base/json.hpp"
+#include "base/utf8.hpp"
+
+namespace resalehub::import_job {
+
+line_error make_line_error(std::uint32_t line, const problem& why) {
+  constexpr std::size_t detail_bytes_max = 300;
+  auto detail = why.errors.empty() ? why.detail : "";
+  for (const auto& field : why.errors) {
+    if (!detail.empty()) detail += "; ";
+    if (!field.pointer.empty()) detail += field.pointer.substr(1) + ": ";
+    detail += field.detail;
+  }
+  return {.line = line,
+          .code = std::string{code_row_of(why.code).name},
+          .detail = std::string{utf8_prefix(detail, detail_bytes_max)}};
+}
+
+std::string seller_jobs_index(const user_id& seller) { return "jobs/" + to_text(seller); }
+std::string errors_index(const entity_id& job) { return "line_errors/" + to_text(job); }
+
+// -- decide ---------------------------------------------------------------------------------------
+
+namespace {
+
+constexpr auto table = make_state_machine<phase>({
+    {phase::absent, action<start>, role::seller, phase::running},
+    {phase::running, action<completed>, role::system, phase::completed},
+});
+
+/// The batches that are not sent yet, numbered from 1. A value is a packed vector of `valid_line`.
+std::string batches_index(const entity_id& job) { return "import_batches/" + to_text(job); }
+
+constexpr const char* batch_tag = "batch";  // the other tags are line numbers
+
+call_port read_next_batch(const state& s, const context& ctx) {
+  return read_index_rows({.index = batches_index(ctx.self),
+                          .slot = ctx.self.slot,
+                          .after = row_key::ascending(s.batches_sent),
+                          .limit = 1},
+                         batch_tag);
+}
+
+store_row error_row(const line_error& error, const context& ctx) {
+  return {.index = errors_index(ctx.self),
+          .key = row_key::ascending(error.line),
+          .value = to_json(error)};
+}
+
+decision<event> handle(const state& s, const start& c, const context& ctx) {
+  if (s.phase != phase::absent) return {};  // a retry
+  decision<event> d{.reply = {.created = true}};
+  d.events.emplace_back(
+      started{.details = {.id = job_id{ctx.self},
+                          .seller_id = user_id{ctx.caller},
+                          .ignored_columns = c.ignored_columns,
+                          .created_at = ctx.now},
+              .progress = {.total = c.lines.size() + c.errors.size(), .failed = c.errors.size()}});
+  for (std::size_t at = 0; at < c.lines.size(); at += lines_per_batch) {
+    const auto batch =
+        std::span{c.lines}.subspan(at, std::min(lines_per_batch, c.lines.size() - at));
+    d.effects.emplace_back(store_row{.index = batches_index(ctx.self),
+                                     .key = row_key::ascending(1 + at / lines_per_batch),
+                                     .value = packed(std::vector(batch.begin(), batch.end()))});
+  }
+  for (const auto& error : c.errors) d.effects.emplace_back(error_row(error, ctx));
+  d.effects.emplace_back(read_next_batch(s, ctx));
+  return d;
+}
+
+decision<event> send_batch(const state& s, const receive_answer& c, const context& ctx) {
+  index_rows_page page;
+  if (!unpack(c.value, page)) return {.reply = empty_reply(), .effects = {read_next_batch(s, ctx)}};
+  if (page.empty()) return {.events = {completed{}}, .reply = empty_reply()};
+  std::vector<valid_line> lines;
+  check(unpack(page.front().second, lines), "a stored batch of an import can be read");
+  decision<event> d{.events = {batch_sent{lines.size()}},
+                    .reply = empty_reply(),
+                    .effects = {erase_row{batches_index(ctx.self), page.front().first}}};
+  for (const auto& one : lines)
+    d.effects.emplace_back(
+        send_to<listing::command>(one.target, one.command, std::to_string(one.line)));
+  return d;
+}
+
+decision<event> handle(const state& s, const receive_answer& c, const context& ctx) {
+  decision<event> d{.reply = empty_reply()};
+  if (s.phase != phase::running) return d;
+  if (c.tag == batch_tag) return send_batch(s, c, ctx);
+  auto outcome = c.value == packed(true) ? line_outcome::created : line_outcome::updated;
+  if (c.refused) {
+    outcome = line_outcome::failed;
+    const auto line = static_cast<std::uint32_t>(std::stoul(c.tag));
+    d.effects.emplace_back(error_row(make_line_error(line, *c.refused), ctx));
+  }
+  d.events = {line_finished{outcome}};
+  if (s.unanswered == 1) d.effects.emplace_back(read_next_batch(s, ctx));
+  return d;
+}
+
+decision<event> handle(const state& s, const erase_person&, const context&) {
+  if (s.phase != phase::running) return {.reply = empty_reply()};
+  return {.events = {completed{}}, .reply = empty_reply()};
+}
+
+}  // namespace
+
+result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+  const bool is_seller = s.phase == phase::absent ? user_id::has_same_kind(ctx.caller)
+                                                  : ctx.caller == s.details.seller_id;
+  if (std::holds_alternative<start>(c) ? !is_seller : ctx.caller != ctx.self)
+    return entity_not_found();
+  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
+}
+
+// -- apply ----------------------------------------------------------------------------------------
+
+namespace {
+
+void apply_event(state& s, const started& e) {
+  s.details = e.details;
+  s.progress = e.progress;
+  s.phase = phase::running;
+}
+void apply_event(state& s, const batch_sent& e) {
+  ++s.batches_sent;
+  s.unanswered = e.lines;
+}
+void apply_event(state& s, const line_finished& e) {
+  --s.unanswered;
+  if (e.outcome == line_outcome::created) ++s.progress.created;
+  if (e.outcome == line_outcome::updated) ++s.progress.updated;
+  if (e.outcome == line_outcome::failed) ++s.progress.failed;
+}
+void apply_event(state& s, const completed&) { s.phase = phase::completed; }
+
+}  // namespace
+
+void apply(state& s, const event& e) {
+  std::visit([&](const auto& one) { apply_event(s, one); }, e);
+  ++s.version;
+}
+
+// -- ask, show, index -----------------------------------------------------------------------------
+
+std::string view_json(const state& s, const entity_id&) {
+  return to_json(view{.details = s.details,
+                      .status = s.phase,
+                      .progress = s.progress,
+                      .errors_url = "/v1/jobs/" + to_text(s.details.id) + "/errors",
+                      .version = s.version});
+}
+
+result<answer> ask(const state& s, const query&, const context& ctx) {
+  if (s.phase == phase::absent || ctx.caller != s.details.seller_id) return entity_not_found();
+  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+}
+
+void add_index_rows(const state& s, std::vector<index_row>& rows) {
+  if (s.phase == phase::absent) return;
+  rows.push_back({.index = seller_jobs_index(s.details.seller_id),
+                  .key = row_key::newest_first(s.details.created_at, s.details.id),
+                  .value = {}});
+}
+
+constexpr auto job_events =
+    make_event_types<line_counts>({{"import.completed", "An import of listings has ended."}});
+
+void add_feed_events(const state& s, const event& e, feed_writer& feed) {
+  if (std::holds_alternative<completed>(e))
+    feed.add(job_events["import.completed"], s.progress, {s.details.seller_id});
+}
+
+std::vector<user_id> data_owners(const state& s) { return {s.details.seller_id}; }
+
+std::vector<personal_rows> personal_rows_of(const state& s) {
+  return {owned_rows(s.details.seller_id, batches_index(s.details.id)),
+          owned_rows(s.details.seller_id, errors_index(s.details.id))};
+}
+
+const entity_kind& kind() {
+  static const entity_kind made{.prefix = job_id::kind,
+                                .name = "import_job",
+                                .make_entity = make_entity<state, command, event, query>,
+                                .transitions = table.describe(),
+                                .event_types = describe_events(job_events),
+                                .personal_data = personal_data_use::exported_view};
+  return made;
+}
+
+}  // namespace resalehub::import_job

@@ -1,0 +1,109 @@
+#pragma once
+/// The import of one file of listings (docs/import.md). The gateway has read and checked its lines.
+/// The job stores them as rows and sends one batch at a time to the listings, so other requests of
+/// the partition do not wait for it. Every step is a delivery, so the job continues after a restart
+/// and each line takes effect once.
+
+#include "actors/catalog/listing.hpp"
+
+namespace resalehub::import_job {
+
+inline constexpr std::size_t lines_per_batch = 20;
+
+struct valid_line {
+  std::uint32_t line;
+  listing_id target;
+  listing::import_line command;
+};
+RESALEHUB_DESCRIBE(valid_line, line, target, command)
+
+struct line_error {
+  std::uint32_t line;
+  std::string code;
+  std::string detail;
+};
+RESALEHUB_DESCRIBE(line_error, line, code, detail)
+line_error make_line_error(std::uint32_t line, const problem& why);
+
+/// Returns the index of a seller's jobs, newest first. The rows have no value.
+std::string seller_jobs_index(const user_id& seller);
+/// Returns the index of a job's errors by line. A value is the JSON of a `line_error`.
+std::string errors_index(const entity_id& job);
+
+// -- state ----------------------------------------------------------------------------------------
+
+struct details {
+  job_id id;  ///< has the slot of the seller
+  user_id seller_id;
+  personal<std::vector<std::string>> ignored_columns;
+  instant created_at;
+};
+RESALEHUB_DESCRIBE_GROUP(details, id, seller_id, ignored_columns, created_at)
+
+struct line_counts {
+  std::uint64_t total = 0;
+  std::uint64_t created = 0;
+  std::uint64_t updated = 0;
+  std::uint64_t failed = 0;
+};
+RESALEHUB_DESCRIBE(line_counts, total, created, updated, failed)
+
+enum class phase { absent, running, completed };
+BOOST_DESCRIBE_ENUM(phase, absent, running, completed)
+
+struct state {
+  import_job::details details;
+  import_job::phase phase = phase::absent;
+  line_counts progress;
+  std::uint64_t batches_sent = 0;
+  std::uint64_t unanswered = 0;  ///< lines of the latest batch
+  std::uint64_t version = 0;
+};
+RESALEHUB_DESCRIBE(state, details, phase, progress, batches_sent, unanswered, version)
+
+// -- commands -------------------------------------------------------------------------------------
+
+struct start {  ///< Sent by the seller. The reply is the `view`.
+  std::vector<valid_line> lines = {};
+  std::vector<line_error> errors = {};
+  std::vector<std::string> ignored_columns = {};
+};
+using command = std::variant<start, receive_answer, erase_person>;
+RESALEHUB_DESCRIBE(start, lines, errors, ignored_columns)
+
+// -- events ---------------------------------------------------------------------------------------
+
+struct started {
+  import_job::details details;
+  line_counts progress;
+};
+struct batch_sent {
+  std::uint64_t lines;
+};
+enum class line_outcome { created, updated, failed };
+BOOST_DESCRIBE_ENUM(line_outcome, created, updated, failed)
+struct line_finished {
+  line_outcome outcome;
+};
+struct completed {};
+using event = std::variant<started, batch_sent, line_finished, completed>;
+RESALEHUB_DESCRIBE(started, details, progress)
+RESALEHUB_DESCRIBE(batch_sent, lines)
+RESALEHUB_DESCRIBE(line_finished, outcome)
+RESALEHUB_DESCRIBE(completed)
+
+// -- queries --------------------------------------------------------------------------------------
+
+struct read {};  ///< Sent by the seller. The reply is the `view`.
+using query = std::variant<read>;
+
+struct view {
+  import_job::details details;
+  phase status;
+  line_counts progress;
+  std::string errors_url;
+  std::uint64_t version;
+};
+RESALEHUB_DESCRIBE(view, details, status, progress, errors_url, version)
+
+}  // namespace resalehub::import_job

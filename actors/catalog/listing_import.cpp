@@ -1,0 +1,41 @@
+#include "actors/catalog/listing_import.hpp"
+
+#include "actors/entity/decision_draft.hpp"
+#include "actors/entity/refusals.hpp"
+
+namespace resalehub::listing {
+namespace {
+
+std::vector<command> commands_of_line(const state& s, const import_line& line) {
+  std::vector<command> steps;
+  if (line.mode == import_mode::update) {
+    steps.emplace_back(edit{.body = line.fields, .screening = line.screening});
+    if (const auto delta = line.quantity.value_or(s.quantity) - s.quantity; delta != 0)
+      steps.emplace_back(adjust_stock{{.delta = delta}});
+    return steps;
+  }
+  steps.emplace_back(
+      create{.body = {.details = line.fields.values, .quantity = line.quantity.value_or(1)},
+             .seller = {.user_id = line.seller, .is_seller = true}});
+  if (line.mode == import_mode::published) steps.emplace_back(publish{.screening = line.screening});
+  return steps;
+}
+
+}  // namespace
+
+result<decision<event>> handle(const state& s, const import_line& line, const context& ctx) {
+  if (!job_id::has_same_kind(ctx.caller)) return entity_not_found();
+  decision_draft<state, event, apply> d{.s = s, .ctx = ctx};
+  d.ctx.caller = line.seller;
+  d.made.reply.content = reply_bytes{packed(line.mode != import_mode::update)};
+  for (const auto& step : commands_of_line(s, line)) {
+    auto made = decide(d.s, step, d.ctx);
+    if (!made) return made;
+    for (auto& e : made->events) d.add(std::move(e));
+    for (auto& one : made->effects) d.add_effect(std::move(one));
+    d.ctx.version += made->events.size();
+  }
+  return std::move(d.made);
+}
+
+}  // namespace resalehub::listing

@@ -1,0 +1,15 @@
+#pragma once
+/// The listing's rule for a line of an imported file. Only the listing's sources include this.
+
+#include "actors/catalog/listing.hpp"
+
+namespace resalehub::listing {
+
+// Defined in listing.cpp.
+result<decision<event>> decide(const state& s, const command& c, const context& ctx);
+void apply(state& s, const event& e);
+
+/// Decides the seller's commands that the line stands for, all or none of them.
+result<decision<event>> handle(const state& s, const import_line& line, const context& ctx);
+
+}  // namespace resalehub::listing
