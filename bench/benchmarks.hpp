@@ -24,6 +24,7 @@ void measure_cluster_purchases(const settings& all, report& into);
 void measure_cluster_reads(const settings& all, report& into);
 void measure_cluster_costs(const settings& all, report& into);
 void measure_cluster_failover(const settings& all, report& into);
+void measure_cluster_ban(const settings& all, report& into);
 void measure_cluster_join(const settings& all, report& into);
 void measure_cluster_recovery(const settings& all, report& into);
 

@@ -54,6 +54,7 @@ constexpr benchmark benchmarks[] = {
      measure_cluster_costs},
     {"cluster.failover", "longest time without an acknowledged write after a leader is killed",
      measure_cluster_failover},
+    {"cluster.ban", "time until three busy nodes refuse a banned person", measure_cluster_ban},
     {"cluster.join", "time until a fourth node has its share of partitions and leaderships",
      measure_cluster_join},
     {"cluster.recovery", "time from kill -9 until a node serves again, for logs of different sizes",
