@@ -1,5 +1,6 @@
 // The benchmark `cluster.ban`: bans one person after another while three nodes are busy with chat
-// messages, and measures the time from the request until all nodes refuse the person's cached token.
+// messages, and measures the time from the request until all nodes refuse the person's cached
+// token.
 
 #include <bitset>
 
@@ -30,7 +31,10 @@ class observed_bans {
       append(out, {.method = "GET", .path = "/v1/me", .token = target.token});
     } else if (connection == node_count && admitted_.all() && banned_ns_ == 0) {
       banned_ns_ = now_ns();
-      append(out, {.method = "POST", .path = "/v1/admin/users/" + target.id + "/ban", .token = moderator_.token, .body = R"({"reason":"spam"})"});
+      append(out, {.method = "POST",
+                   .path = "/v1/admin/users/" + target.id + "/ban",
+                   .token = moderator_.token,
+                   .body = R"({"reason":"spam"})"});
     } else {
       return load_.ask(connection, out);
     }
@@ -70,13 +74,21 @@ void measure_cluster_ban(const settings& all, report& into) {
   const chat_market market(first.http);
   chat_load load(market.rooms);
   const auto moderator = sign_up(first.http, 1).front();
-  send_once(first.admin, {.method = "PUT", .path = "/admin/users/" + moderator.id + "/roles", .body = R"({"roles":["moderator"]})"});
+  send_once(first.admin, {.method = "PUT",
+                          .path = "/admin/users/" + moderator.id + "/roles",
+                          .body = R"({"roles":["moderator"]})"});
   observed_bans bans(moderator, sign_up(first.http, ban_count), load.requests());
-  const auto run = run_load(nodes.endpoints(), {.connections = connection_count},
-      {.ask = [&](std::size_t which, std::string& out) { return bans.ask(which, out); },
-       .take = [&](std::size_t which, const reply& answer) { bans.take(which, answer); }});
-  into.add({.name = "cluster.ban_p99", .value = bans.latency().quantile_us(0.99) / 1000, .unit = "ms", .most = p99_ms_max,
-            .details = {{"bans", double{ban_count}}, {"p50_ms", bans.latency().quantile_us(0.5) / 1000}, {"requests_per_s", run.per_s()}}});
+  const auto run =
+      run_load(nodes.endpoints(), {.connections = connection_count},
+               {.ask = [&](std::size_t which, std::string& out) { return bans.ask(which, out); },
+                .take = [&](std::size_t which, const reply& answer) { bans.take(which, answer); }});
+  into.add({.name = "cluster.ban_p99",
+            .value = bans.latency().quantile_us(0.99) / 1000,
+            .unit = "ms",
+            .most = p99_ms_max,
+            .details = {{"bans", double{ban_count}},
+                        {"p50_ms", bans.latency().quantile_us(0.5) / 1000},
+                        {"requests_per_s", run.per_s()}}});
 }
 
 }  // namespace resalehub::bench

@@ -25,9 +25,8 @@ namespace {
 
 void assign_scopes(api_resource& group) {
   for (auto& row : group.routes) {
-    if (row.caller == access::anonymous || row.is_for_staff() || row.is_owner_only ||
-        row.needs_fresh_proof)
-      row.scope = {};
+    if (row.needs_fresh_proof) row.is_owner_only = true;
+    if (row.caller == access::anonymous || row.is_for_staff() || row.is_owner_only) row.scope = {};
     else if (row.scope.empty()) row.scope = group.scope;
   }
 }

@@ -17,6 +17,7 @@ resalehub_test(actors
   money/payment_test.cpp
   money/provider_event_test.cpp
   ports/sandbox_outbox_test.cpp
+  money/approval_test.cpp
   money/balance_test.cpp
   money/earning_test.cpp
   money/ledger_test.cpp
@@ -40,6 +41,7 @@ target_compile_definitions(actors_test PRIVATE
   RESALEHUB_TESTS="${CMAKE_SOURCE_DIR}/tests" RESALEHUB_DOCS="${CMAKE_SOURCE_DIR}/docs")
 
 resalehub_test(runtime
+  runtime/audit_log_test.cpp
   runtime/chain_test.cpp
   runtime/disk_space_test.cpp
   runtime/entity_host_test.cpp

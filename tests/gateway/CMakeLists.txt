@@ -11,6 +11,7 @@ resalehub_test(server
 )
 
 resalehub_test(gateway
+  api/access_test.cpp
   api/buying_test.cpp
   api/chat_test.cpp
   api/live_connection_test.cpp
@@ -25,6 +26,7 @@ resalehub_test(gateway
   auth/access_token_test.cpp
   auth/rate_limiter_test.cpp
   auth/web_push_crypto_test.cpp
+  routing/access_matrix_test.cpp
   routing/cors_test.cpp
   routing/message_texts_test.cpp
   routing/request_fields_test.cpp

@@ -129,7 +129,8 @@ def test_public_routes_ignore_an_invalid_token(prober):
         assert prober.call(one, token="x").status != 401 or one.pattern.startswith("/v1/auth/"), one
 
 
-def test_other_users_resources_are_not_found(prober, market):
+@pytest.mark.parametrize("roles", [[], ["moderator", "support", "administrator"]])
+def test_other_users_resources_are_not_found(prober, market, roles):
     owner, eve = market.seller("Sam"), market.seller("Eve")
     thing = owner.sell(quantity=3)
     bea = market.person("Bea")
@@ -163,6 +164,7 @@ def test_other_users_resources_are_not_found(prober, market):
         "questions": {"id": bea.api.post_with_key(f"/v1/listings/{thing['id']}/questions",
                                                   {"text": "spam"}).expect(201)["id"]},
     }
+    market.operator().put(f"/admin/users/{eve.id}/roles", {"roles": roles}).expect(200)
     prober.person = eve
     # Addresses and sessions belong to the caller; a person's profile is public.
     # access_matrix_test.cpp tests the routes for staff.

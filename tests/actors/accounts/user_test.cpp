@@ -303,7 +303,10 @@ TEST_CASE("any accepted sequence keeps sessions bounded and the seller account o
 TEST_CASE("golden bytes of user events decode") {
   check_golden<event>(
       "user",
-      {begun, registered{noon}, registration_refused{}, session_opened{1, noon},
+      {roles_set{{staff_role::support}},
+       standing_set{account_standing::banned, restriction_reason::spam},
+       key_saved{2, {std::string{"Sync"}, {"orders:read"}, noon}, true}, key_revoked{2},
+       key_used{2, noon}, begun, registered{noon}, registration_refused{}, session_opened{1, noon},
        session_refreshed{1, noon}, session_ended{1}, session_revoked{1}, seller_opened{},
        cart_opened{ann_cart}, cart_closed{}, edited{{.display_name = "Anna", .locale = "de"}},
        password_changed{"new", 1}, address_saved{"home", home}, address_removed{"home"}});

@@ -31,11 +31,15 @@ TEST_CASE("all listings follow the vacation switch, in any order of deliveries",
     const auto listings = world.all_of(listing_id::kind);
     for (const auto& id : listings)
       world.ask(id, ann, packed_as<listing::command>(listing::publish{}));
-    for (const auto& changes :
-         {std::vector<command>{start{}, end{}, start{}, end{}}, {start{}}, {end{}}}) {
+    for (const auto& changes : {std::vector<command>{start{}, end{}, start{}, end{}},
+                                {start{}},
+                                {standing_notice{ann, 4, true}, standing_notice{ann, 5, false}},
+                                {standing_notice{ann, 6, true}, end{}},
+                                {standing_notice{ann, 7, false}}}) {
       for (const auto& c : changes) world.ask(self, ann, packed(c));
       world.run();
-      const bool is_away = world.state_of<state>(self).phase == phase::away;
+      const auto now = world.state_of<state>(self);
+      const bool is_away = now.phase == phase::away || now.standing.number == 6;
       for (const auto& id : listings)
         REQUIRE(name_of(world.state_of<listing::state>(id).phase) ==
                 (is_away ? "paused" : "published"));
@@ -55,7 +59,8 @@ TEST_CASE("the vacation switch takes every transition and no other", "[vacation]
 }
 
 TEST_CASE("golden bytes of vacation events decode", "[vacation]") {
-  check_golden<event>("vacation", {switched{{1, true}, noon}, listing_counted{}});
+  check_golden<event>("vacation", {standing_notice{nth<user_id>(1), 4, true},
+                                   switched{{1, true}, noon}, listing_counted{}});
   check_golden<listing_batch::event>("listing_batch",
                                      {listing_batch::updated{{1, true}, nth<listing_id>(1)}});
 }

@@ -111,7 +111,8 @@ TEST_CASE("any sequence of reports keeps a list sorted, each room once") {
 
 TEST_CASE("golden bytes of room list events decode") {
   check_golden<event>("room_list",
-                      {room_updated{of(first, 1, 2)}, block_changed{nth<user_id>(2), true}});
+                      {standing_notice{nth<user_id>(1), 4, true}, room_updated{of(first, 1, 2)},
+                       block_changed{nth<user_id>(2), true}});
 }
 
 }  // namespace resalehub::room_list

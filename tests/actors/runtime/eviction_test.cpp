@@ -7,6 +7,7 @@
 #include "actors/entity_kinds.hpp"
 #include "actors/feed/consumer.hpp"
 #include "actors/feed/webhook_endpoint.hpp"
+#include "actors/money/approval.hpp"
 #include "actors/trade/offer.hpp"
 #include "actors/trade/order.hpp"
 #include "tests/support/marketplace_fixture.hpp"
@@ -177,6 +178,10 @@ class random_marketplace {
     if (orders.empty()) return;
     const auto id = *row_key::id_at_end<order_id>(orders.front().key);
     send<order::command>(id, seller, order::ship{{"DHL"}});
+    const approval_id request{buyer.slot, id.unique};
+    send<approval::command>(
+        request, {}, approval::submit{{approval::operation::mark_delivered, to_text(id)}, buyer});
+    send<approval::command>(request, {}, approval::approve{seller});
     send<order::command>(
         id, buyer,
         order::open_dispute{{dispute::reason::damaged}, {hold_for, hold_for, hold_for, hold_for}});

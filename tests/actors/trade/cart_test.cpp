@@ -378,12 +378,13 @@ TEST_CASE("a cart takes every transition and no other") {
 }
 
 TEST_CASE("golden bytes of cart events decode") {
-  check_golden<event>("cart",
-                      {opened{self, bob}, item_added{line(1, bike, 2)}, quantity_set{1, 3},
-                       item_repriced{line(1, bike, 5, nine)}, item_removed{1}, completed{purchase},
-                       lines_bought{purchase, {{bike, 2}}}, claimed{{purchase, 1}}, unclaimed{},
-                       item_moved{1}, coupons_changed{{sale}}, merge_started{3, nth_request(1)},
-                       merge_finished{3, {{line(1, bike, 2)}}, 1}, handed_over{self}, abandoned{}});
+  check_golden<event>(
+      "cart",
+      {standing_notice{nth<user_id>(1), 4, true}, opened{self, bob}, item_added{line(1, bike, 2)},
+       quantity_set{1, 3}, item_repriced{line(1, bike, 5, nine)}, item_removed{1},
+       completed{purchase}, lines_bought{purchase, {{bike, 2}}}, claimed{{purchase, 1}},
+       unclaimed{}, item_moved{1}, coupons_changed{{sale}}, merge_started{3, nth_request(1)},
+       merge_finished{3, {{line(1, bike, 2)}}, 1}, handed_over{self}, abandoned{}});
 }
 
 }  // namespace resalehub::cart

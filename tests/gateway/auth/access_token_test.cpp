@@ -185,6 +185,33 @@ TEST_CASE("equal claims give equal tokens, and decode to the same claims") {
   CHECK(tokens.key_set_json(now).find("Ed25519") != std::string::npos);
 }
 
+TEST_CASE("signing keys rotate with overlap, and an old key signs nothing new") {
+  const access_token_signer tokens{key_of(1), rules};
+  const auto period_ms = 1000 * rules.key_rotation_s;
+  const instant turn{(now.unix_ms / period_ms + 1) * period_ms};
+  auto claims = somebody();
+  claims.issued_at = {turn.unix_ms - 1};
+  const auto last = tokens.issue(claims);
+  claims.issued_at = turn;
+  const auto next = tokens.issue(claims);
+  const auto is_published = [&](const std::string& token, instant at) {
+    const auto header = *from_base64url(parts_of(token).header);
+    return tokens.key_set_json(at).find(header.substr(header.find("kid"), 22)) != std::string::npos;
+  };
+  CHECK(is_published(next, now));
+  CHECK(tokens.verify(next, {turn.unix_ms - 1}).ok());  // a node whose clock is behind
+  CHECK(tokens.verify(last, turn + milliseconds{928'000}).ok());
+  CHECK(is_published(last, turn + milliseconds{928'000}));
+  CHECK_FALSE(is_published(last, turn + milliseconds{930'000}));
+  const auto signed_with_old_key = [](const std::string& header_of, const std::string& claims_of) {
+    return signed_by(key_of(1), *from_base64url(parts_of(header_of).header),
+                     *from_base64url(parts_of(claims_of).payload));
+  };
+  REQUIRE(signed_with_old_key(last, last) == last);
+  CHECK_FALSE(tokens.verify(signed_with_old_key(last, next), turn).ok());
+  CHECK_FALSE(tokens.verify(signed_with_old_key(next, next), turn).ok());
+}
+
 TEST_CASE("base64url accepts only one encoding per value") {
   for (const auto* bad : {"A", "AB==", "AB=", "A B", "AB", "AAB", "A+/A", "AAAAA"})
     CHECK_FALSE(from_base64url(bad).has_value());

@@ -60,7 +60,7 @@ function Row({ id, status, operation, outcome, amount, subject_id, requested_by,
   const order = useQuery(orderOfSubject(subject_id)).data;
   const decide = useAction(async (step: 'approve' | 'reject') => {
     const decided = await bodyOf(api.POST(`/v1/admin/approvals/{id}/${step}`, { params: { path: { id } }, body: {} }));
-    notify(t.statuses[decided.status], { to: '/staff/approvals?status=decided', name: t.lists.decided });
+    notify(t.statuses[decided.status], { to: '/staff/approvals?status=decided', text: t.lists.decided });
     await reload('approvals');
   });
   const title = [t.operations[operation], outcome && texts.disputes.outcomes[outcome], amount && formatMoney(amount)];
