@@ -24,17 +24,21 @@ add_library(resalehub_runtime STATIC
   runtime/entity_audit.cpp
   runtime/entity_cache.cpp
   runtime/entity_host.cpp
+  runtime/erasure_step.cpp
   runtime/event_scan.cpp
+  runtime/holder_reader.cpp
   runtime/idempotency_days.cpp
   runtime/index_rows_port.cpp
   runtime/inspection.cpp
   runtime/outbox.cpp
   runtime/partition_feed.cpp
+  runtime/personal_export.cpp
   runtime/request_table.cpp
   runtime/sandbox_messaging_port.cpp
   runtime/sandbox_payment_port.cpp
   runtime/sandbox_payout_port.cpp
   runtime/scan_queue.cpp
+  runtime/stored_entity.cpp
   runtime/stored_rows.cpp
   runtime/timers.cpp
 )
@@ -55,6 +59,7 @@ const std::string_view built_in_categories = R"json(@BUILT_IN_CATEGORIES@)json";
 # The rules of the market.
 add_library(resalehub_actors STATIC
   accounts/consents.cpp
+  accounts/deletion.cpp
   accounts/email_claim.cpp
   accounts/one_time_code.cpp
   accounts/quota.cpp

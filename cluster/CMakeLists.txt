@@ -40,6 +40,7 @@ add_library(resalehub_cluster STATIC
   node/node.cpp
   node/node_actors.cpp
   node/node_context.cpp
+  node/node_purge.cpp
   node/node_settings.cpp
   node/partition_actor.cpp
   node/peer_router_actor.cpp

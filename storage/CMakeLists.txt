@@ -2,6 +2,7 @@
 add_library(resalehub_storage STATIC
   applier.cpp
   data_directory.cpp
+  file_purge.cpp
   io_error_monitor.cpp
   keys.cpp
   log_store.cpp

@@ -155,11 +155,16 @@ class locked_directory final : public data_directory {
   result<std::string> load_or_create_secret(const std::string& name,
                                             const std::string& fresh) override;
   result<std::uint64_t> increment_start_count() override;
-  result<done> save_peers(const std::string& bytes) override;
-  result<std::string> peers() const override;
+  result<done> save_peers(const std::string& bytes) override { return save("peers", bytes); }
+  result<std::string> peers() const override { return load("peers"); }
+  result<done> save_last_purge(const std::string& bytes) override { return save("purged", bytes); }
+  result<std::string> last_purge() const override { return load("purged"); }
   std::uint64_t free_bytes() const override;
 
  private:
+  result<done> save(const std::string& name, const std::string& bytes);
+  result<std::string> load(const std::string& name) const;
+
   const std::string path_;
   const directory_identity identity_;
   const file_descriptor lock_;
@@ -205,13 +210,13 @@ result<std::uint64_t> locked_directory::increment_start_count() {
   return count;
 }
 
-result<done> locked_directory::save_peers(const std::string& bytes) {
-  if (auto refused = write_file_atomically(path_, "peers", bytes)) return *std::move(refused);
+result<done> locked_directory::save(const std::string& name, const std::string& bytes) {
+  if (auto refused = write_file_atomically(path_, name, bytes)) return *std::move(refused);
   return done{};
 }
 
-result<std::string> locked_directory::peers() const {
-  auto found = read_file(path_ + "/peers");
+result<std::string> locked_directory::load(const std::string& name) const {
+  auto found = read_file(path_ + "/" + name);
   if (!found) return std::move(found).problem();
   return found->value_or("");
 }

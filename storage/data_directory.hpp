@@ -58,6 +58,9 @@ class data_directory {
   virtual result<done> save_peers(const std::string& bytes) = 0;
   /// Returns the list that save_peers() stored last, or an empty text if there is none.
   virtual result<std::string> peers() const = 0;
+  /// The same two for the record of the last purge.
+  virtual result<done> save_last_purge(const std::string& bytes) = 0;
+  virtual result<std::string> last_purge() const = 0;
   /// Returns the free bytes of the file system, or UINT64_MAX if they cannot be determined.
   virtual std::uint64_t free_bytes() const = 0;
 };

@@ -51,6 +51,12 @@ std::string partition_prefix(partition_number partition) {
   return key;
 }
 
+std::string slot_prefix(partition_number partition, slot_number slot) {
+  auto key = partition_prefix(partition);
+  append_big_endian(key, slot);
+  return key;
+}
+
 std::string entity_record_key(partition_number partition, const entity_id& entity) {
   auto key = partition_prefix(partition);
   append_entity_id(key, entity);

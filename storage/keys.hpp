@@ -23,6 +23,8 @@ namespace resalehub::keys {
 using partition_number = std::uint16_t;
 
 std::string partition_prefix(partition_number partition);
+/// Returns the prefix that the records, or the events, of the entities in one slot have in common.
+std::string slot_prefix(partition_number partition, slot_number slot);
 std::string entity_record_key(partition_number partition, const entity_id& entity);
 std::string event_key(partition_number partition, const entity_id& entity, std::uint64_t version);
 std::string index_row_key(partition_number partition, std::string_view index, std::string_view key);

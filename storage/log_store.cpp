@@ -5,6 +5,7 @@
 #include <rocksdb/write_batch.h>
 
 #include <map>
+#include <mutex>
 
 #include "base/bug.hpp"
 #include "base/check.hpp"
@@ -12,6 +13,7 @@
 #include "storage/io_error_monitor.hpp"
 #include "storage/rocks_options.hpp"
 #include "storage/write_ahead_check.hpp"
+#include "storage/storage_failure.hpp"
 
 namespace resalehub {
 namespace {
@@ -45,17 +47,16 @@ struct log_extent {
 
 class rocks_log_store final : public log_store {
  public:
-  rocks_log_store(std::unique_ptr<rocksdb::DB> database,
-                  std::shared_ptr<io_error_monitor> error_monitor,
-                  std::size_t bytes_between_flushes)
-      : database_(std::move(database)),
-        error_monitor_(std::move(error_monitor)),
-        bytes_between_flushes_(bytes_between_flushes) {}
+  rocks_log_store(store_options options, std::shared_ptr<io_error_monitor> error_monitor)
+      : options_(std::move(options)), error_monitor_(std::move(error_monitor)) {}
 
+  std::optional<problem> open_database();
   std::optional<problem> read_extents();
 
   stored_log load(group_number group) const override;
   void append(std::span<const log_append> appends) override;
+  bool has_entries_up_to(group_number group, std::uint64_t index) override;
+  file_purge start_purge() override;
 
  private:
   struct log_read_result {
@@ -80,13 +81,50 @@ class rocks_log_store final : public log_store {
   void write(rocksdb::WriteOptions options);
   void put_group_row(group_number group, char kind, std::initializer_list<std::uint64_t> numbers);
 
+  const store_options options_;
+  std::mutex append_mutex_;  ///< keeps appends out while a purge uses the other members
   std::unique_ptr<rocksdb::DB> database_;
   const std::shared_ptr<io_error_monitor> error_monitor_;
-  const std::size_t bytes_between_flushes_;
   std::size_t unflushed_bytes_ = 0;
   rocksdb::WriteBatch batch_;  // the batch is kept between writes to reuse its memory
   std::map<group_number, log_extent> extents_;
 };
+
+// -- opening and purging --------------------------------------------------------------------------
+
+std::optional<problem> rocks_log_store::open_database() {
+  auto& env = options_.env != nullptr ? *options_.env : *rocksdb::Env::Default();
+  if (const auto damage = find_write_ahead_damage(env, options_.directory))
+    return problem{code::internal,
+                   "The log in " + options_.directory + " is damaged: " + *damage + "."};
+  if (const auto truncated = truncate_torn_write_ahead(env, options_.directory); !truncated.ok())
+    return store_open_problem("log", options_.directory, truncated);
+  for (const auto& chosen : {log_recovery_options(options_, *error_monitor_),
+                             log_database_options(options_, *error_monitor_)}) {
+    database_.reset();
+    rocksdb::DB* opened = nullptr;
+    const auto status = rocksdb::DB::Open(rocksdb::Options(chosen, log_family_options(options_)),
+                                          options_.directory, &opened);
+    if (!status.ok()) return store_open_problem("log", options_.directory, status);
+    database_.reset(opened);
+  }
+  return std::nullopt;
+}
+
+bool rocks_log_store::has_entries_up_to(group_number group, std::uint64_t index) {
+  const std::lock_guard lock(append_mutex_);
+  const auto& extent = extents_[group];
+  return extent.compacted_index < std::min(index, extent.last);
+}
+
+file_purge rocks_log_store::start_purge() {
+  const std::lock_guard lock(append_mutex_);
+  require_ok(database_->SyncWAL(), "syncing the log");
+  database_.reset();
+  if (const auto refused = open_database()) handle_storage_failure(refused->detail);
+  unflushed_bytes_ = 0;
+  return {*database_, {database_->DefaultColumnFamily()}};
+}
 
 // -- reading --------------------------------------------------------------------------------------
 
@@ -271,7 +309,7 @@ bool rocks_log_store::add_hard_state_to_batch(const log_append& append, log_exte
 }
 
 void rocks_log_store::flush_if_due() {
-  if (unflushed_bytes_ < bytes_between_flushes_) return;
+  if (unflushed_bytes_ < log_bytes_between_flushes(options_)) return;
   rocksdb::FlushOptions options;
   options.wait = false;
   options.allow_write_stall = true;
@@ -282,6 +320,7 @@ void rocks_log_store::flush_if_due() {
 }
 
 void rocks_log_store::append(std::span<const log_append> appends) {
+  const std::lock_guard lock(append_mutex_);
   if (!has_bug(bug::sync_failure_ignored)) error_monitor_->require_healthy();
   batch_.Clear();
   rocksdb::WriteOptions options;
@@ -311,25 +350,9 @@ void rocks_log_store::write(rocksdb::WriteOptions options) {
 }  // namespace
 
 result<std::unique_ptr<log_store>> log_store::open(const store_options& options) {
-  auto& env = options.env != nullptr ? *options.env : *rocksdb::Env::Default();
-  if (const auto damage = find_write_ahead_damage(env, options.directory))
-    return problem{code::internal,
-                   "The log in " + options.directory + " is damaged: " + *damage + "."};
-  if (const auto truncated = truncate_torn_write_ahead(env, options.directory); !truncated.ok())
-    return store_open_problem("log", options.directory, truncated);
-  std::unique_ptr<rocksdb::DB> database;
   const auto error_monitor = io_error_monitor::make();
-  for (const auto& chosen : {log_recovery_options(options, *error_monitor),
-                             log_database_options(options, *error_monitor)}) {
-    database.reset();
-    rocksdb::DB* opened = nullptr;
-    const auto status = rocksdb::DB::Open(rocksdb::Options(chosen, log_family_options(options)),
-                                          options.directory, &opened);
-    if (!status.ok()) return store_open_problem("log", options.directory, status);
-    database.reset(opened);
-  }
-  auto store = std::make_unique<rocks_log_store>(std::move(database), error_monitor,
-                                                 log_bytes_between_flushes(options));
+  auto store = std::make_unique<rocks_log_store>(options, error_monitor);
+  if (auto refused = store->open_database()) return *std::move(refused);
   if (auto refused = store->read_extents()) return *std::move(refused);
   if (!error_monitor->is_healthy()) return store_read_problem("log", options.directory);
   return std::unique_ptr<log_store>(std::move(store));

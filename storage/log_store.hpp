@@ -80,6 +80,12 @@ class log_store {
   /// indexes, which can be recomputed after a crash. Entries that would leave a gap fail a check().
   /// A failed write or sync calls handle_storage_failure() instead of returning.
   virtual void append(std::span<const log_append> appends) = 0;
+
+  // One further thread may call these two.
+  virtual bool has_entries_up_to(group_number group, std::uint64_t index) = 0;
+  /// Opens the database again, which is the only way to delete the write-ahead files that RocksDB
+  /// keeps for reuse; `append` waits meanwhile. Returns the rest of the purge.
+  virtual file_purge start_purge() = 0;
 };
 
 }  // namespace resalehub

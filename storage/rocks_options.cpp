@@ -104,6 +104,9 @@ rocksdb::DBOptions state_database_options(const store_options& options,
                                           const io_error_monitor& error_monitor) {
   auto chosen = database_options(options, error_monitor);
   chosen.create_missing_column_families = true;
+  // A MANIFEST has the first and last key of every table file since it was started. Start a new one
+  // with each change, so that it keeps no erased keys.
+  chosen.max_manifest_file_size = 0;
   // After a crash the state must have no gap, so drop all writes after the first damaged one.
   chosen.wal_recovery_mode = rocksdb::WALRecoveryMode::kPointInTimeRecovery;
   return chosen;
@@ -111,7 +114,7 @@ rocksdb::DBOptions state_database_options(const store_options& options,
 
 rocksdb::ColumnFamilyOptions position_family_options(const store_options& options) {
   // The write buffer is so large that RocksDB never flushes by itself: the state store must sync
-  // before each flush (see rocks_state_store::flush_if_due()).
+  // before each flush (see rocks_state_store::try_flush()).
   auto chosen = family_options(options.write_buffer_bytes);
   chosen.compression = rocksdb::kNoCompression;
   return chosen;

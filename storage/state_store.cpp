@@ -77,6 +77,7 @@ class rocks_state_store final : public state_store {
   void scan(const range& rows, const row_visitor& row) const override;
   void apply(std::span<const committed_entries> round) override;
   void sync() override;
+  std::optional<file_purge> try_start_purge() override;
   applied_position applied(partition_number partition) const override;
   std::string members(partition_number partition) const override;
   void watch_index(std::string_view index) override { batch_.watch_index(index); }
@@ -101,7 +102,7 @@ class rocks_state_store final : public state_store {
   void set_position(partition_number partition, const applied_position& position);
   void set_members(partition_number partition, std::string members);
 
-  void flush_if_due();
+  bool try_flush();
   void write_batch();
   void erase_in_batches(family column_family, const std::string& prefix);
   rocksdb::ColumnFamilyHandle* family_handle(family column_family) const {
@@ -113,6 +114,8 @@ class rocks_state_store final : public state_store {
   const rocksdb::ReadOptions reading_;
   const std::size_t write_buffer_bytes_;
   state_batch batch_;  // the batch is kept between writes to reuse its memory
+  /// Keeps writes out between the sync and the flush of a purge, and guards unflushed_bytes_.
+  std::mutex write_mutex_;
   std::size_t unflushed_bytes_ = 0;
   /// Guards progress_: the applier writes it, replicas read it.
   mutable std::mutex progress_mutex_;
@@ -285,7 +288,8 @@ void rocks_state_store::erase_in_batches(family column_family, const std::string
 
 void rocks_state_store::write_batch() {
   error_monitor_->require_healthy();
-  flush_if_due();
+  const std::lock_guard writing(write_mutex_);
+  if (unflushed_bytes_ >= write_buffer_bytes_) try_flush();
   std::unique_lock lock(changed_keys_mutex_, std::defer_lock);
   if (const auto& watched = batch_.watched_keys(); !watched.empty()) {
     lock.lock();
@@ -301,17 +305,24 @@ void rocks_state_store::write_batch() {
 /// a power loss could take its end and keep the start of the new one, which would leave an
 /// undetected gap in the state. So the store starts every flush itself, after a sync; RocksDB's own
 /// buffers are large enough that it never starts one.
-void rocks_state_store::flush_if_due() {
-  if (unflushed_bytes_ < write_buffer_bytes_) return;
+bool rocks_state_store::try_flush() {
   sync();
   rocksdb::FlushOptions options;
   options.wait = false;
   options.allow_write_stall = true;
   const auto status = database_->Flush(options, database_.handles());
   // Too many flushes are pending, so skip this flush. A later write tries it again.
-  if (status.IsTryAgain()) return;
+  if (status.IsTryAgain()) return false;
   require_ok(status, "flushing the state");
   unflushed_bytes_ = 0;
+  return true;
+}
+
+/// The positions are purged last, so the final MANIFEST names no replaced file of another family.
+std::optional<file_purge> rocks_state_store::try_start_purge() {
+  const std::lock_guard writing(write_mutex_);
+  if (!try_flush()) return std::nullopt;
+  return file_purge{*database_, database_.handles()};
 }
 
 void rocks_state_store::sync() {

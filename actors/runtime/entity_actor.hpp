@@ -15,6 +15,7 @@
 
 #include "actors/entity/entity_kind.hpp"
 #include "actors/runtime/request.hpp"
+#include "actors/runtime/stored_entity.hpp"
 
 namespace resalehub {
 
@@ -42,12 +43,6 @@ struct entity_response {
   std::uint64_t version = 0;  ///< version of the entity after the decision
   instant at;                 ///< the time that the rules saw as `now`
   std::string snapshot;       ///< the entity's state if it should be stored again, otherwise empty
-};
-
-/// The encoded size of an entity, for the memory budget and for `snapshot_is_due`.
-struct stored_entity_size {
-  std::size_t record_bytes = 0;  ///< size of the stored snapshot
-  std::size_t event_bytes = 0;   ///< size of the events after the stored snapshot
 };
 
 struct entity_setup {

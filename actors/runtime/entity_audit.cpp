@@ -2,7 +2,8 @@
 
 #include <map>
 
-#include "actors/runtime/stored_rows.hpp"
+#include "actors/ports/erasure.hpp"
+#include "actors/runtime/stored_entity.hpp"
 
 namespace resalehub {
 namespace {
@@ -12,15 +13,6 @@ constexpr std::size_t audit_page_bytes = 512 * 1024;
 constexpr milliseconds timer_delay_max{1000};
 /// A timer that is due within this time may be the backoff of a step in progress.
 constexpr milliseconds timer_due_soon{60'000};
-
-std::optional<std::string> first_key_in(const state_store& store, const state_store::range& range) {
-  std::optional<std::string> found;
-  store.scan(range, [&](std::string_view key, std::string_view) {
-    found = key;
-    return false;
-  });
-  return found;
-}
 
 audited_entity audit_entity(const state_store& store, keys::partition_number partition,
                             const entity_id& id, const entity_kind& kind) {
@@ -46,9 +38,11 @@ audited_entity audit_entity(const state_store& store, keys::partition_number par
   for (const auto& row : rebuilt->index_rows())
     if (store.get(family::rows, keys::index_row_key(partition, row.index, row.key)) != row.value)
       found.stale_projections.push_back(row.index);
-  found.is_busy = first_key_in(store, {family::queue, keys::outbox_key(partition, id, 0),
-                                       keys::outbox_key(partition, id, UINT64_MAX)})
-                      .has_value();
+  // The snapshot of an entity is erased before the last of its events.
+  const auto erasures = keys::index_row_key(partition, erasure::unfinished_index(id), {});
+  if (!found.stale_projections.empty() && first_key_in(store, {family::rows, erasures, keys::prefix_end_key(erasures)}))
+    found.stale_projections.clear();
+  found.is_busy = has_outbox_rows(store, partition, id);
   return found;
 }
 

@@ -20,17 +20,6 @@ constexpr std::size_t entity_overhead_bytes = 2048;
 /// `evict_over_budget` stops after it has met this many entities that cannot be evicted now.
 constexpr int busy_skipped_max = 64;
 
-void replay_timer_changes(std::vector<stored_timer>& timers, const stored_commit& commit) {
-  auto erase = [&](const std::string& name) {
-    std::erase_if(timers, [&](const stored_timer& timer) { return timer.name == name; });
-  };
-  for (const auto& name : commit.disarmed) erase(name);
-  for (const auto& timer : commit.armed) {
-    erase(timer.name);
-    timers.push_back(timer);
-  }
-}
-
 }  // namespace
 
 entity_cache::entity_cache(caf::event_based_actor& partition, keys::partition_number number,
@@ -56,6 +45,7 @@ cached_entity& entity_cache::find_or_add(const entity_id& id) {
 }
 
 bool entity_cache::load(const entity_id& id, cached_entity& slot, std::uint64_t applied_batch) {
+  if (slot.is_locked) return false;
   if (slot.actor) return true;
   if (slot.is_loading || slot.last_batch > applied_batch) return false;
   if (!reads_.may_contain(family::records, keys::entity_record_key(number_, id))) {
@@ -72,40 +62,14 @@ bool entity_cache::load(const entity_id& id, cached_entity& slot, std::uint64_t 
   return false;
 }
 
-entity_cache::stored_entity entity_cache::read_entity(const state_store& store,
-                                                      keys::partition_number partition,
-                                                      const entity_id& id) {
-  const auto bytes = store.get(family::records, keys::entity_record_key(partition, id));
-  if (!bytes) return {};
-  stored_entity stored{.record = decode_entity_record(*bytes), .commits = {}};
-  const auto next = stored.record->version + (has_bug(bug::event_applied_twice) ? 0 : 1);
-  store.scan({family::events, keys::event_key(partition, id, next),
-              keys::event_key(partition, id, UINT64_MAX)},
-             [&](std::string_view, std::string_view row) {
-               stored.commits.push_back(decode_commit(row));
-               return true;
-             });
-  return stored;
-}
-
 void entity_cache::spawn(const entity_id& id, cached_entity& slot, stored_entity stored) {
   std::shared_ptr<loaded_entity> entity = ports_.kinds(id.kind)->make_entity();
   slot.is_loading = false;
   slot.has_record = stored.record.has_value();
   slot.responses_received = 0;
-  auto record = std::move(stored.record).value_or(stored_entity_record{});
-  if (!record.state.empty()) entity->restore(record.state);
-  slot.version = record.version;
-  slot.timers = std::move(record.timers);
-  stored_entity_size stored_size{.record_bytes = record.state.size(), .event_bytes = 0};
-  for (const auto& commit : stored.commits) {
-    for (const auto& event : commit.events) {
-      entity->apply_event(event);
-      stored_size.event_bytes += event.size();
-      ++slot.version;
-    }
-    replay_timer_changes(slot.timers, commit);
-  }
+  auto [version, timers, stored_size] = restore_entity(std::move(stored), *entity);
+  slot.version = version;
+  slot.timers = std::move(timers);
   auto actor = partition_.spawn<entity_actor>(
       entity_setup{.partition = caf::actor_cast<caf::actor>(&partition_),
                    .self = id,
@@ -149,11 +113,18 @@ std::optional<entity_id> entity_cache::on_actor_down(const caf::actor_addr& addr
   return id;
 }
 
+void entity_cache::unlock(const entity_id& id, bool was_rewritten) {
+  auto& slot = slots_.at(id);
+  slot.is_locked = false;
+  if (was_rewritten && !has_bug(bug::erased_entity_stays_loaded)) stop_actor(slot);
+  if (!slot.actor) failed_.push_back(id);
+}
+
 std::vector<entity_id> entity_cache::take_reloadable_entities(std::uint64_t applied_batch) {
   std::vector<entity_id> ready;
   std::erase_if(failed_, [&](const entity_id& id) {
     auto found = slots_.find(id);
-    if (found == slots_.end() || found->second.actor) return true;
+    if (found == slots_.end() || found->second.actor || found->second.is_locked) return true;
     if (found->second.last_batch > applied_batch) return false;
     if (found->second.queued_requests.empty()) evict(found);
     else ready.push_back(id);
@@ -163,7 +134,7 @@ std::vector<entity_id> entity_cache::take_reloadable_entities(std::uint64_t appl
 }
 
 bool entity_cache::can_evict(const cached_entity& slot, std::uint64_t applied_batch) const {
-  return slot.actor && slot.outstanding == 0 && slot.queued_requests.empty() &&
+  return slot.actor && !slot.is_locked && slot.outstanding == 0 && slot.queued_requests.empty() &&
          (slot.last_batch <= applied_batch || has_bug(bug::evicted_early));
 }
 
@@ -191,8 +162,7 @@ void entity_cache::evict_if_never_created(const entity_id& id, std::uint64_t app
     evict(found);
 }
 
-entity_cache::entity_map::iterator entity_cache::evict(entity_map::iterator which) {
-  auto& slot = which->second;
+void entity_cache::stop_actor(cached_entity& slot) {
   if (slot.actor) {
     partition_.demonitor(slot.actor);
     by_address_.erase(slot.actor.address());
@@ -200,6 +170,12 @@ entity_cache::entity_map::iterator entity_cache::evict(entity_map::iterator whic
     count(ports_.metrics, &runtime_metrics::entities_loaded, -1ull);
   }
   set_entity_bytes(slot, 0);
+  slot.actor = nullptr;
+}
+
+entity_cache::entity_map::iterator entity_cache::evict(entity_map::iterator which) {
+  auto& slot = which->second;
+  stop_actor(slot);
   recent_.erase(slot.lru_position);
   return slots_.erase(which);
 }

@@ -16,7 +16,7 @@
 #include <vector>
 
 #include "actors/runtime/host_ports.hpp"
-#include "actors/runtime/stored_rows.hpp"
+#include "actors/runtime/stored_entity.hpp"
 #include "storage/background_reads.hpp"
 
 namespace resalehub {
@@ -25,6 +25,7 @@ struct cached_entity {
   /// The entity's actor; null until the entity is loaded, and after the actor has failed.
   caf::actor actor;
   bool is_loading = false;
+  bool is_locked = false;  ///< an erasure rewrites the entity, so its requests wait
   bool has_record = false;        ///< the entity has a row in family::records
   std::uint64_t version = 0;      ///< version of the entity after its latest decision
   std::uint64_t last_batch = 0;   ///< number of the latest batch with a decision of this entity
@@ -57,6 +58,8 @@ class entity_cache {
   /// Call this when an actor has terminated. Returns its entity if the actor has failed, or nothing
   /// if it was evicted.
   std::optional<entity_id> on_actor_down(const caf::actor_addr& address);
+  /// Ends a lock. An entity whose rows were rewritten is loaded again, like one that has failed.
+  void unlock(const entity_id& id, bool was_rewritten);
   /// Returns the failed entities that can be loaded again and have queued requests.
   std::vector<entity_id> take_reloadable_entities(std::uint64_t applied_batch);
 
@@ -70,14 +73,9 @@ class entity_cache {
 
  private:
   using entity_map = std::unordered_map<entity_id, cached_entity>;
-  struct stored_entity {
-    std::optional<stored_entity_record> record;
-    std::vector<stored_commit> commits;  ///< the decisions after the record
-  };
-  static stored_entity read_entity(const state_store& store, keys::partition_number partition,
-                                   const entity_id& id);
   void spawn(const entity_id& id, cached_entity& slot, stored_entity stored);
   bool can_evict(const cached_entity& slot, std::uint64_t applied_batch) const;
+  void stop_actor(cached_entity& slot);
   entity_map::iterator evict(entity_map::iterator which);
 
   caf::event_based_actor& partition_;

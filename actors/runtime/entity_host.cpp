@@ -48,7 +48,7 @@ problem key_reused_problem() {
 
 /// Returns the response to a retry whose body has this fingerprint.
 result<answer> replay_record(idempotency_record record, std::uint64_t fingerprint) {
-  check(!record.row, "the row that contains a stored response exists");
+  if (record.row) return mark_as_replay(erased_response_problem());
   if (record.fingerprint != 0 && record.fingerprint != fingerprint) return key_reused_problem();
   if (record.refused) return mark_as_replay(*std::move(record.refused));
   return mark_as_replay(std::move(record.given));
@@ -160,6 +160,10 @@ void entity_host::accept_request(request_envelope request) {
   if (request.id.is_none()) request.id = ports_.entropy->random_request_id();
   const auto number = requests_.add(std::move(request));
   auto& entry = *requests_.find(number);
+  if (entry.envelope.mode == request_mode::erase) {
+    erasure_steps_.push_back(number);
+    return start_erasure_step();
+  }
   if (is_keyed) {
     requests_.index_by_request_id(number, entry.envelope.id);
     look_up_record(number, entry);
@@ -250,7 +254,7 @@ void entity_host::send_to_entity(std::uint64_t number) {
   auto& entry = *requests_.find(number);
   const auto id = entry.envelope.to;
   auto& slot = entities_.find_or_add(id);
-  if (slot.actor && !is_command(entry.envelope)) return send_to_actor(number, entry, slot);
+  if (slot.actor && !slot.is_locked && !is_command(entry.envelope)) return send_to_actor(number, entry, slot);
   slot.queued_requests.push_back(number);
   send_queued_requests(id, slot);
 }
@@ -301,6 +305,7 @@ void entity_host::send_to_actor(std::uint64_t number, pending_request& entry, ca
 /// Call this when a read or a decision has ended for which the entity's requests may have waited.
 void entity_host::resume_or_evict(const entity_id& id) {
   if (auto* slot = entities_.find(id)) send_queued_requests(id, *slot);
+  start_erasure_step();
   entities_.evict_if_never_created(id, applied_batch_);
   entities_.evict_over_budget(applied_batch_);
 }
@@ -603,6 +608,7 @@ void entity_host::on_applied(std::uint64_t index) {
   }
   scans_.serve_ready_scans(applied_index_);
   reload_failed_entities();
+  start_erasure_step();
   entities_.evict_over_budget(applied_batch_);
 }
 
@@ -649,8 +655,8 @@ std::optional<request_envelope> entity_host::make_chain_request(const outgoing_d
   if (!request || ports_.partition_of(request->to.slot) != number_) return std::nullopt;
   const bool is_retry = requests_.find(request->id).second != nullptr;
   const auto* receiver = entities_.find(request->to);
-  const bool has_failed = receiver != nullptr && !receiver->actor && !receiver->is_loading;
-  if (is_retry || has_failed || ports_.kinds(request->to.kind) == nullptr) return std::nullopt;
+  const bool must_wait = receiver != nullptr && (receiver->is_locked || (!receiver->actor && !receiver->is_loading));
+  if (is_retry || must_wait || ports_.kinds(request->to.kind) == nullptr) return std::nullopt;
   return request;
 }
 
@@ -789,6 +795,42 @@ void entity_host::erase_old_idempotency_records(instant now) {
       });
 }
 
+// -- erasure of personal data ---------------------------------------------------------------------
+
+/// Locks the entity of the first waiting step, and runs the step once the state store has all
+/// decisions of that entity and everything that was committed before the lock.
+void entity_host::start_erasure_step() {
+  if (erasure_steps_.empty() || is_reading_erasure_step_) return;
+  const auto& request = requests_.find(erasure_steps_.front())->envelope;
+  auto& slot = entities_.find_or_add(request.to);
+  if (!std::exchange(slot.is_locked, true)) slot.last_batch = std::max(slot.last_batch, committed_batch_);
+  if (slot.is_loading || slot.outstanding > 0 || slot.last_batch > applied_batch_) return;
+  is_reading_erasure_step_ = true;
+  reads_.start(
+      [partition = number_, &ports = ports_, step = request.body](const state_store& store) {
+        return run_erasure_step(store, partition, ports, step);
+      },
+      [this](erasure_outcome outcome) { finish_erasure_step(std::move(outcome)); });
+}
+
+void entity_host::finish_erasure_step(erasure_outcome outcome) {
+  const auto number = erasure_steps_.front();
+  erasure_steps_.pop_front();
+  is_reading_erasure_step_ = false;
+  auto& entry = *requests_.find(number);
+  const auto id = entry.envelope.to;
+  if (outcome.rows.empty()) {
+    respond_after_leadership_proof(number, entry, std::move(outcome.next_step));
+  } else {
+    open_batch_.rows.append(outcome.rows);
+    entities_.find(id)->last_batch = open_batch_.number;
+    respond_after_commit(number, entry, std::move(outcome.next_step));
+  }
+  entities_.unlock(id, !outcome.rows.empty());
+  reload_failed_entities();
+  resume_or_evict(id);
+}
+
 // -- failures -------------------------------------------------------------------------------------
 
 void entity_host::on_actor_down(const caf::actor_addr& actor) {
@@ -812,6 +854,7 @@ void entity_host::on_actor_down(const caf::actor_addr& actor) {
     else outbox_.retry_later(trigger, now);
   }
   reload_failed_entities();
+  start_erasure_step();
 }
 
 void entity_host::reload_failed_entities() {
@@ -850,6 +893,8 @@ void entity_host::stop_leading(const problem& why) {
   leading_ = false;
   draining_ = false;
   reads_.cancel_all();
+  erasure_steps_.clear();
+  is_reading_erasure_step_ = false;
   is_reading_expired_records_ = false;
   if (!has_bug(bug::uncommitted_state_kept)) entities_.evict_all();
   scans_.refuse_all(why);

@@ -52,6 +52,7 @@
 #include "actors/runtime/request_table.hpp"
 #include "actors/runtime/scan_queue.hpp"
 #include "actors/runtime/timers.hpp"
+#include "actors/runtime/erasure_step.hpp"
 
 namespace resalehub {
 
@@ -149,6 +150,9 @@ class entity_host {
   void erase_if_finished(std::uint64_t number, const pending_request& entry);
   void reload_failed_entities();
 
+  void start_erasure_step();
+  void finish_erasure_step(erasure_outcome outcome);
+
   void start_delivery(outgoing_delivery delivery);
   std::optional<request_envelope> make_chain_request(const outgoing_delivery& delivery);
   std::optional<result<std::string>> take_chain_outcome(const entity_response& response,
@@ -191,6 +195,10 @@ class entity_host {
   std::uint64_t applied_index_ = 0;
   /// The requests and scans, by number, that still wait for a proof of leadership.
   std::vector<std::uint64_t> unconfirmed_;
+
+  /// The requests of the mode `erase`, by number. Only the first one runs.
+  std::deque<std::uint64_t> erasure_steps_;
+  bool is_reading_erasure_step_ = false;
 
   /// The latest day on which all expired idempotency records were erased.
   std::uint32_t cleaned_day_ = 0;

@@ -79,6 +79,8 @@ void verifier::add_entity(audited_entity audit) {
   std::erase_if(known.audit.overdue_timers, [&](const std::string& name) {
     return std::count(audit.overdue_timers.begin(), audit.overdue_timers.end(), name) == 0;
   });
+  // An erasure rewrites an entity without changing its version.
+  if (audit.stale_projections.empty()) known.audit.stale_projections.clear();
   if (!is_state_checked(id.kind)) return;
   collected_bytes_ += state.size();
   known.audit.state = std::move(state);

@@ -26,6 +26,9 @@ class cluster_admin {
   /// Sends a command to the node that leads the command's partition. It may be ignored, see
   /// replica_command.
   virtual void send_replica_command(node_number leader, replica_command command) = 0;
+  /// Has this node remove erased data from its files (node_purge.hpp).
+  virtual void request_purge() = 0;
+  virtual bool is_purge_pending() const = 0;
 };
 
 }  // namespace resalehub

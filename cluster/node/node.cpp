@@ -13,6 +13,7 @@
 #include "cluster/node/partition_actor.hpp"
 #include "cluster/node/peer_router_actor.hpp"
 #include "cluster/node/ticker_actor.hpp"
+#include "cluster/node/node_purge.hpp"
 
 namespace resalehub {
 namespace {
@@ -20,6 +21,7 @@ namespace {
 constexpr milliseconds membership_check_interval{1000};
 constexpr milliseconds handover_poll_interval{10};
 constexpr milliseconds disk_check_interval{250};
+constexpr milliseconds purge_poll_interval{250};
 
 caf::actor_system_config& configure_scheduler(caf::actor_system_config& config, int workers) {
   // CAF's default scheduler policy, "stealing", delayed ticks by seconds while other actors were
@@ -127,6 +129,7 @@ class real_node final : public node {
   result<done> open_stores();
   node_actors_ports actor_ports();
   void start_membership_and_disk_checks();
+  void start_purges();
   void update_disk_space_level();
   void on_roster(const roster& known);
 
@@ -137,7 +140,7 @@ class real_node final : public node {
   std::unique_ptr<state_store> state_;
   roster known_;
   peer_addresses addresses_;
-  bool stopped_ = false;
+  std::atomic<bool> stopped_{false};
   std::atomic<disk_space_level> disk_level_{disk_space_level::enough};
   std::atomic<std::uint64_t> free_bytes_{0};
   metric_list disk_metrics_;
@@ -158,6 +161,7 @@ class real_node final : public node {
   caf::actor peers_writer_;
   caf::actor membership_ticker_;
   caf::actor disk_ticker_;
+  caf::actor purge_ticker_;
 };
 
 // -- start ----------------------------------------------------------------------------------------
@@ -189,6 +193,7 @@ result<done> real_node::open() {
   links_->set_peers(peers_of(known_, options_.actors.self));
   links_->start(*actors_);
   start_membership_and_disk_checks();
+  start_purges();
   return done{};
 }
 
@@ -338,6 +343,15 @@ void real_node::start_membership_and_disk_checks() {
                                                             disk_check_interval);
 }
 
+void real_node::start_purges() {
+  const auto purge = std::make_shared<node_purge>(actors_->shared_context(), *directory_, options_.purge_interval);
+  purge_ticker_ = system_.spawn<ticker_actor, caf::detached>(
+      [this, purge] {
+        for (bool continues = true; continues && !stopped_;) continues = purge->step();
+      },
+      purge_poll_interval);
+}
+
 void real_node::update_disk_space_level() {
   const auto free = directory_->free_bytes();
   free_bytes_ = free;
@@ -380,9 +394,9 @@ void real_node::hand_over_leadership() {
 }
 
 void real_node::stop() {
-  if (std::exchange(stopped_, true) || !links_) return;
+  if (stopped_.exchange(true) || !links_) return;
   if (actors_) {
-    for (const auto& one : {peers_writer_, membership_ticker_, disk_ticker_})
+    for (const auto& one : {peers_writer_, membership_ticker_, disk_ticker_, purge_ticker_})
       caf::anon_send_exit(one, caf::exit_reason::user_shutdown);
     actors_->stop();
   }

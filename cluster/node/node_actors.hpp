@@ -46,6 +46,8 @@ class node_actors : public entity_router, public cluster_admin, public link_list
   // -- cluster_admin ------------------------------------------------------------------------------
   void request_cluster_status(cluster_status_callback callback) override;
   void send_replica_command(node_number leader, replica_command command) override;
+  void request_purge() override { ++context_.purges_requested; }
+  bool is_purge_pending() const override { return context_.purges_served < context_.purges_requested; }
 
   // -- link_listener ------------------------------------------------------------------------------
   void on_connected(node_number from, std::uint64_t incarnation) override;
@@ -61,6 +63,7 @@ class node_actors : public entity_router, public cluster_admin, public link_list
   void set_disk_space_level(disk_space_level now) {
     context_.disk_space.store(now, std::memory_order_relaxed);
   }
+  node_context& shared_context() { return context_; }
   const runtime_metrics& metrics() const { return context_.counters; }
   const std::vector<caf::actor>& partition_actors() const { return context_.partitions; }
 

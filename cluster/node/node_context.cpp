@@ -7,6 +7,7 @@
 #include "cluster/node/local_list.hpp"
 #include "cluster/node/partition_actor.hpp"
 #include "search/index_service.hpp"
+#include "actors/ports/erasure.hpp"
 
 namespace resalehub {
 namespace {
@@ -38,6 +39,7 @@ node_context::node_context(const node_actors_options& given_options,
       account_events(entities),
       search_port(std::make_unique<search::search_port>(entities)),
       index_rows(entities),
+      erasures(entities),
       host{.clock = ports.clock,
            .entropy = ports.entropy,
            .entities = &entities,
@@ -55,6 +57,7 @@ node_context::node_context(const node_actors_options& given_options,
   host.external_ports.emplace(index_rows_port_name, &index_rows);
   host.external_ports.emplace(events_port, &account_events);
   host.external_ports.emplace(search::port_name, search_port.get());
+  host.external_ports.emplace(erasure::port, &erasures);
   limits.memory_bytes = options.entities_memory_bytes / options.partitions;
 }
 

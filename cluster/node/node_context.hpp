@@ -25,6 +25,7 @@
 #include "storage/applier.hpp"
 #include "storage/log_writer.hpp"
 #include "storage/state_reader.hpp"
+#include "actors/runtime/erasure_step.hpp"
 
 namespace resalehub {
 namespace search {
@@ -88,6 +89,7 @@ struct node_context {
   account_events_port account_events;
   std::unique_ptr<external_port> search_port;
   index_rows_port index_rows;
+  erasure_port erasures;
   host_ports host;     ///< the ports that the entity hosts of all partitions share
   host_limits limits;  ///< the limits for one partition
 
@@ -103,6 +105,9 @@ struct node_context {
   /// True once the controller has answered this node's announcement of its current addresses.
   std::atomic<bool> registered{false};
   std::atomic<bool> active{true};  ///< false: an operator drains or has removed this node
+  /// The purges that operators have asked for, and how many of them a finished purge has covered.
+  std::atomic<std::uint64_t> purges_requested{0};
+  std::atomic<std::uint64_t> purges_served{0};
 
   std::vector<caf::actor> partitions;
   caf::actor peer_router;

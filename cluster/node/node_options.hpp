@@ -63,6 +63,7 @@ struct node_options {
   int reader_threads;     ///< number of threads that read the state store
   /// With fewer free bytes, disk space counts as low; 0 turns the check off.
   std::uint64_t free_bytes_min;
+  milliseconds purge_interval;
   store_options log_store;  ///< the node sets the directories of both stores
   store_options state_store;
   /// The options of the actors. The node fills in their identity fields when it starts.

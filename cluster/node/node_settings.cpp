@@ -54,6 +54,7 @@ node_options node_options_of(const options& set) {
           .workers = set.cluster_workers,
           .reader_threads = set.storage_reader_threads,
           .free_bytes_min = set.storage_free_min_bytes,
+          .purge_interval = *set.storage_purge_interval_ms,
           .log_store = {.directory = {},
                         .cache_bytes = 0,
                         .write_buffer_bytes = set.storage_log_write_buffer_bytes},

@@ -133,6 +133,7 @@ caf::message_handler partition_actor::raft_behavior() {
             replica_.receive(ended);
             request_flush();
           },
+          [this](log_compaction_request) { replica_.compact_log(); },
           [this](peer_lost lost) { replica_.on_peer_disconnected(lost.node); },
           [this](replica_command& command) { execute_replica_command(command); },
           [this](handover_request& wanted) {

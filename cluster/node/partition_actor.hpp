@@ -32,6 +32,8 @@ namespace resalehub {
 struct partition_tick {};
 /// The actor sends itself this message to propose its batch and send its responses.
 struct partition_flush {};
+/// Asks the partition to compact its log, however short that is.
+struct log_compaction_request {};
 struct peer_lost {
   node_number node;
 };
@@ -144,6 +146,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::partition_flush)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::durable_append_notice)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::applied_notice)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::finished_read)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::log_compaction_request)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::peer_lost)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::partition_report_request)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::partition_report)

@@ -314,7 +314,9 @@ void replica::on_applied(const applied_notice& notice) {
     start_leading_if_caught_up();
   }
   const bool state_synced = notice.state_synced || has_bug(bug::log_compacted_too_early);
-  if (state_synced && notice.index > state_synced_) compact_log(notice.index);
+  if (!state_synced || notice.index <= state_synced_) return;
+  state_synced_ = notice.index;
+  if (group_->log_bytes() > options_.log_tail_bytes_max) compact_log();
 }
 
 /// Called when all chunks of a snapshot are written. Restarts the Raft group from the snapshot,
@@ -333,14 +335,10 @@ void replica::install_snapshot(const snapshot_chunk& last) {
   start_group(stored, last.as_of);
 }
 
-/// Deletes log entries that the synced state contains. Keeps entries that an active member still
-/// lacks, unless the log has grown to four times its limit: then that member gets a snapshot.
-void replica::compact_log(std::uint64_t state_synced) {
-  state_synced_ = state_synced;
-  const auto bytes = group_->log_bytes();
-  if (bytes <= options_.log_tail_bytes_max) return;
-  auto until = state_synced;
-  if (is_leader() && bytes <= 4 * options_.log_tail_bytes_max)
+void replica::compact_log() {
+  if (!group_) return;
+  auto until = state_synced_;
+  if (is_leader() && group_->log_bytes() <= 4 * options_.log_tail_bytes_max)
     for (const auto& other : group_->progress())
       if (other.active && !other.awaits_snapshot) until = std::min(until, other.matched);
   const auto term = group_->term_of(until);

@@ -86,6 +86,9 @@ class replica {
   /// Carries out a command of the controller, unless the members have changed since it was sent.
   void change_members(const replica_command& command);
   void transfer_leadership(member_number to);
+  /// Deletes log entries that the synced state contains. Keeps entries that an active member still
+  /// lacks, unless the log has grown to four times its limit: then that member gets a snapshot.
+  void compact_log();
 
   /// Stores, sends and applies whatever the inputs have made ready.
   void process_ready();
@@ -123,7 +126,6 @@ class replica {
   void retire();
   void drop_partition_rows();
   void install_snapshot(const snapshot_chunk& last);
-  void compact_log(std::uint64_t state_synced);
   void process_one_ready(raft_ready ready);
   void send_raft_messages(raft_ready& ready);
   void persist_log_changes(raft_ready& ready);

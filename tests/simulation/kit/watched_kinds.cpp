@@ -40,6 +40,8 @@ class watched_entity final : public loaded_entity {
   void apply_event(std::string_view event) override { inner_->apply_event(event); }
   void restore(std::string_view snapshot) override { inner_->restore(snapshot); }
   std::string snapshot() const override { return inner_->snapshot(); }
+  std::vector<index_row> index_rows() const override { return inner_->index_rows(); }
+  std::unique_ptr<personal_data_holder> personal_data() override { return inner_->personal_data(); }
 
  private:
   std::unique_ptr<loaded_entity> inner_;

@@ -1,0 +1,65 @@
+#include "actors/runtime/stored_entity.hpp"
+
+#include "base/bug.hpp"
+
+namespace resalehub {
+namespace {
+
+void replay_timer_changes(std::vector<stored_timer>& timers, const stored_commit& commit) {
+  auto erase = [&](const std::string& name) {
+    std::erase_if(timers, [&](const stored_timer& timer) { return timer.name == name; });
+  };
+  for (const auto& name : commit.disarmed) erase(name);
+  for (const auto& timer : commit.armed) {
+    erase(timer.name);
+    timers.push_back(timer);
+  }
+}
+
+}  // namespace
+
+stored_entity read_entity(const state_store& store,
+                                                      keys::partition_number partition,
+                                                      const entity_id& id) {
+  const auto bytes = store.get(family::records, keys::entity_record_key(partition, id));
+  if (!bytes) return {};
+  stored_entity stored{.record = decode_entity_record(*bytes), .commits = {}};
+  const auto next = stored.record->version + (has_bug(bug::event_applied_twice) ? 0 : 1);
+  store.scan({family::events, keys::event_key(partition, id, next),
+              keys::event_key(partition, id, UINT64_MAX)},
+             [&](std::string_view, std::string_view row) {
+               stored.commits.push_back(decode_commit(row));
+               return true;
+             });
+  return stored;
+}
+
+restored_entity restore_entity(stored_entity stored, loaded_entity& entity) {
+  auto record = std::move(stored.record).value_or(stored_entity_record{});
+  if (!record.state.empty()) entity.restore(record.state);
+  restored_entity restored{.version = record.version, .timers = std::move(record.timers), .size = {.record_bytes = record.state.size()}};
+  for (const auto& commit : stored.commits) {
+    for (const auto& event : commit.events) {
+      entity.apply_event(event);
+      restored.size.event_bytes += event.size();
+      ++restored.version;
+    }
+    replay_timer_changes(restored.timers, commit);
+  }
+  return restored;
+}
+
+std::optional<std::string> first_key_in(const state_store& store, const state_store::range& range) {
+  std::optional<std::string> found;
+  store.scan(range, [&](std::string_view key, std::string_view) {
+    found = key;
+    return false;
+  });
+  return found;
+}
+
+bool has_outbox_rows(const state_store& store, keys::partition_number partition, const entity_id& id) {
+  return first_key_in(store, {family::queue, keys::outbox_key(partition, id, 0), keys::outbox_key(partition, id, UINT64_MAX)}).has_value();
+}
+
+}  // namespace resalehub
