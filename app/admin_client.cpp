@@ -89,6 +89,14 @@ result<parsed_json<entity_location>> admin_client::locate_entity(const std::stri
   return fetch<entity_location>({"GET", "/admin/where/" + id, ""});
 }
 
+result<parsed_json<purge_status>> admin_client::start_purge() {
+  return fetch<purge_status>({"POST", "/admin/purge", "{}"});
+}
+
+result<parsed_json<purge_status>> admin_client::read_purge() {
+  return fetch<purge_status>({"GET", "/admin/purge", ""});
+}
+
 result<parsed_json<verify::verification>> admin_client::verify_market() {
   return fetch<verify::verification>({"GET", "/admin/verify", ""});
 }

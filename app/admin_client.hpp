@@ -60,6 +60,9 @@ class admin_client {
   /// Starts to make `node` the leader of the partition. Returns before it leads.
   result<parsed_json<partition_summary>> start_leader_transfer(std::uint32_t partition,
                                                                const std::string& node);
+  /// These two concern only the node that answers.
+  result<parsed_json<purge_status>> start_purge();
+  result<parsed_json<purge_status>> read_purge();
 
  private:
   struct admin_request {

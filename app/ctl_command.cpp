@@ -107,6 +107,7 @@ class ctl_command {
   int wait_for_drain();
   int transfer_leader();
   int wait_for_new_leader();
+  int purge_nodes();
   int verify_market();
   int verify_index();
   int verify_audit_log();
@@ -138,6 +139,7 @@ int ctl_command::run() {
     case ctl_action::transfer: return transfer_leader();
     case ctl_action::verify_index: return verify_index();
     case ctl_action::top: return run_top();
+    case ctl_action::purge: return purge_nodes();
     case ctl_action::verify: return verify_market();
     case ctl_action::verify_audit_log: return verify_audit_log();
     case ctl_action::roles: return set_roles();
@@ -246,6 +248,24 @@ int ctl_command::wait_for_new_leader() {
   }
   return print_refusal(options_.name + " does not lead partition " + partition +
                        " yet: run the command again");
+}
+
+int ctl_command::purge_nodes() {
+  const auto nodes = cluster_.nodes();
+  if (!nodes) return print_refusal(nodes.problem().detail);
+  int exit_code = 0;
+  for (const auto& node : nodes->value) {
+    if (node.state == "removed") continue;
+    admin_client client{{.addresses = {node.admin}, .token = options_.token}};
+    auto status = client.start_purge();
+    while (status && status->value.pending) {
+      if (!signals_.pause(transfer_poll_interval)) return print_refusal(node.node + " continues its purge");
+      status = client.read_purge();
+    }
+    if (status) print(options_.json ? to_json(node) : node.node + " is purged");
+    else exit_code = print_refusal(node.node + " is not purged: " + status.problem().detail);
+  }
+  return exit_code;
 }
 
 // -- verify

@@ -20,6 +20,7 @@ enum class ctl_action {
   keep,
   remove,
   transfer,
+  purge,
   top,
   verify_index,
   roles,

@@ -58,13 +58,6 @@ struct options {
       1'209'600'000,
       {0, 31'622'400'000},
       "How long a person can cancel the deletion of their account."};
-  option<std::int64_t> accounts_export_bytes{
-      all,
-      "accounts.export_bytes",
-      256 * mib,
-      {1024, 2048 * mib},
-      "Largest export of an account, before compression. Each event loop builds one at a time, in "
-      "memory."};
 
   // -- listeners ----------------------------------------------------------------------------------
   option<std::string> http_address{all, "http.address", "127.0.0.1",

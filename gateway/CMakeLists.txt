@@ -62,6 +62,7 @@ add_library(resalehub_gateway STATIC
   api/event_reading.cpp
   api/event_stream.cpp
   api/events.cpp
+  api/export_archive.cpp
   api/gateway.cpp
   api/imports.cpp
   api/legal_pages.cpp
@@ -85,6 +86,7 @@ add_library(resalehub_gateway STATIC
   api/passkeys.cpp
   api/payments.cpp
   api/pictures.cpp
+  api/privacy.cpp
   api/provider_events.cpp
   api/payouts.cpp
   api/questions.cpp
@@ -157,6 +159,7 @@ add_library(resalehub_gateway STATIC
 target_link_libraries(resalehub_gateway
   PUBLIC resalehub_server resalehub_cluster resalehub_actors PRIVATE resalehub_web_files z)
 target_link_libraries(resalehub_gateway PRIVATE resalehub_rust)
+target_link_libraries(resalehub_gateway PRIVATE archive)
 # g++ 12 warns wrongly that operator new and operator delete of Asio's coroutines do not match.
 target_compile_options(resalehub_gateway PRIVATE -Wno-mismatched-new-delete)
 

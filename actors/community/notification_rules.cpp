@@ -102,6 +102,7 @@ constexpr notification_rule rules[] = {
     {"user.reinstated", audience::everybody, "account", "/account"},
     {"user.api_key_created", audience::everybody, "account", "/account/api-keys"},
     {"user.accessed_by_support", audience::everybody, "account", "/account/api-keys"},
+    {"user.deletion_requested", audience::everybody, "account", "/account/privacy"},
     {"user.password_changed", audience::everybody, "account", "/account"},
     {"webhook_endpoint.delivery_exhausted", audience::everybody, "account",
      "/sell/integration/{id}"},

@@ -270,6 +270,14 @@ handler_result inspect_entity(request_context& context) {
   co_return json_response(200, std::move(response->bytes));
 }
 
+handler_result serve_purge(request_context& context) {
+  auto& node = *context.services().ports.cluster;
+  const bool starts = context.row.method == http_method::post;
+  if (starts) node.request_purge();
+  const purge_status status{node.is_purge_pending()};
+  co_return json_response(starts ? 202 : 200, to_json(status));
+}
+
 }  // namespace
 
 api_resource cluster_admin_routes() {
@@ -376,6 +384,18 @@ api_resource cluster_admin_routes() {
                          "state": {"title": "City bicycle, 28 inches", "phase": "published"},
                          "timers": [], "events": []
                        })"}),
+          admin_route({.method = post,
+                       .pattern = "/admin/purge",
+                       .summary = "Removes erased data from the files of this node.",
+                       .description = "The node compacts its logs and rewrites its table files.",
+                       .body = &json_body<empty_body>,
+                       .handler = serve_purge,
+                       .responses = {json_response_spec<purge_status>(202, "The purge will run.")}}),
+          admin_route({.method = get,
+                       .pattern = "/admin/purge",
+                       .summary = "Returns whether a requested purge of this node is unfinished.",
+                       .handler = serve_purge,
+                       .responses = {json_response_spec<purge_status>()}}),
       }};
 }
 

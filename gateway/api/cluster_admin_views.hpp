@@ -41,6 +41,11 @@ struct entity_location {
 };
 RESALEHUB_DESCRIBE(entity_location, id, partition, leader, replicas)
 
+struct purge_status {
+  bool pending;  ///< a requested purge has not finished yet
+};
+RESALEHUB_DESCRIBE(purge_status, pending)
+
 /// Body of a request to make another node the leader of a partition.
 struct transfer_body {
   text<1, 253> to;  ///< name of the node

@@ -61,6 +61,7 @@ struct gateway_options {
   std::int64_t ad_bid_min;
   std::int64_t ad_credit;
   std::size_t verify_read_bytes;
+  milliseconds deletion_grace_ms;
 
   rate_rules rates;
   std::size_t rate_buckets_max;
