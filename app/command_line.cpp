@@ -172,7 +172,8 @@ void add_ctl_actions(CLI::App& ctl, ctl_options& set) {
   auto* inspect = add("inspect", "Print the stored state of an entity.", ctl_action::inspect);
   auto* drain = add("drain", "Move all replicas of a node to other nodes, and wait for the end.",
                     ctl_action::drain);
-  add("purge", "Remove erased data from the files of all nodes, one after another.", ctl_action::purge);
+  add("purge", "Remove erased data from the files of all nodes, one after another.",
+      ctl_action::purge);
   auto* keep = add("keep", "Cancel the drain of a node.", ctl_action::keep);
   auto* remove =
       add("remove", "Remove a drained node from the cluster for good.", ctl_action::remove);

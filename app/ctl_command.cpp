@@ -259,7 +259,8 @@ int ctl_command::purge_nodes() {
     admin_client client{{.addresses = {node.admin}, .token = options_.token}};
     auto status = client.start_purge();
     while (status && status->value.pending) {
-      if (!signals_.pause(transfer_poll_interval)) return print_refusal(node.node + " continues its purge");
+      if (!signals_.pause(transfer_poll_interval))
+        return print_refusal(node.node + " continues its purge");
       status = client.read_purge();
     }
     if (status) print(options_.json ? to_json(node) : node.node + " is purged");

@@ -9,10 +9,12 @@
 namespace resalehub {
 
 file_purge::file_purge(rocksdb::DB& database, std::vector<rocksdb::ColumnFamilyHandle*> families)
-    : database_(&database), families_(std::move(families)), last_sequence_(database.GetLatestSequenceNumber()) {}
+    : database_(&database),
+      families_(std::move(families)),
+      last_sequence_(database.GetLatestSequenceNumber()) {}
 
-/// A compaction drops an old version of a row when it meets the new one, so all covered rows move to
-/// the lowest level. The files there are rewritten, too, because a snapshot may have kept old
+/// A compaction drops an old version of a row when it meets the new one, so all covered rows move
+/// to the lowest level. The files there are rewritten, too, because a snapshot may have kept old
 /// versions in them. CompactRange() would do the same, but it starts a flush without a sync (see
 /// rocks_state_store::try_flush()).
 purge_progress file_purge::step() {
@@ -27,13 +29,15 @@ purge_progress file_purge::step() {
   if (!lowest_files_) {
     for (int level = 0; level < lowest; ++level)
       for (const auto& file : tree.levels[level].files)
-        if (file.smallest_seqno <= last_sequence_) return try_compact(file.name, level + 1) ? working : waiting;
+        if (file.smallest_seqno <= last_sequence_)
+          return try_compact(file.name, level + 1) ? working : waiting;
     lowest_files_.emplace();
     for (const auto& file : tree.levels[lowest].files) lowest_files_->insert(file.name);
   }
   for (const auto& level : tree.levels)
     for (const auto& file : level.files)
-      if (lowest_files_->contains(file.name)) return try_compact(file.name, level.level) ? working : waiting;
+      if (lowest_files_->contains(file.name))
+        return try_compact(file.name, level.level) ? working : waiting;
   lowest_files_.reset();
   families_.pop_back();
   return working;
@@ -47,7 +51,8 @@ bool file_purge::can_drop_old_rows() const {
   };
   using names = rocksdb::DB::Properties;
   return property(names::kNumImmutableMemTable) == 0 &&
-         (property(names::kNumSnapshots) == 0 || property(names::kOldestSnapshotSequence) >= last_sequence_);
+         (property(names::kNumSnapshots) == 0 ||
+          property(names::kOldestSnapshotSequence) >= last_sequence_);
 }
 
 bool file_purge::try_compact(const std::string& file, int to_level) {

@@ -23,7 +23,8 @@ class file_purge {
   /// is purged first.
   file_purge(rocksdb::DB& database, std::vector<rocksdb::ColumnFamilyHandle*> families);
 
-  /// Compacts one table file. Returns `waiting` if a flush, a snapshot or a compaction is in the way.
+  /// Compacts one table file. Returns `waiting` if a flush, a snapshot or a compaction is in the
+  /// way.
   purge_progress step();
 
  private:

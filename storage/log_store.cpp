@@ -12,8 +12,8 @@
 #include "storage/big_endian.hpp"
 #include "storage/io_error_monitor.hpp"
 #include "storage/rocks_options.hpp"
-#include "storage/write_ahead_check.hpp"
 #include "storage/storage_failure.hpp"
+#include "storage/write_ahead_check.hpp"
 
 namespace resalehub {
 namespace {

@@ -17,9 +17,9 @@
 #include <vector>
 
 #include "base/result.hpp"
+#include "storage/file_purge.hpp"
 #include "storage/keys.hpp"
 #include "storage/write_list.hpp"
-#include "storage/file_purge.hpp"
 
 namespace rocksdb {
 class Env;
@@ -113,8 +113,8 @@ class state_store {
   virtual void apply(std::span<const committed_entries> round) = 0;
   /// Makes everything applied so far durable.
   virtual void sync() = 0;
-  /// Starts a flush, which replaces the write-ahead file, and returns the rest of the purge; nothing
-  /// if too many flushes are pending. Any thread may call this.
+  /// Starts a flush, which replaces the write-ahead file, and returns the rest of the purge;
+  /// nothing if too many flushes are pending. Any thread may call this.
   virtual std::optional<file_purge> try_start_purge() = 0;
   virtual applied_position applied(keys::partition_number partition) const = 0;
   /// Returns the encoded members of the partition's Raft group as of the applied index, or an empty

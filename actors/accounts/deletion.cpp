@@ -34,13 +34,17 @@ set_timer proceed_at(instant at) { return set_timer_at<command>(timer_name, at, 
 
 /// The tag is the version, so any event makes the answer of a running step outdated.
 decision<event> run_step(const state& s, const erasure::step& step) {
-  return {.effects = {call_port{.port = std::string{erasure::port}, .key = {}, .request = packed(step), .tag = std::to_string(s.version)}}};
+  return {.effects = {call_port{.port = std::string{erasure::port},
+                                .key = {},
+                                .request = packed(step),
+                                .tag = std::to_string(s.version)}}};
 }
 
 decision<event> start_erasure(milliseconds quiet_ms, const context& ctx) {
   const auto person = person_of(ctx);
   return {.events = {started{.person = person, .at = ctx.now, .quiet_ms = quiet_ms}},
-          .effects = {send_to<std::variant<erase_person>>(person, erase_person{person}), proceed_at(ctx.now)}};
+          .effects = {send_to<std::variant<erase_person>>(person, erase_person{person}),
+                      proceed_at(ctx.now)}};
 }
 
 /// The first round never counts as clean: requests of the person may still be running. The pauses
@@ -58,16 +62,20 @@ result<decision<event>> handle(const state& s, const request& c, const context& 
   if (s.phase == phase::scheduled) return decision<event>{};
   if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
   const auto due = ctx.now + c.grace_ms;
-  return decision<event>{.events = {requested{.person = person, .due_at = due, .quiet_ms = c.quiet_ms}},
-      .effects = {proceed_at(due), send_to<vacation::command>(vacation::derive_id(person), vacation::start{})}};
+  return decision<event>{
+      .events = {requested{.person = person, .due_at = due, .quiet_ms = c.quiet_ms}},
+      .effects = {proceed_at(due),
+                  send_to<vacation::command>(vacation::derive_id(person), vacation::start{})}};
 }
 
 result<decision<event>> handle(const state& s, const cancel& c, const context& ctx) {
   if (ctx.caller != person_of(ctx)) return entity_not_found();
   if (s.phase == phase::none) return decision<event>{};
   if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
-  return decision<event>{.events = {cancelled{}},
-      .effects = {cancel_timer{timer_name}, send_to<vacation::command>(vacation::derive_id(s.person), vacation::end{})}};
+  return decision<event>{
+      .events = {cancelled{}},
+      .effects = {cancel_timer{timer_name},
+                  send_to<vacation::command>(vacation::derive_id(s.person), vacation::end{})}};
 }
 
 result<decision<event>> handle(const state& s, const erase_now& c, const context& ctx) {
@@ -81,14 +89,17 @@ result<decision<event>> handle(const state& s, const proceed&, const context& ct
   if (s.phase == phase::scheduled)
     return run_step(s, {.person = s.person, .stage = find_open_money, .slot = s.person.slot});
   if (s.phase != phase::erasing) return decision<event>{};
-  return run_step(s, {.person = s.person, .stage = s.clean_rounds < clean_rounds_needed ? find_holder : redact_responses});
+  return run_step(s,
+                  {.person = s.person,
+                   .stage = s.clean_rounds < clean_rounds_needed ? find_holder : redact_responses});
 }
 
 result<decision<event>> handle(const state& s, const receive_answer& c, const context& ctx) {
   if (ctx.caller != ctx.self) return entity_not_found();
   if (c.tag != std::to_string(s.version)) return decision<event>{};
   erasure::step next{};
-  if (c.refused || !unpack(c.value, next)) return decision<event>{.effects = {proceed_at(ctx.now + pause_after_refusal)}};
+  if (c.refused || !unpack(c.value, next))
+    return decision<event>{.effects = {proceed_at(ctx.now + pause_after_refusal)}};
   if (next.stage != erasure::stage::ended) return run_step(s, next);
   if (s.phase == phase::scheduled) {
     if (!next.has_found_work) return start_erasure(s.quiet_ms, ctx);
@@ -103,7 +114,11 @@ result<decision<event>> handle(const state& s, const receive_answer& c, const co
 // -- apply ----------------------------------------------------------------------------------------
 
 void apply_event(state& s, const requested& e) {
-  s = {.person = e.person, .phase = phase::scheduled, .due_at = e.due_at, .quiet_ms = e.quiet_ms, .version = s.version};
+  s = {.person = e.person,
+       .phase = phase::scheduled,
+       .due_at = e.due_at,
+       .quiet_ms = e.quiet_ms,
+       .version = s.version};
 }
 void apply_event(state& s, const cancelled&) {
   s.phase = phase::none;
@@ -111,7 +126,11 @@ void apply_event(state& s, const cancelled&) {
 }
 void apply_event(state& s, const postponed& e) { s.due_at = e.due_at; }
 void apply_event(state& s, const started& e) {
-  s = {.person = e.person, .phase = phase::erasing, .due_at = e.at, .quiet_ms = e.quiet_ms, .version = s.version};
+  s = {.person = e.person,
+       .phase = phase::erasing,
+       .due_at = e.at,
+       .quiet_ms = e.quiet_ms,
+       .version = s.version};
 }
 void apply_event(state& s, const round_ended& e) {
   ++s.rounds;
@@ -134,11 +153,12 @@ void apply(state& s, const event& e) {
 
 std::string view_json(const state& s, const entity_id& viewer) {
   const bool is_owner = user_id::has_same_kind(viewer);
-  return to_json(view{.user_id = is_owner ? user_id{viewer} : s.person,
-                      .status = s.phase,
-                      .due_at = s.due_at,
-                      .version = s.version,
-                      .allowed_actions = table.allowed_actions(s.phase, is_owner ? role::owner : role::staff)});
+  return to_json(view{
+      .user_id = is_owner ? user_id{viewer} : s.person,
+      .status = s.phase,
+      .due_at = s.due_at,
+      .version = s.version,
+      .allowed_actions = table.allowed_actions(s.phase, is_owner ? role::owner : role::staff)});
 }
 
 result<answer> ask(const state& s, const query&, const context& ctx) {
@@ -148,7 +168,9 @@ result<answer> ask(const state& s, const query&, const context& ctx) {
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
   if (s.phase != phase::erasing && s.phase != phase::erased) return;
-  rows.push_back({.index = std::string{erasures_index}, .key = row_key::newest_first(s.due_at.value_or(instant{}), s.person), .value = {}});
+  rows.push_back({.index = std::string{erasures_index},
+                  .key = row_key::newest_first(s.due_at.value_or(instant{}), derive_id(s.person)),
+                  .value = {}});
 }
 
 constexpr auto deletion_events = make_event_types<event_data>({
@@ -159,8 +181,10 @@ constexpr auto deletion_events = make_event_types<event_data>({
 
 void add_feed_events(const state& s, const event& e, feed_writer& feed) {
   const event_data data{.user_id = s.person, .deadline_at = s.due_at};
-  if (std::holds_alternative<requested>(e)) feed.add(deletion_events["user.deletion_requested"], data, {s.person});
-  if (std::holds_alternative<cancelled>(e)) feed.add(deletion_events["user.deletion_cancelled"], data, {s.person});
+  if (std::holds_alternative<requested>(e))
+    feed.add(deletion_events["user.deletion_requested"], data, {s.person});
+  if (std::holds_alternative<cancelled>(e))
+    feed.add(deletion_events["user.deletion_cancelled"], data, {s.person});
   if (std::holds_alternative<finished>(e)) feed.add(deletion_events["user.anonymized"], data, {});
 }
 

@@ -4,8 +4,8 @@
 /// the pending call in the outbox, so it continues after any failure.
 ///
 /// A delivery can copy personal data to an entity that a round has already passed. So the rounds
-/// repeat until two in a row find nothing: the first shows that no delivery is left, the second that
-/// none has arrived behind the first.
+/// repeat until two in a row find nothing: the first shows that no delivery is left, the second
+/// that none has arrived behind the first.
 
 #include "actors/entity/entity.hpp"
 
@@ -13,7 +13,8 @@ namespace resalehub::deletion {
 
 inline deletion_id derive_id(const user_id& person) { return {person.slot, person.unique}; }
 
-/// The index of the deletions that can no longer be cancelled, newest first. Its rows have no value.
+/// The index of the deletions that can no longer be cancelled, newest first. Its rows have no
+/// value.
 inline constexpr std::string_view erasures_index = "erasures";
 
 /// A deletion that finds open money at its due time looks again after this time.

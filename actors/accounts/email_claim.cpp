@@ -119,10 +119,18 @@ decision_result handle(const state& s, const release& c, const context& ctx) {
   return decision<event>{.events = {released{}}, .reply = empty_reply()};
 }
 
+decision_result handle(const state& s, const erase_person& c, const context&) {
+  decision<event> d{.reply = empty_reply()};
+  if (s.owner == c.person) d.events = {released{}};
+  return d;
+}
+
 }  // namespace
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  if (!user_id::has_same_kind(ctx.caller)) return entity_not_found();
+  const bool is_erasure = std::holds_alternative<erase_person>(c);
+  if (is_erasure ? ctx.caller != ctx.self : !user_id::has_same_kind(ctx.caller))
+    return entity_not_found();
   return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
 }
 
@@ -157,11 +165,16 @@ result<answer> ask(const state& s, const query&, const context& ctx) {
 
 // -- kind -----------------------------------------------------------------------------------------
 
+std::vector<user_id> data_owners(const state& s) { return {s.owner}; }
+/// The owner is erased, because a guessed address would otherwise reveal the pseudonym.
+user_id data_owner(const state&, const claimed& e) { return e.owner; }
+
 const entity_kind& kind() {
   static const entity_kind made{.prefix = email_claim_id::kind,
                                 .name = "email_claim",
                                 .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe()};
+                                .transitions = table.describe(),
+                                .personal_data = personal_data_use::exported_fields};
   return made;
 }
 

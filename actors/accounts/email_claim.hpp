@@ -43,7 +43,7 @@ struct confirm {};
 struct release {
   std::uint64_t owner_version = UINT64_MAX;
 };
-using command = std::variant<claim, confirm, release>;
+using command = std::variant<claim, confirm, release, erase_person>;
 RESALEHUB_DESCRIBE(claim, owner_version)
 RESALEHUB_DESCRIBE(confirm)
 RESALEHUB_DESCRIBE(release, owner_version)
@@ -52,7 +52,7 @@ RESALEHUB_DESCRIBE(release, owner_version)
 
 struct claimed {
   std::uint64_t owner_version;
-  user_id owner;
+  personal<user_id> owner;
 };
 struct confirmed {};
 struct released {};

@@ -34,6 +34,7 @@ constexpr auto table = make_state_machine<phase>({
     {phase::registering, action<registered>, role::system, phase::active},
     {phase::registering, action<registration_refused>, role::system, phase::absent},
     {phase::active, action<open_seller>, role::owner, phase::active},
+    {phase::active, action<erase_person>, role::saga, phase::anonymized},
 });
 
 using decision_result = result<decision<event>>;
@@ -231,6 +232,12 @@ decision_result handle(const state& s, const change_password& c, const context& 
       .reply = {.content = reply_bytes{packed(ended)}}};
 }
 
+decision_result handle(const state& s, const erase_person& c, const context& ctx) {
+  const bool is_deletion = ctx.caller == ctx.self || deletion_id::has_same_kind(ctx.caller);
+  if (!is_deletion || c.person != s.id) return entity_not_found();
+  return decision<event>{.events = {anonymized{}}, .reply = empty_reply()};
+}
+
 decision_result handle(const state& s, const save_address& c, const context& ctx) {
   if (ctx.caller != s.id) return entity_not_found();
   if (auto refusal = check_address(c.address, "")) return *std::move(refusal);
@@ -322,6 +329,12 @@ void apply_event(state& s, const registration_refused&) {
   const auto version = s.version;
   s = {};
   s.version = version;
+}
+void apply_event(state& s, const anonymized&) {
+  const auto before = std::exchange(s, {});
+  s.id = before.id;
+  s.phase = phase::anonymized;
+  s.version = before.version;
 }
 /// Records the device as the account's most recently used one; drops the oldest beyond the limit.
 void remember_device(state& s, std::uint64_t device) {
@@ -503,13 +516,16 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
 
 // -- kind -----------------------------------------------------------------------------------------
 
+std::vector<user_id> data_owners(const state&) { return {}; }
+
 const entity_kind& kind() {
   static const entity_kind made{.prefix = user_id::kind,
                                 .name = "user",
                                 .make_entity = make_entity<state, command, event, query>,
                                 .transitions = table.describe(),
                                 .event_types = describe_events(user_events),
-                                .hidden = {"password_hash"}};
+                                .hidden = {"password_hash"},
+                                .personal_data = personal_data_use::exported_view};
   return made;
 }
 

@@ -39,21 +39,21 @@ using language_tag = text<2, 35, text_form::printable_ascii>;
 
 /// The data that a person enters about themselves. Add new fields of the account here.
 struct profile {
-  text<1, 254, text_form::secret> email;  ///< normalised by email_claim::normalize_email
-  text<1, 80> display_name;
+  personal<text<1, 254, text_form::secret>> email;  ///< normalised by email_claim::normalize_email
+  personal<text<1, 80>> display_name;
   std::optional<language_tag> locale = {};
 };
 RESALEHUB_DESCRIBE_GROUP(profile, email, display_name, locale)
 
 /// A postal address to which orders can be sent.
 struct address {
-  text<1, 80> name;
-  text<1, 120> line1;
-  std::optional<text<1, 120>> line2 = {};
-  text<1, 16> postal_code;
-  text<1, 80> city;
+  personal<text<1, 80>> name;
+  personal<text<1, 120>> line1;
+  std::optional<personal<text<1, 120>>> line2 = {};
+  personal<text<1, 16>> postal_code;
+  personal<text<1, 80>> city;
   text<2, 2> country;  ///< ISO 3166-1 alpha-2, such as "DE"
-  std::optional<text<3, 32>> phone = {};
+  std::optional<personal<text<3, 32>>> phone = {};
 };
 RESALEHUB_DESCRIBE_GROUP(address, name, line1, line2, postal_code, city, country, phone)
 
@@ -62,8 +62,8 @@ std::optional<problem> check_address(const address& checked, const std::string& 
 
 /// The program with which a person signs in, as the gateway sees it.
 struct client {
-  std::string user_agent;    ///< printable ASCII
-  std::uint64_t device = 0;  ///< keyed hash of the network address; 0: unknown
+  personal<std::string> user_agent;    ///< printable ASCII
+  personal<std::uint64_t> device = 0;  ///< keyed hash of the network address; 0: unknown
 };
 RESALEHUB_DESCRIBE_GROUP(client, user_agent, device)
 
@@ -89,7 +89,7 @@ struct password_body {
 };
 /// Changes to the profile. A field that the request leaves out keeps its value.
 struct edit_body {
-  std::optional<text<1, 80>> display_name = {};
+  std::optional<personal<text<1, 80>>> display_name = {};
   std::optional<language_tag> locale = {};
 };
 struct address_body {
@@ -102,14 +102,14 @@ RESALEHUB_DESCRIBE(address_body, address)
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { absent, registering, active };
-BOOST_DESCRIBE_ENUM(phase, absent, registering, active)
+enum class phase { absent, registering, active, anonymized };
+BOOST_DESCRIBE_ENUM(phase, absent, registering, active, anonymized)
 
 struct session {
   std::uint64_t generation;  ///< increased by every refresh: older refresh tokens are invalid
   instant started_at;
   instant refreshed_at;
-  std::string user_agent;
+  personal<std::string> user_agent;
   instant proved_at = {};  ///< time of the last proof of identity; 1970 if there was none
 };
 RESALEHUB_DESCRIBE(session, generation, started_at, refreshed_at, user_agent, proved_at)
@@ -130,7 +130,7 @@ struct state {
   user_id id;
   user::phase phase = phase::absent;
   user::profile profile;
-  std::string password_hash;
+  personal<std::string> password_hash;
   access_state access;
   bool is_seller = false;
   instant created_at;
@@ -229,12 +229,11 @@ struct open_cart {};
 struct close_cart {
   resalehub::cart_id cart_id;
 };
-using command =
-    boost::mp11::mp_push_front<sign_in_command, sign_up, open_session, refresh, end_session,
-                               open_seller, open_cart, close_cart, receive_answer, use_ticket, edit,
-                               change_password, save_address, remove_address, merge_guest_cart,
-                               set_avatar, set_roles, set_standing, open_support_access, create_key,
-                               edit_key, rotate_key, revoke_key, note_key_use, count_review>;
+using command = boost::mp11::mp_push_front<
+    sign_in_command, sign_up, open_session, refresh, end_session, open_seller, open_cart,
+    close_cart, receive_answer, use_ticket, edit, change_password, save_address, remove_address,
+    merge_guest_cart, set_avatar, set_roles, set_standing, open_support_access, create_key,
+    edit_key, rotate_key, revoke_key, note_key_use, count_review, erase_person>;
 RESALEHUB_DESCRIBE(sign_up, profile, password_hash, client, merge, sign_in)
 RESALEHUB_DESCRIBE(open_session, client, merge, evidence)
 RESALEHUB_DESCRIBE(refresh, session, generation, device)
@@ -254,7 +253,7 @@ RESALEHUB_DESCRIBE(close_cart, cart_id)
 struct registration_started {
   user_id id;
   user::profile profile;
-  std::string password_hash;
+  personal<std::string> password_hash;
   deferred_request waiting;
   sign_in_state sign_in = {};
 };
@@ -272,7 +271,7 @@ struct session_opened {
 struct session_refreshed {
   std::uint64_t session;
   instant at;
-  std::uint64_t device = 0;
+  personal<std::uint64_t> device = 0;
 };
 struct session_ended {
   std::uint64_t session;
@@ -288,7 +287,7 @@ struct edited {
   edit_body changes;
 };
 struct password_changed {
-  std::string password_hash;
+  personal<std::string> password_hash;
   std::uint64_t session;  ///< the session that changed the password; all other sessions end
   static constexpr bool changes_access = true;
   static constexpr std::string_view audit_action = "user.password_changed";
@@ -297,11 +296,11 @@ struct avatar_set {
   std::optional<picture_id> image;
 };
 struct address_saved {
-  std::string id;
+  personal<std::string> id;
   user::address address;
 };
 struct address_removed {
-  std::string id;
+  personal<std::string> id;
 };
 struct review_counted {
   count_review review;
@@ -311,11 +310,14 @@ struct cart_opened {
   resalehub::cart_id cart_id;
 };
 struct cart_closed {};
+struct anonymized {
+  static constexpr bool changes_access = true;
+};
 using event = boost::mp11::mp_push_front<
     sign_in_event, registration_started, registered, registration_refused, session_opened,
     session_refreshed, session_ended, session_revoked, seller_opened, cart_opened, cart_closed,
     edited, password_changed, address_saved, address_removed, avatar_set, roles_set, standing_set,
-    key_saved, key_revoked, key_used, review_counted>;
+    key_saved, key_revoked, key_used, review_counted, anonymized>;
 RESALEHUB_DESCRIBE(registration_started, id, profile, password_hash, waiting, sign_in)
 RESALEHUB_DESCRIBE(registered, at)
 RESALEHUB_DESCRIBE(registration_refused)
@@ -332,6 +334,7 @@ RESALEHUB_DESCRIBE(review_counted, review)
 RESALEHUB_DESCRIBE(seller_opened)
 RESALEHUB_DESCRIBE(cart_opened, cart_id)
 RESALEHUB_DESCRIBE(cart_closed)
+RESALEHUB_DESCRIBE(anonymized)
 
 // -- public events --------------------------------------------------------------------------------
 

@@ -215,6 +215,10 @@ decision_result handle(const state& s, const remove& c, const context& ctx) {
   return decide_phase_change(s, c, phase::removed, removed{ctx.now});
 }
 
+decision_result handle(const state& s, const erase_person&, const context& ctx) {
+  return handle(s, remove{}, ctx);
+}
+
 decision_result handle(const state& s, const adjust_stock& c, const context& ctx) {
   const auto delta = c.body.delta.value;
   if (delta == 0) return invalid_field("/delta", code::out_of_range, "zero changes nothing");
@@ -383,6 +387,7 @@ bool may_send_listing_command(const state& s, const entity_id& caller) {
   if (std::is_same_v<Command, set_watched>) return caller == watchers_of(s.id);
   if (std::is_same_v<Command, moderation::verdict>)
     return moderation::case_id::has_same_kind(caller);
+  if (std::is_same_v<Command, erase_person>) return caller == s.id;
   if (std::is_same_v<Command, add_offer>) return offer_id::has_same_kind(caller);
   if (is_checkout_command<Command>)
     return checkout_id::has_same_kind(caller) || offer_id::has_same_kind(caller);
@@ -736,12 +741,16 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
 
 // -- kind -----------------------------------------------------------------------------------------
 
+std::vector<user_id> data_owners(const state& s) { return {s.seller}; }
+bool has_open_money(const state& s) { return s.held > 0; }
+
 const entity_kind& kind() {
   static const entity_kind made{.prefix = listing_id::kind,
                                 .name = "listing",
                                 .make_entity = make_entity<state, command, event, query>,
                                 .transitions = table.describe(),
-                                .event_types = describe_events(listing_events, stock_events)};
+                                .event_types = describe_events(listing_events, stock_events),
+                                .personal_data = personal_data_use::exported_view};
   return made;
 }
 

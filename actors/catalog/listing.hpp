@@ -58,7 +58,7 @@ BOOST_DESCRIBE_ENUM(phase, absent, draft, published, paused, sold_out, closed, r
 /// The fields that the seller can edit. Add new fields of a listing here.
 struct details {
   text<1, 140, text_form::title> title;
-  text<0, 20000, text_form::paragraph> description;
+  personal<text<0, 20000, text_form::paragraph>> description;
   text<1, 64, text_form::printable_ascii> category;  ///< an id of the category_tree
   listing::condition condition;
   resalehub::price price;
@@ -238,7 +238,7 @@ struct restock {
 };
 using command = std::variant<create, edit, publish, pause, resume, close, remove, adjust_stock,
                              import_line, hold, release, convert, add_offer, vacation::notice,
-                             restock, set_watched, moderation::verdict>;
+                             restock, set_watched, moderation::verdict, erase_person>;
 RESALEHUB_DESCRIBE(create, body, seller)
 RESALEHUB_DESCRIBE(edit, body, screening)
 RESALEHUB_DESCRIBE(publish, screening, screened_text)
@@ -284,7 +284,7 @@ struct removed {
 };
 struct stock_adjusted {
   std::int64_t delta;
-  std::string reason;
+  personal<std::string> reason;
   instant at;
   static constexpr bool changes_index_rows = false;
 };

@@ -36,7 +36,8 @@ const entity_kind& kind() {
   static const entity_kind made{.prefix = listing_batch_id::kind,
                                 .name = "listing_batch",
                                 .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe()};
+                                .transitions = table.describe(),
+                                .personal_data = personal_data_use::none};
   return made;
 }
 

@@ -5,16 +5,17 @@
 
 #include "base/bounded.hpp"
 #include "base/described.hpp"
+#include "base/personal.hpp"
 
 namespace resalehub {
 
 /// A point on the earth, in millionths of a degree.
 struct coordinates {
-  bounded_integer<-90'000'000, 90'000'000> latitude_e6;
-  bounded_integer<-180'000'000, 180'000'000> longitude_e6;
+  personal<bounded_integer<-90'000'000, 90'000'000>> latitude_e6;
+  personal<bounded_integer<-180'000'000, 180'000'000>> longitude_e6;
 };
 struct item_location {
-  text<0, 80> place;  ///< such as the name of a town
+  personal<text<0, 80>> place;  ///< such as the name of a town
   std::optional<resalehub::coordinates> coordinates = {};
 };
 RESALEHUB_DESCRIBE(coordinates, latitude_e6, longitude_e6)

@@ -18,7 +18,11 @@ constexpr auto table = make_state_machine<phase>({
 
 constexpr const char* end_timer = "end";
 
-bool is_seller(const context& ctx) { return ctx.caller == user_id{ctx.self.slot, ctx.self.unique}; }
+/// The deletion of the account acts for the seller.
+bool is_seller(const context& ctx) {
+  return ctx.caller == user_id{ctx.self.slot, ctx.self.unique} ||
+         ctx.caller == deletion_id{ctx.self.slot, ctx.self.unique};
+}
 
 send update_batch(const context& ctx, std::uint64_t number, const listing_batch::update& update) {
   const listing_batch::listing_batch_id batch{
@@ -127,7 +131,8 @@ const entity_kind& kind() {
   static const entity_kind made{.prefix = vacation_id::kind,
                                 .name = "vacation",
                                 .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe()};
+                                .transitions = table.describe(),
+                                .personal_data = personal_data_use::none};
   return made;
 }
 

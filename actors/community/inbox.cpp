@@ -43,6 +43,7 @@ void apply_event(state& s, const sms_counted& e) {
 }
 void apply_event(state& s, const retry_scheduled&) { ++s.retries; }
 void apply_event(state& s, const retry_started&) { --s.retries; }
+void apply_event(state& s, const closed&) { s.is_closed = true; }
 
 }  // namespace
 
@@ -141,7 +142,8 @@ void send_batch(draft& d, channel way, const notice_batch& batch) {
         .locale = d.s.contact.locale,
         .at = d.ctx.now,
         .notices = batch.notices,
-        .unlisted = batch.unlisted};
+        .unlisted = batch.unlisted,
+        .recipient = owner_of(d.ctx)};
     if (way == channel::push) message.keys = find_device(d.s, address)->subscription.keys;
     if (way == channel::email) {
       const auto topic = batch.notices.size() == 1 ? topic_of(batch.notices.front()) : "";
@@ -318,10 +320,15 @@ result<done> handle(draft& d, const remove_device& c) {
   return done{};
 }
 
+result<done> handle(draft& d, const erase_person&) {
+  d.add(closed{});
+  return done{};
+}
+
 entity_id expected_sender(const command& c, const context& ctx) {
   if (std::holds_alternative<receive_events>(c)) return event_log_of(owner_of(ctx));
   if (std::holds_alternative<send_held>(c) || std::holds_alternative<retry_message>(c) ||
-      std::holds_alternative<receive_answer>(c))
+      std::holds_alternative<receive_answer>(c) || std::holds_alternative<erase_person>(c))
     return ctx.self;
   return owner_of(ctx);
 }
@@ -329,7 +336,7 @@ entity_id expected_sender(const command& c, const context& ctx) {
 }  // namespace
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  if (ctx.caller != expected_sender(c, ctx)) return entity_not_found();
+  if (s.is_closed || ctx.caller != expected_sender(c, ctx)) return entity_not_found();
   draft d{.s = s, .ctx = ctx, .made = {.reply = empty_reply()}};
   auto handled = std::visit([&](const auto& one) { return handle(d, one); }, c);
   if (!handled) return std::move(handled).problem();
@@ -348,12 +355,18 @@ result<answer> ask(const state& s, const query&, const context& ctx) {
   return answer{.bytes = packed(shown)};
 }
 
+std::vector<user_id> data_owners(const state&) { return {}; }
+std::vector<personal_rows> personal_rows_of(const state&, const user_id& owner) {
+  return {owned_rows(owner, notifications_index(owner))};
+}
+
 const entity_kind& kind() {
   static const entity_kind made{.prefix = messaging::inbox_id::kind,
                                 .name = "inbox",
                                 .make_entity = make_entity<state, command, event, query>,
                                 .transitions = table.describe(),
-                                .hidden = {"auth"}};
+                                .hidden = {"auth"},
+                                .personal_data = personal_data_use::exported_fields};
   return made;
 }
 

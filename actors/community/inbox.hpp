@@ -37,7 +37,7 @@ RESALEHUB_DESCRIBE(notification, id, seq, notice, channels, created_at)
 
 /// A browser's PushSubscription.
 struct push_subscription {
-  text<12, 2000, text_form::printable_ascii> endpoint;
+  personal<text<12, 2000, text_form::printable_ascii>> endpoint;
   messaging::push_keys keys;
 };
 RESALEHUB_DESCRIBE(push_subscription, endpoint, keys)
@@ -82,10 +82,11 @@ struct state {
   std::uint64_t retries = 0;
   std::int64_t sms_day = 0;  ///< day of the last SMS, since 1970
   std::uint64_t sms_on_day = 0;
+  bool is_closed = false;  ///< the account is deleted, so every command is refused
   std::uint64_t version = 0;
 };
 RESALEHUB_DESCRIBE(state, contact, preferences, devices, status, held, retries, sms_day, sms_on_day,
-                   version)
+                   is_closed, version)
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -116,7 +117,7 @@ struct retry_message {  ///< Sent by a timer.
 };
 using command =
     std::variant<receive_events, update_contact, mark_read, set_preferences, stop_emails,
-                 add_device, remove_device, send_held, retry_message, receive_answer>;
+                 add_device, remove_device, send_held, retry_message, receive_answer, erase_person>;
 RESALEHUB_DESCRIBE(mark_read, up_to)
 RESALEHUB_DESCRIBE(set_preferences, preferences)
 RESALEHUB_DESCRIBE(stop_emails, topic)
@@ -155,9 +156,10 @@ struct sms_counted {
 };
 struct retry_scheduled {};
 struct retry_started {};
+struct closed {};
 using event = std::variant<notified, marked_read, contact_updated, preferences_set, device_added,
                            device_removed, notice_held, held_sent, sms_counted, retry_scheduled,
-                           retry_started>;
+                           retry_started, closed>;
 RESALEHUB_DESCRIBE(notified)
 RESALEHUB_DESCRIBE(marked_read, mark)
 RESALEHUB_DESCRIBE(contact_updated, contact)
@@ -169,6 +171,7 @@ RESALEHUB_DESCRIBE(held_sent, channel)
 RESALEHUB_DESCRIBE(sms_counted, day)
 RESALEHUB_DESCRIBE(retry_scheduled)
 RESALEHUB_DESCRIBE(retry_started)
+RESALEHUB_DESCRIBE(closed)
 
 // -- queries --------------------------------------------------------------------------------------
 

@@ -15,7 +15,8 @@ RESALEHUB_DESCRIBE(quiet_hours, from, until)
 
 struct preferences {
   std::optional<channel_table> channels = {};  ///< a missing topic has its default channels
-  std::optional<text<8, 16, text_form::printable_ascii>> phone = {};  ///< gets SMS if verified
+  std::optional<personal<text<8, 16, text_form::printable_ascii>>> phone =
+      {};  ///< gets SMS if verified
   std::optional<inbox::quiet_hours> quiet_hours = {};
   std::optional<time_of_day> digest_at = {};  ///< send all e-mails of a day as one, at this time
   std::optional<bounded_integer<-720, 840>> utc_offset_minutes = {};  ///< of the local time

@@ -182,6 +182,7 @@ void store_and_push(const state& s, const message& one, std::vector<effect>& eff
 decision_result handle(const state& s, const post& c, const context& ctx) {
   if (reading_position_of(s, ctx.caller).standing.is_restricted) return account_suspended_problem();
   if (auto to = table.next(s.phase, c, role::member); !to) return to.problem();
+  if (s.is_closed) return problem{code::gone, "the other member has deleted their account"};
   if (c.text.empty() && !c.image)
     return invalid_field("/text", code::validation_failed, "is required without a picture");
   if (is_blocked(s)) return blocked_room_problem();
@@ -313,12 +314,19 @@ decision_result handle(const state& s, const standing_notice& c, const context&)
   return d;
 }
 
+decision_result handle(const state& s, const erase_person&, const context&) {
+  decision<event> d{.reply = empty_reply()};
+  if (!s.is_closed) d.events = {closed{}};
+  return d;
+}
+
 template <class Command>
 bool may_send_room_command(const state& s, const context& ctx) {
   if constexpr (std::is_same_v<Command, open> || std::is_same_v<Command, set_block> ||
                 std::is_same_v<Command, moderation::verdict>)
     return true;  // their handlers check the caller
-  else if constexpr (std::is_same_v<Command, report>) return ctx.caller == ctx.self;
+  else if constexpr (std::is_same_v<Command, report> || std::is_same_v<Command, erase_person>)
+    return ctx.caller == ctx.self;
   else if constexpr (std::is_same_v<Command, standing_notice>)
     return room_list::room_list_id::has_same_kind(ctx.caller);
   else return is_member(s, ctx.caller);
@@ -428,6 +436,7 @@ void apply_event(state& s, const reported& e) {
   s.reported_at = e.at;
   s.report_scheduled = false;
 }
+void apply_event(state& s, const closed&) { s.is_closed = true; }
 void apply_event(state& s, const report_scheduled&) { s.report_scheduled = true; }
 
 }  // namespace
@@ -510,12 +519,20 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
 
 // -- kind -----------------------------------------------------------------------------------------
 
+std::vector<user_id> data_owners(const state& s) { return {s.subject.buyer, s.subject.seller}; }
+user_id data_owner(const state&, const message& one) { return one.sender_id; }
+user_id data_owner(const state&, const posted& e) { return e.sender; }
+std::vector<personal_rows> personal_rows_of(const state& s) {
+  return {emptied_rows<message, row_format::json>(s, messages_index(s.id))};
+}
+
 const entity_kind& kind() {
   static const entity_kind made{.prefix = room_id::kind,
                                 .name = "room",
                                 .make_entity = make_entity<state, command, event, query>,
                                 .transitions = table.describe(),
-                                .event_types = describe_events(message_events)};
+                                .event_types = describe_events(message_events),
+                                .personal_data = personal_data_use::exported_view};
   return made;
 }
 

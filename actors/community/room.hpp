@@ -86,8 +86,8 @@ struct message {
   resalehub::room_id room_id;
   std::uint64_t seq;
   user_id sender_id;
-  std::string client_msg_id;
-  std::string text;
+  personal<std::string> client_msg_id;
+  personal<std::string> text;
   instant created_at;
   std::uint64_t version = 1;  ///< grows with each edit and with the deletion
   bool deleted = false;       ///< it has no text and no picture then
@@ -140,14 +140,15 @@ struct state {
   std::uint64_t last_changed_seq = 0;  ///< highest number of an edited or deleted message
   reading_position buyer_position;
   reading_position seller_position;
+  bool is_closed = false;  ///< a member's account is deleted, so there are no new messages
   instant opened_at;
   instant reported_at;            ///< when the room last updated its members' room lists
   bool report_scheduled = false;  ///< a timer is set to update the members' room lists
   std::uint64_t version = 0;
 };
 RESALEHUB_DESCRIBE(state, id, phase, subject, last_seq, last_message, changeable, last_changed_seq,
-                   buyer_position, seller_position, opened_at, reported_at, report_scheduled,
-                   version)
+                   buyer_position, seller_position, is_closed, opened_at, reported_at,
+                   report_scheduled, version)
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -192,7 +193,7 @@ struct set_block {
   std::uint64_t list_version;  ///< a command from an older version of the list changes nothing
 };
 using command = std::variant<open, post, mark_read, report, change_message, mute, archive,
-                             set_block, moderation::verdict, standing_notice>;
+                             set_block, moderation::verdict, standing_notice, erase_person>;
 RESALEHUB_DESCRIBE(set_block, on, list_version)
 RESALEHUB_DESCRIBE(change_message, id, text, version, screening)
 RESALEHUB_DESCRIBE(mute, on)
@@ -213,8 +214,8 @@ struct posted {
   message_id id;
   std::uint64_t seq;
   user_id sender;
-  std::string client_msg_id;
-  std::string text;
+  personal<std::string> client_msg_id;
+  personal<std::string> text;
   instant at;
   bool held = false;  ///< the text is empty then
   std::optional<picture_id> image = {};
@@ -228,6 +229,7 @@ struct reported {  ///< The room has sent its changes to its members' room lists
 };
 /// The members' room lists were updated recently, so a timer was set for the next update.
 struct report_scheduled {};
+struct closed {};
 struct message_changed {
   room::message message;
 };
@@ -245,7 +247,7 @@ struct block_set {
   std::uint64_t list_version;
 };
 using event = std::variant<opened, posted, read_marked, reported, report_scheduled, message_changed,
-                           preferences_set, message_moderated, block_set, standing_notice>;
+                           preferences_set, message_moderated, block_set, standing_notice, closed>;
 RESALEHUB_DESCRIBE(message_moderated, message)
 RESALEHUB_DESCRIBE(block_set, member, on, list_version)
 RESALEHUB_DESCRIBE(message_changed, message)
@@ -255,6 +257,7 @@ RESALEHUB_DESCRIBE(posted, id, seq, sender, client_msg_id, text, at, held, image
 RESALEHUB_DESCRIBE(read_marked, member, seq)
 RESALEHUB_DESCRIBE(reported, at)
 RESALEHUB_DESCRIBE(report_scheduled)
+RESALEHUB_DESCRIBE(closed)
 
 // -- public events --------------------------------------------------------------------------------
 

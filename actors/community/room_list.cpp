@@ -159,7 +159,8 @@ const entity_kind& kind() {
   static const entity_kind made{.prefix = room_list_id::kind,
                                 .name = "room_list",
                                 .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe()};
+                                .transitions = table.describe(),
+                                .personal_data = personal_data_use::none};
   return made;
 }
 

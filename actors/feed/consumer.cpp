@@ -251,7 +251,8 @@ const entity_kind& kind() {
   static const entity_kind made{.prefix = consumer_id::kind,
                                 .name = "consumer",
                                 .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe()};
+                                .transitions = table.describe(),
+                                .personal_data = personal_data_use::none};
   return made;
 }
 

@@ -146,11 +146,17 @@ result<answer> ask(const state& s, const query&, const context& ctx) {
   return answer{.bytes = packed(s.last_seq)};
 }
 
+std::vector<user_id> data_owners(const state&) { return {}; }
+std::vector<personal_rows> personal_rows_of(const state&, const user_id& owner) {
+  return {owned_rows(owner, account_events_index(owner))};
+}
+
 const entity_kind& kind() {
   static const entity_kind made{.prefix = event_log_id::kind,
                                 .name = "event_log",
                                 .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe()};
+                                .transitions = table.describe(),
+                                .personal_data = personal_data_use::exported_fields};
   return made;
 }
 

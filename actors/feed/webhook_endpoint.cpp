@@ -448,6 +448,11 @@ result<done> handle(draft& d, const receive_answer& c) {
   return done{};
 }
 
+result<done> handle(draft& d, const erase_person&) {
+  if (d.ctx.caller != d.ctx.self || !exists(d.s)) return entity_not_found();
+  return carry_out(d, delete_{});
+}
+
 result<done> handle(draft& d, const retry& c) {
   if (d.ctx.caller != d.ctx.self) return entity_not_found();
   // `continue_delivering` must find the delivery due, even if the clock has just been set back.
@@ -505,13 +510,19 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
     add(exhausted_event);
 }
 
+std::vector<user_id> data_owners(const state& s) { return {s.owner}; }
+std::vector<personal_rows> personal_rows_of(const state& s) {
+  return {owned_rows(s.owner, deliveries_index(s.details.id))};
+}
+
 const entity_kind& kind() {
   static const entity_kind made{.prefix = endpoint_id::kind,
                                 .name = "webhook_endpoint",
                                 .make_entity = make_entity<state, command, event, query>,
                                 .transitions = table.describe(),
                                 .event_types = describe_events(endpoint_events),
-                                .hidden = {"url"}};
+                                .hidden = {"url"},
+                                .personal_data = personal_data_use::exported_view};
   return made;
 }
 

@@ -31,9 +31,9 @@ std::string deliveries_index(const endpoint_id& endpoint);
 inline constexpr std::size_t open_deliveries_max = 50;
 
 struct settings {
-  text<1, 1000, text_form::printable_ascii> url;
+  personal<text<1, 1000, text_form::printable_ascii>> url;
   std::vector<text<1, 80, text_form::printable_ascii>> types;  ///< see `matches_event_type`
-  std::optional<text<0, 200>> description = {};
+  std::optional<personal<text<0, 200>>> description = {};
 };
 RESALEHUB_DESCRIBE_GROUP(settings, url, types, description)
 
@@ -130,7 +130,7 @@ struct retry {
   instant due;
 };
 using command = std::variant<create, update, rotate_secret, ping, redeliver, replay, enable,
-                             disable, delete_, retry, receive_events, receive_answer>;
+                             disable, delete_, retry, receive_events, receive_answer, erase_person>;
 RESALEHUB_DESCRIBE(create, settings)
 RESALEHUB_DESCRIBE(update, changes)
 RESALEHUB_DESCRIBE(rotate_secret, overlap_s)

@@ -77,9 +77,9 @@ constexpr auto table = make_state_machine<phase>({
     {phase::payable, action<unscheduled>, role::system, phase::collecting},
 });
 
-bool is_payable(const state& s, const currency_balance& one) {
+bool is_payable(const state& s, const currency_balance& one, std::int64_t amount_min) {
   return !s.standing.is_restricted && !s.destination.account_ref.empty() &&
-         one.sums.available > 0 && one.sums.available >= s.destination.schedule.amount_min;
+         one.sums.available > 0 && one.sums.available >= amount_min;
 }
 
 /// Each seller has a fixed moment in the interval, so that the provider does not get all payouts at
@@ -93,8 +93,9 @@ instant next_payout_time(const payout_schedule& schedule, const context& ctx) {
 /// Completes a decision, so that the timer runs exactly while something can be paid out.
 decision<event> with_schedule(state s, decision<event> d, const context& ctx) {
   for (const auto& e : d.events) balance::apply(s, e);
-  const bool has_payable = std::any_of(s.currencies.begin(), s.currencies.end(),
-                                       [&](const auto& one) { return is_payable(s, one); });
+  const bool has_payable = std::any_of(
+      s.currencies.begin(), s.currencies.end(),
+      [&](const auto& one) { return is_payable(s, one, s.destination.schedule.amount_min); });
   if (has_payable && s.phase == phase::collecting) {
     const auto at = std::max(next_payout_time(s.destination.schedule, ctx), s.held_until);
     d.events.emplace_back(scheduled{at});
@@ -181,13 +182,13 @@ result<decision<event>> handle(const state& s, const standing_notice& c, const c
   return with_schedule(s, {.events = {c}, .reply = empty_reply()}, ctx);
 }
 
-result<decision<event>> handle(const state& s, const pay_out&, const context& ctx) {
+result<decision<event>> start_payouts(const state& s, std::int64_t amount_min, const context& ctx) {
   if (ctx.caller != ctx.self && !ctx.caller.is_none()) return entity_not_found();
   const auto seller = seller_of(ctx.self);
   decision<event> d{.reply = empty_reply()};
   if (ctx.now < s.held_until) return with_new_schedule(s, std::move(d), ctx);
   for (const auto& one : s.currencies) {
-    if (!is_payable(s, one)) continue;
+    if (!is_payable(s, one, amount_min)) continue;
     const auto id = next_payout_id(ctx.self, one);
     const money amount{one.sums.available, one.currency};
     d.events.emplace_back(claimed{.payout = id, .amount = amount});
@@ -198,6 +199,13 @@ result<decision<event>> handle(const state& s, const pay_out&, const context& ct
                 .account_ref = s.destination.account_ref}));
   }
   return with_schedule(s, std::move(d), ctx);
+}
+
+result<decision<event>> handle(const state& s, const pay_out&, const context& ctx) {
+  return start_payouts(s, s.destination.schedule.amount_min, ctx);
+}
+result<decision<event>> handle(const state& s, const erase_person&, const context& ctx) {
+  return start_payouts(s, 0, ctx);
 }
 
 }  // namespace
@@ -231,11 +239,22 @@ void add_index_rows(const state& s, std::vector<index_row>& rows) {
   rows.push_back({.index = std::string{payable_index}, .key = to_text(s.id), .value = {}});
 }
 
+std::vector<user_id> data_owners(const state&) { return {}; }
+/// An amount below the minimum is paid out by the deletion. The earnings stand for the other sums.
+bool has_open_money(const state& s) {
+  return std::ranges::any_of(s.currencies, [&](const currency_balance& one) {
+    const bool is_remainder =
+        is_payable(s, one, 0) && !is_payable(s, one, s.destination.schedule.amount_min);
+    return one.sums.available != 0 && !is_remainder;
+  });
+}
+
 const entity_kind& kind() {
   static const entity_kind made{.prefix = balance_id::kind,
                                 .name = "balance",
                                 .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe()};
+                                .transitions = table.describe(),
+                                .personal_data = personal_data_use::exported_view};
   return made;
 }
 

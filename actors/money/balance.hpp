@@ -109,8 +109,8 @@ struct hold {  ///< Sent by the seller's user entity to delay all payouts. The r
   instant until;
 };
 struct pay_out {};  ///< Sent by the timer or an operator. The reply is empty.
-using command =
-    std::variant<book, reopen, charge_advertising, set_destination, pay_out, hold, standing_notice>;
+using command = std::variant<book, reopen, charge_advertising, set_destination, pay_out, hold,
+                             standing_notice, erase_person>;
 RESALEHUB_DESCRIBE(book, order, currency, change)
 RESALEHUB_DESCRIBE(reopen, amount)
 RESALEHUB_DESCRIBE(charge_advertising, cost)

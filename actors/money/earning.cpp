@@ -145,16 +145,22 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
 
 // -- ask, index, feed -----------------------------------------------------------------------------
 
+static view view_of(const state& s) {
+  return {.id = derive_id(s.latest.seller, s.order),
+          .order_id = s.order,
+          .status = s.phase,
+          .amount = s.latest.amount,
+          .commission = {s.latest.commission, s.latest.amount.currency},
+          .payout_id = s.payout,
+          .created_at = s.latest.placed_at,
+          .available_at = s.available_at};
+}
+
+std::string view_json(const state& s, const entity_id&) { return to_json(view_of(s)); }
+
 result<answer> ask(const state& s, const query&, const context& ctx) {
   if (s.phase == phase::absent || ctx.caller != s.latest.seller) return entity_not_found();
-  return answer{.bytes = packed(view{.id = earning_id{ctx.self},
-                                     .order_id = s.order,
-                                     .status = s.phase,
-                                     .amount = s.latest.amount,
-                                     .commission = {s.latest.commission, s.latest.amount.currency},
-                                     .payout_id = s.payout,
-                                     .created_at = s.latest.placed_at,
-                                     .available_at = s.available_at})};
+  return answer{.bytes = packed(view_of(s))};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
@@ -175,12 +181,18 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
            {s.latest.seller});
 }
 
+std::vector<user_id> data_owners(const state& s) { return {s.latest.seller}; }
+bool has_open_money(const state& s) {
+  return s.phase == phase::pending || s.phase == phase::frozen || s.booking;
+}
+
 const entity_kind& kind() {
   static const entity_kind made{.prefix = earning_id::kind,
                                 .name = "earning",
                                 .make_entity = make_entity<state, command, event, query>,
                                 .transitions = table.describe(),
-                                .event_types = describe_events(earning_events)};
+                                .event_types = describe_events(earning_events),
+                                .personal_data = personal_data_use::exported_view};
   return made;
 }
 

@@ -332,13 +332,22 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
 
 // -- kind -----------------------------------------------------------------------------------------
 
+std::vector<user_id> data_owners(const state& s) { return {s.details.buyer}; }
+/// Before the capture, the checkout counts as open.
+bool has_open_money(const state& s) {
+  return has_open_chargeback(s) || std::ranges::any_of(s.refunds, [](const refund& one) {
+           return is_waiting(one) || one.phase == refund_phase::submitted;
+         });
+}
+
 const entity_kind& kind() {
   static const entity_kind made{.prefix = payment_id::kind,
                                 .name = "payment",
                                 .make_entity = make_entity<state, command, event, query>,
                                 .transitions = table.describe(),
                                 .event_types = describe_events(payment_events, refund_events),
-                                .hidden = {"action_url", "url"}};
+                                .hidden = {"action_url", "url"},
+                                .personal_data = personal_data_use::exported_view};
   return made;
 }
 

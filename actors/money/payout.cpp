@@ -271,12 +271,19 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
   if (std::holds_alternative<returned>(e)) add(payout_events["payout.returned"]);
 }
 
+std::vector<user_id> data_owners(const state& s) { return {s.details.seller_id}; }
+bool has_open_money(const state& s) {
+  if (s.phase == phase::cancelled || s.phase == phase::returned) return !s.carried_to;
+  return s.phase != phase::paid;
+}
+
 const entity_kind& kind() {
   static const entity_kind made{.prefix = payout_id::kind,
                                 .name = "payout",
                                 .make_entity = make_entity<state, command, event, query>,
                                 .transitions = table.describe(),
-                                .event_types = describe_events(payout_events)};
+                                .event_types = describe_events(payout_events),
+                                .personal_data = personal_data_use::exported_view};
   return made;
 }
 

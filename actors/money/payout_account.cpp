@@ -206,12 +206,15 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
              {s.seller});
 }
 
+std::vector<user_id> data_owners(const state&) { return {}; }
+
 const entity_kind& kind() {
   static const entity_kind made{.prefix = payout_account_id::kind,
                                 .name = "payout_account",
                                 .make_entity = make_entity<state, command, event, query>,
                                 .transitions = table.describe(),
-                                .event_types = describe_events(account_events)};
+                                .event_types = describe_events(account_events),
+                                .personal_data = personal_data_use::exported_view};
   return made;
 }
 

@@ -106,7 +106,8 @@ const entity_kind& kind() {
   static const entity_kind made{.prefix = provider_event_id::kind,
                                 .name = "provider_event",
                                 .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe()};
+                                .transitions = table.describe(),
+                                .personal_data = personal_data_use::none};
   return made;
 }
 

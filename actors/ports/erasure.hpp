@@ -1,7 +1,7 @@
 #pragma once
-/// The port through which a deletion (actors/accounts/deletion.hpp) has the runtime erase a person's
-/// data, and the computed indexes from which the gateway reads that data. A holder is an entity with
-/// data of the person. Values, any thread.
+/// The port through which a deletion (actors/accounts/deletion.hpp) has the runtime erase a
+/// person's data, and the computed indexes from which the gateway reads that data. A holder is an
+/// entity with data of the person. Values, any thread.
 
 #include "actors/entity/entity.hpp"
 
@@ -40,7 +40,9 @@ RESALEHUB_DESCRIBE(step, person, stage, slot, holder, from, has_found_work)
 inline constexpr std::string_view marker_index = "erasure_marker";
 
 /// Returns the index that has a row for each person whose data is partly erased in this entity.
-inline std::string unfinished_index(const entity_id& holder) { return "erasing/" + to_text(holder); }
+inline std::string unfinished_index(const entity_id& holder) {
+  return "erasing/" + to_text(holder);
+}
 
 // -- computed indexes -----------------------------------------------------------------------------
 // The name is the prefix and the person's id. A scan with a slot returns one row with a packed

@@ -21,16 +21,16 @@ inline constexpr channel port_channels[] = {channel::email, channel::sms, channe
 
 /// One piece of news, in no particular language.
 struct notice {
-  std::string name;    ///< of its template in config/messages/
-  std::string values;  ///< a JSON object with the values of the template's placeholders
-  std::string link;    ///< path of a page of the shop; may be empty
+  std::string name;              ///< of its template in config/messages/
+  personal<std::string> values;  ///< a JSON object with the values of the template's placeholders
+  std::string link;              ///< path of a page of the shop; may be empty
 };
 RESALEHUB_DESCRIBE(notice, name, values, link)
 
 /// The keys with which a web push is encrypted for one browser (RFC 8291), as base64url.
 struct push_keys {
-  text<87, 87, text_form::printable_ascii> p256dh;
-  text<22, 22, text_form::printable_ascii> auth;
+  personal<text<87, 87, text_form::printable_ascii>> p256dh;
+  personal<text<22, 22, text_form::printable_ascii>> auth;
 };
 RESALEHUB_DESCRIBE(push_keys, p256dh, auth)
 
@@ -92,7 +92,7 @@ inline inbox_id inbox_of(const user_id& user) { return {user.slot, user.unique};
 
 /// A user entity sends this command to its inbox, because the event feed has no personal data.
 struct update_contact {
-  std::string email;
+  personal<std::string> email;
   std::string locale;
   std::uint64_t user_version = 0;    ///< an older update than the last one changes nothing
   personal<std::string> phone = {};  ///< the verified number, if there is one

@@ -31,7 +31,10 @@ result<decision<event>> decide(const state& s, const command& c, const context&)
   const messaging::receipt accepted{.outcome = messaging::outcome::accepted};
   decision<event> d{.reply = {.content = reply_bytes{packed(accepted)}}};
   if (std::ranges::find(s.messages, message.id, &stored::id) != s.messages.end()) return d;
-  d.events = {stored{.id = message.id, .channel = message.channel, .at = message.at}};
+  d.events = {stored{.id = message.id,
+                     .channel = message.channel,
+                     .at = message.at,
+                     .recipient = message.recipient}};
   d.effects.push_back(store_row{.index = messages_index(message.channel),
                                 .key = row_key::newest_first(message.at, message.id),
                                 .value = packed(message)});
@@ -51,11 +54,24 @@ void apply(state& s, const event& e) {
 
 result<answer> ask(const state&, const query&, const context&) { return entity_not_found(); }
 
+std::vector<user_id> data_owners(const state&) { return {}; }
+user_id data_owner(const state&, const stored& e) { return e.recipient; }
+user_id data_owner(const state&, const messaging::outgoing_message& row) { return row.recipient; }
+std::vector<personal_rows> personal_rows_of(const state& s) {
+  std::vector<personal_rows> rows;
+  for (const auto channel : messaging::port_channels)
+    rows.push_back(
+        erased_rows<messaging::outgoing_message, row_format::packed>(s, messages_index(channel)));
+  return rows;
+}
+
 const entity_kind& kind() {
   static const entity_kind made{.prefix = sandbox_outbox_id::kind,
                                 .name = "sandbox_outbox",
                                 .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe()};
+                                .transitions = table.describe(),
+                                .hidden = {"auth", "values"},
+                                .personal_data = personal_data_use::exported_fields};
   return made;
 }
 

@@ -24,8 +24,9 @@ struct stored {
   messaging::outgoing_id id;
   messaging::channel channel;
   instant at;
+  user_id recipient = {};
 };
-RESALEHUB_DESCRIBE(stored, id, channel, at)
+RESALEHUB_DESCRIBE(stored, id, channel, at, recipient)
 
 struct state {
   std::vector<stored> messages;  ///< oldest first

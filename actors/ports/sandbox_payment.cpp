@@ -307,7 +307,8 @@ const entity_kind& kind() {
   static const entity_kind made{.prefix = charge_id::kind,
                                 .name = "sandbox_charge",
                                 .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe()};
+                                .transitions = table.describe(),
+                                .personal_data = personal_data_use::none};
   return made;
 }
 

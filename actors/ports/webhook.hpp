@@ -11,6 +11,7 @@
 
 #include "base/described.hpp"
 #include "base/id.hpp"
+#include "base/personal.hpp"
 
 namespace resalehub::webhook {
 
@@ -29,8 +30,8 @@ struct attempt {
   instant started_at;
   std::int64_t duration_ms = 0;
   std::optional<std::int64_t> response_status = {};
-  std::optional<std::string> response_body = {};  ///< its start, as printable ASCII
-  std::optional<std::string> error = {};
+  std::optional<personal<std::string>> response_body = {};  ///< its start, as printable ASCII
+  std::optional<personal<std::string>> error = {};
 };
 
 struct outcome {

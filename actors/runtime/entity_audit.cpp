@@ -40,7 +40,8 @@ audited_entity audit_entity(const state_store& store, keys::partition_number par
       found.stale_projections.push_back(row.index);
   // The snapshot of an entity is erased before the last of its events.
   const auto erasures = keys::index_row_key(partition, erasure::unfinished_index(id), {});
-  if (!found.stale_projections.empty() && first_key_in(store, {family::rows, erasures, keys::prefix_end_key(erasures)}))
+  if (!found.stale_projections.empty() &&
+      first_key_in(store, {family::rows, erasures, keys::prefix_end_key(erasures)}))
     found.stale_projections.clear();
   found.is_busy = has_outbox_rows(store, partition, id);
   return found;

@@ -254,7 +254,8 @@ void entity_host::send_to_entity(std::uint64_t number) {
   auto& entry = *requests_.find(number);
   const auto id = entry.envelope.to;
   auto& slot = entities_.find_or_add(id);
-  if (slot.actor && !slot.is_locked && !is_command(entry.envelope)) return send_to_actor(number, entry, slot);
+  if (slot.actor && !slot.is_locked && !is_command(entry.envelope))
+    return send_to_actor(number, entry, slot);
   slot.queued_requests.push_back(number);
   send_queued_requests(id, slot);
 }
@@ -655,7 +656,8 @@ std::optional<request_envelope> entity_host::make_chain_request(const outgoing_d
   if (!request || ports_.partition_of(request->to.slot) != number_) return std::nullopt;
   const bool is_retry = requests_.find(request->id).second != nullptr;
   const auto* receiver = entities_.find(request->to);
-  const bool must_wait = receiver != nullptr && (receiver->is_locked || (!receiver->actor && !receiver->is_loading));
+  const bool must_wait =
+      receiver != nullptr && (receiver->is_locked || (!receiver->actor && !receiver->is_loading));
   if (is_retry || must_wait || ports_.kinds(request->to.kind) == nullptr) return std::nullopt;
   return request;
 }
@@ -803,7 +805,8 @@ void entity_host::start_erasure_step() {
   if (erasure_steps_.empty() || is_reading_erasure_step_) return;
   const auto& request = requests_.find(erasure_steps_.front())->envelope;
   auto& slot = entities_.find_or_add(request.to);
-  if (!std::exchange(slot.is_locked, true)) slot.last_batch = std::max(slot.last_batch, committed_batch_);
+  if (!std::exchange(slot.is_locked, true))
+    slot.last_batch = std::max(slot.last_batch, committed_batch_);
   if (slot.is_loading || slot.outstanding > 0 || slot.last_batch > applied_batch_) return;
   is_reading_erasure_step_ = true;
   reads_.start(

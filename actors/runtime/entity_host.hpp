@@ -47,12 +47,12 @@
 #include "actors/runtime/commit_rows.hpp"
 #include "actors/runtime/entity_actor.hpp"
 #include "actors/runtime/entity_cache.hpp"
+#include "actors/runtime/erasure_step.hpp"
 #include "actors/runtime/outbox.hpp"
 #include "actors/runtime/partition_feed.hpp"
 #include "actors/runtime/request_table.hpp"
 #include "actors/runtime/scan_queue.hpp"
 #include "actors/runtime/timers.hpp"
-#include "actors/runtime/erasure_step.hpp"
 
 namespace resalehub {
 

@@ -14,8 +14,12 @@ namespace {
 /// Computes the rows of one step, and turns the step into the next one.
 class step_runner {
  public:
-  step_runner(const state_store& store, keys::partition_number partition, const host_ports& ports, erasure::step step)
-      : store_(store), partition_(partition), ports_(ports), step_(std::move(step)),
+  step_runner(const state_store& store, keys::partition_number partition, const host_ports& ports,
+              erasure::step step)
+      : store_(store),
+        partition_(partition),
+        ports_(ports),
+        step_(std::move(step)),
         reader_(store, partition, ports.kinds, step_.person) {}
 
   erasure_outcome run() && {
@@ -43,7 +47,8 @@ class step_runner {
   void find_holder() {
     step_.stage = stage::find_holder;
     if (const auto holder = reader_.find_next(step_.holder))
-      step_.stage = holder->data->accepts_erase_person() ? stage::notify_holder : stage::rewrite_holder;
+      step_.stage =
+          holder->data->accepts_erase_person() ? stage::notify_holder : stage::rewrite_holder;
     else if (step_.holder.is_none()) go_to_next_partition(stage::find_holder);
   }
 
@@ -66,7 +71,8 @@ class step_runner {
       rewrite_timers(*holder);
       rewrite_state(*holder);
     }
-    step_.from = reader_.visit_history(*holder, step_.from,
+    step_.from = reader_.visit_history(
+        *holder, step_.from,
         [&](const personal_rows* index, std::string_view key, std::string_view value) {
           if (index == nullptr) rewrite_commit(*holder, key, decode_commit(value));
           else rewrite_row(*index, key, value);
@@ -83,7 +89,8 @@ class step_runner {
   }
 
   std::string unfinished_key() const {
-    return keys::index_row_key(partition_, erasure::unfinished_index(step_.holder), to_text(step_.person));
+    return keys::index_row_key(partition_, erasure::unfinished_index(step_.holder),
+                               to_text(step_.person));
   }
 
   personal_field_visitor field_eraser(const stored_holder& holder) {
@@ -111,9 +118,12 @@ class step_runner {
     holder.data->visit_state(field_eraser(holder));
     if (erased_values_ == before && !holder.has_outdated_snapshot) return;
     rows_.put(family::records, keys::entity_record_key(partition_, holder.id),
-              encoded(stored_entity_record{.version = holder.version, .state = holder.entity->snapshot(), .timers = holder.timers}));
+              encoded(stored_entity_record{.version = holder.version,
+                                           .state = holder.entity->snapshot(),
+                                           .timers = holder.timers}));
     packed_decision changes;
-    typed_entity_detail::find_changed_rows(std::move(old_rows), holder.entity->index_rows(), changes);
+    typed_entity_detail::find_changed_rows(std::move(old_rows), holder.entity->index_rows(),
+                                           changes);
     for (const auto& row : changes.rows_erased)
       rows_.erase(family::rows, keys::index_row_key(partition_, row.index, row.key));
     for (const auto& row : changes.rows_put)
@@ -133,7 +143,8 @@ class step_runner {
 
   void rewrite_row(const personal_rows& index, std::string_view key, std::string_view value) {
     if (!index.emptied) rows_.erase(family::rows, key);
-    else if (const auto emptied = index.emptied(value); emptied != value) rows_.put(family::rows, key, emptied);
+    else if (const auto emptied = index.emptied(value); emptied != value)
+      rows_.put(family::rows, key, emptied);
     else return;
     ++erased_values_;
   }
@@ -145,12 +156,17 @@ class step_runner {
   void redact_responses() {
     entity_id position;
     if (!reader_.find_next(position) && position.is_none()) return drop_holder_rows();
-    step_.from = reader_.visit_rows(family::requests, keys::partition_prefix(partition_), step_.from,
+    step_.from = reader_.visit_rows(
+        family::requests, keys::partition_prefix(partition_), step_.from,
         [this](std::string_view key, std::string_view value) {
           const auto record = decode_idempotency_record(value);
           if (record.given.bytes.empty() || !may_respond_with_personal_data(record.to)) return;
           rows_.put(family::requests, key,
-                    encoded(idempotency_record{.to = record.to, .fingerprint = 0, .given = {}, .refused = erased_response_problem(), .row = {}}));
+                    encoded(idempotency_record{.to = record.to,
+                                               .fingerprint = 0,
+                                               .given = {},
+                                               .refused = erased_response_problem(),
+                                               .row = {}}));
         });
     if (step_.from.empty()) step_.stage = stage::drop_holder_rows;
   }
@@ -159,23 +175,29 @@ class step_runner {
   bool may_respond_with_personal_data(const entity_id& id) {
     const auto [known, is_new] = responders_.try_emplace(id, false);
     if (!is_new) return known->second;
-    if (id.slot != step_.person.slot && !store_.get(family::rows, holders_prefix() + to_text(id))) return false;
+    if (id.slot != step_.person.slot && !store_.get(family::rows, holders_prefix() + to_text(id)))
+      return false;
     const auto holder = reader_.load(id);
     known->second = holder && (holder->has_account_id() || !holder->data->owners().empty());
     return known->second;
   }
 
   void drop_holder_rows() {
-    step_.from = reader_.visit_rows(family::rows, holders_prefix(), {},
-                                    [this](std::string_view key, std::string_view) { rows_.erase(family::rows, key); });
+    step_.from = reader_.visit_rows(
+        family::rows, holders_prefix(), {},
+        [this](std::string_view key, std::string_view) { rows_.erase(family::rows, key); });
     if (!step_.from.empty()) return;
     // Partitions without a holder get the marker, too: their nodes may have had another replica.
     const auto key = keys::index_row_key(partition_, erasure::marker_index, {});
-    rows_.put(family::rows, key, packed(derive_request_id(store_.get(family::rows, key).value_or(""), to_text(step_.person))));
+    rows_.put(family::rows, key,
+              packed(derive_request_id(store_.get(family::rows, key).value_or(""),
+                                       to_text(step_.person))));
     go_to_next_partition(stage::redact_responses);
   }
 
-  std::string holders_prefix() const { return keys::index_row_key(partition_, holders_index(step_.person), {}); }
+  std::string holders_prefix() const {
+    return keys::index_row_key(partition_, holders_index(step_.person), {});
+  }
 
   const state_store& store_;
   keys::partition_number partition_;
@@ -189,7 +211,8 @@ class step_runner {
 
 }  // namespace
 
-void erasure_port::perform(const std::string&, const std::string& request, steady_instant deadline, callback done) {
+void erasure_port::perform(const std::string&, const std::string& request, steady_instant deadline,
+                           callback done) {
   erasure::step step{};
   check(unpack(request, step), "a step of an erasure can be read");
   request_envelope envelope;

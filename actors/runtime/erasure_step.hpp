@@ -12,7 +12,8 @@ namespace resalehub {
 class erasure_port final : public external_port {
  public:
   explicit erasure_port(entity_router& entities) : entities_(entities) {}
-  void perform(const std::string& key, const std::string& request, steady_instant deadline, callback done) override;
+  void perform(const std::string& key, const std::string& request, steady_instant deadline,
+               callback done) override;
 
  private:
   entity_router& entities_;

@@ -42,7 +42,8 @@ entity_id holder_reader::next_candidate(const entity_id& after) const {
   }
   const auto index = keys::index_row_key(partition_, holders_index(person_), "");
   entity_id found;
-  store_.scan({family::rows, is_in_slot ? index : index + to_text(after) + '\0', keys::prefix_end_key(index)},
+  store_.scan({family::rows, is_in_slot ? index : index + to_text(after) + '\0',
+               keys::prefix_end_key(index)},
               [&](std::string_view key, std::string_view) {
                 const auto id = entity_id_from_text(keys::key_after_index_name(key));
                 if (id && id->slot != person_.slot) found = *id;
@@ -60,9 +61,11 @@ std::optional<stored_holder> holder_reader::find_next(entity_id& position) {
   return std::nullopt;
 }
 
-std::string holder_reader::visit_history(const stored_holder& holder, const std::string& from, const history_visitor& visitor) {
-  auto next = visit_rows(family::events, keys::entity_record_key(partition_, holder.id), from,
-                         [&](std::string_view key, std::string_view value) { visitor(nullptr, key, value); });
+std::string holder_reader::visit_history(const stored_holder& holder, const std::string& from,
+                                         const history_visitor& visitor) {
+  auto next = visit_rows(
+      family::events, keys::entity_record_key(partition_, holder.id), from,
+      [&](std::string_view key, std::string_view value) { visitor(nullptr, key, value); });
   auto indexes = holder.data->stored_rows(person_);
   std::ranges::sort(indexes, {}, &personal_rows::index);
   for (const auto& rows : indexes) {
@@ -76,8 +79,9 @@ std::string holder_reader::visit_history(const stored_holder& holder, const std:
 }
 
 /// A position is the number of the family and the key, so events sort before stored rows.
-std::string holder_reader::visit_rows(family column_family, const std::string& prefix, const std::string& from,
-                                      const std::function<void(std::string_view, std::string_view)>& visitor) {
+std::string holder_reader::visit_rows(
+    family column_family, const std::string& prefix, const std::string& from,
+    const std::function<void(std::string_view, std::string_view)>& visitor) {
   const std::string family_byte(1, static_cast<char>(column_family));
   const auto end = keys::prefix_end_key(prefix);
   std::string next;

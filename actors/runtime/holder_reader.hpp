@@ -21,7 +21,9 @@ struct stored_holder {
   bool has_outdated_snapshot = false;
 
   bool has_account_id() const { return id.slot == person.slot && id.unique == person.unique; }
-  bool is_person(const user_id& owner) const { return owner == person || (owner.is_none() && has_account_id()); }
+  bool is_person(const user_id& owner) const {
+    return owner == person || (owner.is_none() && has_account_id());
+  }
   bool is_owned_by_person() const;
   bool has_open_money_of_person() const;
 };
@@ -39,10 +41,12 @@ class holder_reader {
   std::optional<stored_holder> find_next(entity_id& position);
 
   /// Receives a row of the entity's events, with null, or one of the person's stored rows.
-  using history_visitor = std::function<void(const personal_rows*, std::string_view key, std::string_view value)>;
+  using history_visitor =
+      std::function<void(const personal_rows*, std::string_view key, std::string_view value)>;
   /// Visits rows from the position `from`, which is empty at first. Returns the position at which
   /// the budget was spent, or an empty one at the end.
-  std::string visit_history(const stored_holder& holder, const std::string& from, const history_visitor& visitor);
+  std::string visit_history(const stored_holder& holder, const std::string& from,
+                            const history_visitor& visitor);
   /// Like `visit_history`, for the rows whose keys have a prefix.
   std::string visit_rows(family column_family, const std::string& prefix, const std::string& from,
                          const std::function<void(std::string_view, std::string_view)>& visitor);

@@ -50,11 +50,13 @@ void export_state(const stored_holder& holder, std::vector<erasure::finding>& fo
   exported_state state;
   holder.data->visit_state(field_collector(holder, state.personal_data));
   if (holder.kind->personal_data == personal_data_use::exported_view && holder.is_owned_by_person())
-    if (auto view = holder.entity->view_json(holder.person); !view.empty()) state.view = raw_json{std::move(view)};
+    if (auto view = holder.entity->view_json(holder.person); !view.empty())
+      state.view = raw_json{std::move(view)};
   if (state.view || !state.personal_data.empty()) found.push_back({holder.id, to_json(state)});
 }
 
-void export_commit(const stored_holder& holder, const stored_commit& commit, std::vector<erasure::finding>& found) {
+void export_commit(const stored_holder& holder, const stored_commit& commit,
+                   std::vector<erasure::finding>& found) {
   for (const auto& event : commit.events) {
     exported_event shown{.event = {}, .at = commit.at, .personal_data = {}};
     holder.data->visit_event(event, field_collector(holder, shown.personal_data));
@@ -64,7 +66,8 @@ void export_commit(const stored_holder& holder, const stored_commit& commit, std
 }
 
 /// Leaves out a row that is neither packed nor JSON, such as a part of a picture.
-void export_row(const stored_holder& holder, std::string_view value, std::vector<erasure::finding>& found) {
+void export_row(const stored_holder& holder, std::string_view value,
+                std::vector<erasure::finding>& found) {
   auto json = message_pack_as_json(value, holder.kind->hidden);
   if (!json && from_own_json<raw_json>(value)) json = value;
   if (json) found.push_back({holder.id, to_json(exported_row{{*std::move(json)}})});
@@ -77,10 +80,11 @@ std::vector<erasure::finding> read_export(holder_reader& reader, export_position
     const auto holder = from.empty() ? reader.find_next(at.holder) : reader.load(at.holder);
     if (!holder) break;
     if (from.empty()) export_state(*holder, found);
-    at.from = reader.visit_history(*holder, from, [&](const personal_rows* index, std::string_view, std::string_view value) {
-      if (index == nullptr) export_commit(*holder, decode_commit(value), found);
-      else export_row(*holder, value, found);
-    });
+    at.from = reader.visit_history(
+        *holder, from, [&](const personal_rows* index, std::string_view, std::string_view value) {
+          if (index == nullptr) export_commit(*holder, decode_commit(value), found);
+          else export_row(*holder, value, found);
+        });
   } while (at.from.empty());
   return found;
 }
@@ -98,14 +102,18 @@ bool is_personal_data_index(std::string_view index) {
   return index.starts_with(erasure::export_prefix) || index.starts_with(erasure::open_money_prefix);
 }
 
-result<std::vector<listed_row>> read_personal_data(const state_store& store, keys::partition_number partition,
-                                                   const scan& request, const decltype(host_ports::kinds)& kinds) {
+result<std::vector<listed_row>> read_personal_data(const state_store& store,
+                                                   keys::partition_number partition,
+                                                   const scan& request,
+                                                   const decltype(host_ports::kinds)& kinds) {
   const auto person = id_from_text<user_id>(request.index.substr(request.index.find('/') + 1));
   export_position at;
   if (!person || (!request.from.empty() && !unpack(request.from, at)))
     return problem{code::malformed_request, "the scan of personal data cannot be read"};
   holder_reader reader{store, partition, kinds, *person};
-  const auto found = request.index.starts_with(erasure::export_prefix) ? read_export(reader, at) : read_open_money(reader, at);
+  const auto found = request.index.starts_with(erasure::export_prefix)
+                         ? read_export(reader, at)
+                         : read_open_money(reader, at);
   return std::vector<listed_row>{{partition, at.holder.is_none() ? "" : packed(at), packed(found)}};
 }
 

@@ -4,8 +4,8 @@
 #include <vector>
 
 #include "actors/runtime/entity_audit.hpp"
-#include "base/bug.hpp"
 #include "actors/runtime/personal_export.hpp"
+#include "base/bug.hpp"
 
 namespace resalehub {
 namespace {
@@ -63,7 +63,8 @@ void scan_queue::read_rows_and_respond(std::uint64_t number, const scan& request
           return problem{code::deadline_exceeded, "the scan was not served in time"};
         if (request.index == audit_index)
           return read_audit_rows(store, partition, request, kinds, clock->now());
-        if (is_personal_data_index(request.index)) return read_personal_data(store, partition, request, kinds);
+        if (is_personal_data_index(request.index))
+          return read_personal_data(store, partition, request, kinds);
         return read_index_rows(store, partition, request);
       },
       [this, number](scan_outcome rows) {

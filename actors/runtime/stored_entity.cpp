@@ -18,9 +18,8 @@ void replay_timer_changes(std::vector<stored_timer>& timers, const stored_commit
 
 }  // namespace
 
-stored_entity read_entity(const state_store& store,
-                                                      keys::partition_number partition,
-                                                      const entity_id& id) {
+stored_entity read_entity(const state_store& store, keys::partition_number partition,
+                          const entity_id& id) {
   const auto bytes = store.get(family::records, keys::entity_record_key(partition, id));
   if (!bytes) return {};
   stored_entity stored{.record = decode_entity_record(*bytes), .commits = {}};
@@ -37,7 +36,9 @@ stored_entity read_entity(const state_store& store,
 restored_entity restore_entity(stored_entity stored, loaded_entity& entity) {
   auto record = std::move(stored.record).value_or(stored_entity_record{});
   if (!record.state.empty()) entity.restore(record.state);
-  restored_entity restored{.version = record.version, .timers = std::move(record.timers), .size = {.record_bytes = record.state.size()}};
+  restored_entity restored{.version = record.version,
+                           .timers = std::move(record.timers),
+                           .size = {.record_bytes = record.state.size()}};
   for (const auto& commit : stored.commits) {
     for (const auto& event : commit.events) {
       entity.apply_event(event);
@@ -58,8 +59,11 @@ std::optional<std::string> first_key_in(const state_store& store, const state_st
   return found;
 }
 
-bool has_outbox_rows(const state_store& store, keys::partition_number partition, const entity_id& id) {
-  return first_key_in(store, {family::queue, keys::outbox_key(partition, id, 0), keys::outbox_key(partition, id, UINT64_MAX)}).has_value();
+bool has_outbox_rows(const state_store& store, keys::partition_number partition,
+                     const entity_id& id) {
+  return first_key_in(store, {family::queue, keys::outbox_key(partition, id, 0),
+                              keys::outbox_key(partition, id, UINT64_MAX)})
+      .has_value();
 }
 
 }  // namespace resalehub

@@ -25,11 +25,13 @@ struct restored_entity {
   stored_entity_size size;
 };
 
-stored_entity read_entity(const state_store& store, keys::partition_number partition, const entity_id& id);
+stored_entity read_entity(const state_store& store, keys::partition_number partition,
+                          const entity_id& id);
 /// Gives a new `entity` the stored state.
 restored_entity restore_entity(stored_entity stored, loaded_entity& entity);
 
 std::optional<std::string> first_key_in(const state_store& store, const state_store::range& range);
-bool has_outbox_rows(const state_store& store, keys::partition_number partition, const entity_id& id);
+bool has_outbox_rows(const state_store& store, keys::partition_number partition,
+                     const entity_id& id);
 
 }  // namespace resalehub

@@ -601,12 +601,15 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
 
 // -- kind -----------------------------------------------------------------------------------------
 
+std::vector<user_id> data_owners(const state& s) { return {s.owner}; }
+
 const entity_kind& kind() {
   static const entity_kind made{.prefix = cart_id::kind,
                                 .name = "cart",
                                 .make_entity = make_entity<state, command, event, query>,
                                 .transitions = table.describe(),
-                                .event_types = describe_events(cart_events)};
+                                .event_types = describe_events(cart_events),
+                                .personal_data = personal_data_use::exported_view};
   return made;
 }
 

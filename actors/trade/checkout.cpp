@@ -555,13 +555,19 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
 
 // -- kind -----------------------------------------------------------------------------------------
 
+std::vector<user_id> data_owners(const state& s) { return {s.purchase.buyer}; }
+bool has_open_money(const state& s) {
+  return s.phase != phase::open && s.phase != phase::completed && s.phase != phase::expired &&
+         s.phase != phase::cancelled;
+}
+
 const entity_kind& kind() {
-  static const entity_kind made{
-      .prefix = checkout_id::kind,
-      .name = "checkout",
-      .make_entity = make_entity<state, command, event, query>,
-      .transitions = table.describe(),
-      .event_types = describe_events(checkout_events, order_group_events)};
+  static const entity_kind made{.prefix = checkout_id::kind,
+                                .name = "checkout",
+                                .make_entity = make_entity<state, command, event, query>,
+                                .transitions = table.describe(),
+                                .event_types = describe_events(checkout_events, order_group_events),
+                                .personal_data = personal_data_use::exported_view};
   return made;
 }
 

@@ -137,11 +137,14 @@ void add_index_rows(const state& s, std::vector<index_row>& rows) {
                   .value = {}});
 }
 
+std::vector<user_id> data_owners(const state& s) { return {s.terms.seller_id.value_or(user_id{})}; }
+
 const entity_kind& kind() {
   static const entity_kind made{.prefix = coupon_id::kind,
                                 .name = "coupon",
                                 .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe()};
+                                .transitions = table.describe(),
+                                .personal_data = personal_data_use::exported_view};
   return made;
 }
 

@@ -94,7 +94,8 @@ const entity_kind& kind() {
   static const entity_kind made{.prefix = coupon_counter_id::kind,
                                 .name = "coupon_counter",
                                 .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe()};
+                                .transitions = table.describe(),
+                                .personal_data = personal_data_use::none};
   return made;
 }
 

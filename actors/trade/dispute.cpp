@@ -430,12 +430,27 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
 
 // -- kind -----------------------------------------------------------------------------------------
 
+std::vector<user_id> data_owners(const state& s) {
+  return {s.details.buyer.id, s.details.seller.id};
+}
+/// The texts of operators are about the buyer's purchase, and are erased with the buyer's.
+user_id data_owner(const state& s, role author) {
+  return author == role::seller ? s.details.seller.id : s.details.buyer.id;
+}
+user_id data_owner(const state& s, const claim&) { return data_owner(s, s.details.opened_by); }
+user_id data_owner(const state& s, const statement& one) { return data_owner(s, one.by); }
+std::vector<personal_rows> personal_rows_of(const state& s) {
+  return {emptied_rows<statement, row_format::json>(s, messages_index(s.details.id)),
+          emptied_rows<statement, row_format::json>(s, evidence_index(s.details.id))};
+}
+
 const entity_kind& kind() {
   static const entity_kind made{.prefix = dispute_id::kind,
                                 .name = "dispute",
                                 .make_entity = make_entity<state, command, event, query>,
                                 .transitions = table.describe(),
-                                .event_types = describe_events(types)};
+                                .event_types = describe_events(types),
+                                .personal_data = personal_data_use::exported_view};
   return made;
 }
 

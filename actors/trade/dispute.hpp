@@ -98,7 +98,7 @@ BOOST_DESCRIBE_ENUM(basis, agreement, decision, time_limit, repaid)
 struct resolution {
   dispute::remedy remedy;
   dispute::basis basis;
-  std::optional<std::string> note = {};
+  std::optional<personal<std::string>> note = {};
   instant resolved_at;
 };
 RESALEHUB_DESCRIBE(resolution, remedy, basis, note, resolved_at)

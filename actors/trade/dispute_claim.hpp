@@ -7,6 +7,7 @@
 
 #include "actors/entity/state_machine.hpp"
 #include "base/bounded.hpp"
+#include "base/personal.hpp"
 #include "base/time.hpp"
 
 namespace resalehub::dispute {
@@ -21,14 +22,14 @@ BOOST_DESCRIBE_ENUM(outcome, refund_full, refund_partial, return_then_refund, re
 struct claim {
   dispute::reason reason;
   std::optional<outcome> desired_outcome = {};
-  std::optional<text<1, 4000, text_form::paragraph>> description = {};
+  std::optional<personal<text<1, 4000, text_form::paragraph>>> description = {};
 };
 RESALEHUB_DESCRIBE_GROUP(claim, reason, desired_outcome, description)
 
 /// A message or a piece of evidence. It never changes.
 struct statement {
   role by;
-  std::string text;
+  personal<std::string> text;
   instant created_at;
   bool from_chat = false;  ///< a copy of a chat message, made when the dispute was opened
 };

@@ -392,12 +392,15 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
   if (s.phase == phase::superseded) add(offer_events["offer.superseded"], end->by);
 }
 
+std::vector<user_id> data_owners(const state& s) { return {s.subject.buyer}; }
+
 const entity_kind& kind() {
   static const entity_kind offers{.prefix = offer_id::kind,
                                   .name = "offer",
                                   .make_entity = make_entity<state, command, event, query>,
                                   .transitions = table.describe(),
-                                  .event_types = describe_events(offer_events)};
+                                  .event_types = describe_events(offer_events),
+                                  .personal_data = personal_data_use::exported_view};
   return offers;
 }
 

@@ -754,13 +754,26 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
 
 // -- kind -----------------------------------------------------------------------------------------
 
+/// The seller writes texts only in a return or a dispute, so a purchase needs no row for the
+/// seller.
+std::vector<user_id> data_owners(const state& s) {
+  if (!s.latest_return && s.disputes.empty()) return {s.details.buyer};
+  return {s.details.buyer, s.details.seller};
+}
+user_id data_owner(const state& s, by_seller) { return s.details.seller; }
+bool has_open_money(const state& s) {
+  return s.phase != phase::completed && s.phase != phase::closed && s.phase != phase::cancelled &&
+         s.phase != phase::refunded;
+}
+
 const entity_kind& kind() {
   static const entity_kind made{.prefix = order_id::kind,
                                 .name = "order",
                                 .make_entity = make_entity<state, command, event, query>,
                                 .transitions = table.describe(),
                                 .event_types = describe_events(types, shipment_types),
-                                .hidden = {"pickup_code"}};
+                                .hidden = {"pickup_code"},
+                                .personal_data = personal_data_use::exported_view};
   return made;
 }
 

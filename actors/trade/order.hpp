@@ -164,10 +164,13 @@ RESALEHUB_DESCRIBE(history_entry, type, by, occurred_at, refund_id, amount)
 
 using quantities = std::map<std::uint32_t, std::int64_t>;  ///< by the number of the line
 
+struct by_seller {};  ///< marks personal data of the seller
+
 struct return_case {
   quantities items;
-  std::optional<std::string> reason = {};  ///< empty if the return is the outcome of a dispute
-  std::optional<std::string> rejection = {};
+  std::optional<personal<std::string>> reason =
+      {};  ///< empty if the return is the outcome of a dispute
+  std::optional<personal<std::string, by_seller>> rejection = {};
   std::optional<parcel> shipment = {};
 };
 RESALEHUB_DESCRIBE(return_case, items, reason, rejection, shipment)

@@ -9,11 +9,11 @@
 #include "base/log.hpp"
 #include "cluster/node/joining.hpp"
 #include "cluster/node/node_actors.hpp"
+#include "cluster/node/node_purge.hpp"
 #include "cluster/node/node_settings.hpp"
 #include "cluster/node/partition_actor.hpp"
 #include "cluster/node/peer_router_actor.hpp"
 #include "cluster/node/ticker_actor.hpp"
-#include "cluster/node/node_purge.hpp"
 
 namespace resalehub {
 namespace {
@@ -344,7 +344,8 @@ void real_node::start_membership_and_disk_checks() {
 }
 
 void real_node::start_purges() {
-  const auto purge = std::make_shared<node_purge>(actors_->shared_context(), *directory_, options_.purge_interval);
+  const auto purge =
+      std::make_shared<node_purge>(actors_->shared_context(), *directory_, options_.purge_interval);
   purge_ticker_ = system_.spawn<ticker_actor, caf::detached>(
       [this, purge] {
         for (bool continues = true; continues && !stopped_;) continues = purge->step();

@@ -47,7 +47,9 @@ class node_actors : public entity_router, public cluster_admin, public link_list
   void request_cluster_status(cluster_status_callback callback) override;
   void send_replica_command(node_number leader, replica_command command) override;
   void request_purge() override { ++context_.purges_requested; }
-  bool is_purge_pending() const override { return context_.purges_served < context_.purges_requested; }
+  bool is_purge_pending() const override {
+    return context_.purges_served < context_.purges_requested;
+  }
 
   // -- link_listener ------------------------------------------------------------------------------
   void on_connected(node_number from, std::uint64_t incarnation) override;

@@ -3,11 +3,11 @@
 #include <caf/send.hpp>
 #include <utility>
 
+#include "actors/ports/erasure.hpp"
 #include "cluster/node/leader_directory.hpp"
 #include "cluster/node/local_list.hpp"
 #include "cluster/node/partition_actor.hpp"
 #include "search/index_service.hpp"
-#include "actors/ports/erasure.hpp"
 
 namespace resalehub {
 namespace {

@@ -14,6 +14,7 @@
 #include <string>
 #include <vector>
 
+#include "actors/runtime/erasure_step.hpp"
 #include "actors/runtime/event_scan.hpp"
 #include "actors/runtime/host_ports.hpp"
 #include "actors/runtime/index_rows_port.hpp"
@@ -25,7 +26,6 @@
 #include "storage/applier.hpp"
 #include "storage/log_writer.hpp"
 #include "storage/state_reader.hpp"
-#include "actors/runtime/erasure_step.hpp"
 
 namespace resalehub {
 namespace search {

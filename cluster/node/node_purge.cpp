@@ -10,7 +10,8 @@ namespace resalehub {
 
 node_purge::node_purge(node_context& node, data_directory& directory, milliseconds interval)
     : node_(node), directory_(directory), interval_(interval) {
-  if (const auto stored = directory.last_purge(); !stored || !unpack(*stored, record_)) record_ = {};
+  if (const auto stored = directory.last_purge(); !stored || !unpack(*stored, record_))
+    record_ = {};
 }
 
 bool node_purge::step() {
@@ -42,7 +43,9 @@ bool node_purge::start_if_due() {
 request_id node_purge::hash_erasure_markers() const {
   std::string markers;
   for (keys::partition_number number = 0; number < node_.options.partitions; ++number)
-    markers += node_.ports.state->get(family::rows, keys::index_row_key(number, erasure::marker_index, {})).value_or("");
+    markers +=
+        node_.ports.state->get(family::rows, keys::index_row_key(number, erasure::marker_index, {}))
+            .value_or("");
   return markers.empty() ? request_id{} : derive_request_id(markers);
 }
 
@@ -60,7 +63,8 @@ bool node_purge::compact_logs() {
 
 bool node_purge::purge_files() {
   const bool is_log = phase_ == phase::purging_log;
-  if (!files_) files_ = is_log ? node_.ports.log->start_purge() : node_.ports.state->try_start_purge();
+  if (!files_)
+    files_ = is_log ? node_.ports.log->start_purge() : node_.ports.state->try_start_purge();
   const auto progress = files_ ? files_->step() : purge_progress::waiting;
   if (progress != purge_progress::complete) return progress == purge_progress::working;
   files_.reset();

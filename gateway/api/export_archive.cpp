@@ -31,7 +31,8 @@ class zip_writer {
   zip_writer& operator=(const zip_writer&) = delete;
 
   void start_file(const std::string& path, instant at) {
-    const std::unique_ptr<archive_entry, void (*)(archive_entry*)> entry{archive_entry_new(), archive_entry_free};
+    const std::unique_ptr<archive_entry, void (*)(archive_entry*)> entry{archive_entry_new(),
+                                                                         archive_entry_free};
     archive_entry_set_pathname(entry.get(), path.c_str());
     archive_entry_set_mode(entry.get(), AE_IFREG | 0600);
     archive_entry_set_mtime(entry.get(), at.unix_ms / 1000, 0);
@@ -39,7 +40,9 @@ class zip_writer {
     else require(archive_write_zip_set_compression_store(archive_.get()));
     require(archive_write_header(archive_.get(), entry.get()));
   }
-  void write(std::string_view bytes) { require(archive_write_data(archive_.get(), bytes.data(), bytes.size())); }
+  void write(std::string_view bytes) {
+    require(archive_write_data(archive_.get(), bytes.data(), bytes.size()));
+  }
   void finish() { require(archive_write_close(archive_.get())); }
   std::string take_output() { return std::exchange(output_, {}); }
 
@@ -54,7 +57,8 @@ class zip_writer {
 class export_archive final : public body_stream {
  public:
   export_archive(loop_state& loop, const user_id& person)
-      : loop_(loop), scan_{.index = std::string{erasure::export_prefix} + to_text(person), .slot = 0} {}
+      : loop_(loop),
+        scan_{.index = std::string{erasure::export_prefix} + to_text(person), .slot = 0} {}
 
   task<std::string> next() override {
     std::string part;

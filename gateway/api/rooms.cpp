@@ -297,7 +297,7 @@ api_resource room_routes() {
            .responses = {json_response_spec<room::message>(200,
                                                            "The message that was posted before."),
                          json_response_spec<room::message>(201, "The new message.")},
-           .problems = {code::idempotency_key_reused, code::user_blocked}},
+           .problems = {code::gone, code::idempotency_key_reused, code::user_blocked}},
           {.method = get,
            .pattern = "/v1/rooms/{id}/messages",
            .summary = "Lists the messages of a chat room.",

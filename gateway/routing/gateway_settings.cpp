@@ -108,7 +108,7 @@ gateway_options gateway_options_of(const options& set) {
       .ad_bid_min = *set.ads_bid_min,
       .ad_credit = *set.ads_credit,
       .verify_read_bytes = set.verify_read_bytes,
-.deletion_grace_ms = *set.accounts_deletion_grace_ms,
+      .deletion_grace_ms = *set.accounts_deletion_grace_ms,
       .rates = rate_rules_from_options(set),
       .rate_buckets_max = set.limits_callers_tracked,
       .token_cache_max = set.auth_token_cache,

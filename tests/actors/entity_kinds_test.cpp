@@ -30,6 +30,17 @@ TEST_CASE("every entity kind is found by its prefix and loads empty") {
   }
 }
 
+TEST_CASE("every entity kind says which personal data it holds", "[erasure]") {
+  for (const auto& kind : entity_kinds()) {
+    INFO(kind.name << ": see actors/entity/personal_data.hpp");
+    CHECK(kind.personal_data != personal_data_use::undeclared);
+    const auto entity = kind.make_entity();
+    const bool has_data_owners = entity->personal_data() != nullptr;
+    CHECK(has_data_owners == (kind.personal_data != personal_data_use::none));
+    CHECK((has_data_owners || !entity->has_personal_fields()));
+  }
+}
+
 TEST_CASE("an action leads from a phase to one other phase") {
   for (const auto& kind : entity_kinds()) {
     INFO(kind.name);

@@ -239,10 +239,12 @@ TEST_CASE("a user takes every transition of its table and no other") {
         {role::anyone, {}, of_ann()},
         {role::system, ann, accepted},
         {role::system, ann, receive_answer{accepted.tag, {}, problem{code::already_exists, ""}}},
+        {role::saga, ann, erase_person{ann}},
         {role::owner, ann, open_seller{}}};
   };
   // The exceptions get not_found, because the caller cannot see the entity then.
-  check_transitions<given_user>({absent()}, commands, {"registering open_seller"});
+  check_transitions<given_user>({absent()}, commands,
+                                {"registering open_seller", "anonymized open_seller"});
 }
 
 TEST_CASE("every command in every phase of an account is accepted or refused by name") {
@@ -301,15 +303,26 @@ TEST_CASE("any accepted sequence keeps sessions bounded and the seller account o
 }
 
 TEST_CASE("golden bytes of user events decode") {
-  check_golden<event>(
-      "user",
-      {roles_set{{staff_role::support}},
-       standing_set{account_standing::banned, restriction_reason::spam},
-       key_saved{2, {std::string{"Sync"}, {"orders:read"}, noon}, true}, key_revoked{2},
-       key_used{2, noon}, begun, registered{noon}, registration_refused{}, session_opened{1, noon},
-       session_refreshed{1, noon}, session_ended{1}, session_revoked{1}, seller_opened{},
-       cart_opened{ann_cart}, cart_closed{}, edited{{.display_name = "Anna", .locale = "de"}},
-       password_changed{"new", 1}, address_saved{"home", home}, address_removed{"home"}});
+  check_golden<event>("user", {anonymized{},
+                               roles_set{{staff_role::support}},
+                               standing_set{account_standing::banned, restriction_reason::spam},
+                               key_saved{2, {std::string{"Sync"}, {"orders:read"}, noon}, true},
+                               key_revoked{2},
+                               key_used{2, noon},
+                               begun,
+                               registered{noon},
+                               registration_refused{},
+                               session_opened{1, noon},
+                               session_refreshed{1, noon},
+                               session_ended{1},
+                               session_revoked{1},
+                               seller_opened{},
+                               cart_opened{ann_cart},
+                               cart_closed{},
+                               edited{{.display_name = "Anna", .locale = "de"}},
+                               password_changed{"new", 1},
+                               address_saved{"home", home},
+                               address_removed{"home"}});
 }
 
 }  // namespace resalehub::user

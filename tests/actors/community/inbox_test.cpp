@@ -186,7 +186,7 @@ TEST_CASE("golden bytes of inbox events decode", "[notifications]") {
                         quiet_hours{"22:00", "07:00"}, "08:00", -300};
   check_golden<event>(
       "inbox",
-      {notified{}, marked_read{{2, noon}}, contact_updated{contact}, preferences_set{all},
+      {closed{}, notified{}, marked_read{{2, noon}}, contact_updated{contact}, preferences_set{all},
        device_added{{nth<device_id>(1), browser, noon}}, device_removed{nth<device_id>(1)},
        notice_held{channel::email, {"order.placed", "{}", "/orders"}}, held_sent{channel::email},
        sms_counted{20'454}, retry_scheduled{}, retry_started{}});

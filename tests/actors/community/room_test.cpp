@@ -245,10 +245,10 @@ TEST_CASE("any accepted sequence numbers a room's messages without gaps") {
 }
 
 TEST_CASE("golden bytes of room events decode") {
-  check_golden<event>(
-      "room", {standing_notice{nth<user_id>(1), 4, true}, bob_has_opened, message_of(bob, 1),
-               read_marked{bob, 1}, reported{noon}, report_scheduled{}, message_changed{},
-               message_moderated{}, block_set{bob, true, 1}, preferences_set{bob, true, false}});
+  check_golden<event>("room", {closed{}, standing_notice{nth<user_id>(1), 4, true}, bob_has_opened,
+                               message_of(bob, 1), read_marked{bob, 1}, reported{noon},
+                               report_scheduled{}, message_changed{}, message_moderated{},
+                               block_set{bob, true, 1}, preferences_set{bob, true, false}});
 }
 
 }  // namespace resalehub::room
