@@ -81,7 +81,7 @@ def test_moving_money_by_hand_takes_two_people(market, seller, buyer):
 
 
 def test_two_people_retry_a_failed_payout(market, seller, buyer):
-    onboard(seller, "fails")
+    onboard(seller, "refuses")
     earn(seller, buyer)
     failed = pay_out(seller, "failed")
     choose_bank(seller, "pays")
