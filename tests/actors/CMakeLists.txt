@@ -2,6 +2,8 @@ resalehub_test(actors
   accounts/email_claim_test.cpp
   accounts/user_test.cpp
   catalog/category_tree_test.cpp
+  accounts/consents_test.cpp
+  catalog/import_job_test.cpp
   catalog/listing_test.cpp
   catalog/question_test.cpp
   catalog/vacation_test.cpp
@@ -19,6 +21,7 @@ resalehub_test(actors
   ports/sandbox_outbox_test.cpp
   money/approval_test.cpp
   money/balance_test.cpp
+  promotion/campaign_test.cpp
   money/earning_test.cpp
   money/ledger_test.cpp
   money/payout_account_test.cpp

@@ -5,6 +5,7 @@ import json
 
 import pytest
 
+from harness.advertising import advertise, send_file
 from harness.client import Client, fresh_key
 from harness.document import PROBLEM, document_of
 from harness.node import Node
@@ -18,6 +19,7 @@ HANDSHAKE = "/v1/ws"  # is tested in test_websocket_tickets.py
 UNKNOWN = "00000000000000000000000000000"
 PREFIX = {"listings": "lst", "carts": "crt", "checkouts": "chk", "orders": "ord", "rooms": "room",
           "payouts": "pout",
+          "campaigns": "cmp", "jobs": "job",
           "webhook-endpoints": "whk",
           "disputes": "dsp", "order-groups": "grp",
           "payments": "pay", "refunds": "rfd",
@@ -144,6 +146,9 @@ def test_other_users_resources_are_not_found(prober, market, roles):
         "payments": {"id": paid["payment_id"]},
         "refunds": {"id": refund["id"]},
         "api-keys": owner.create_key("orders:read"),
+        "campaigns": {"id": advertise(owner, thing).split("/")[-1]},
+        "jobs": {"id": send_file(owner, "title,price\nLamp,5").expect(201)["id"]},
+        "legal": {},
         "hooks": {},
         "media": {}, "uploads": {},  # test_pictures.py tries those of other people
         "unsubscribe": {},
@@ -291,7 +296,7 @@ def test_every_route_refuses_a_missing_required_body(prober):
 
 
 def test_every_route_without_a_body_refuses_one(prober):
-    raw = ("POST /v1/hooks/", "POST /v1/unsubscribe/")
+    raw = ("POST /v1/imports", "POST /v1/hooks/", "POST /v1/unsubscribe/")
     for one in prober.operations(lambda one: one.body is None and not str(one).startswith(raw)):
         prober.expect(one, prober.call(one, body=b"{}"), 400, "unexpected_body")
 

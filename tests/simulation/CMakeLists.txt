@@ -71,6 +71,7 @@ add_library(resalehub_simulated_cluster STATIC
   register_entity.cpp
   register_workload.cpp
   room_workload.cpp
+  seller_workload.cpp
   search_workload.cpp
   shopping.cpp
   shopping_checks.cpp

@@ -36,6 +36,20 @@ TEST_CASE("one decision claims all available earnings, once", "[ledger]") {
   CHECK(full.when(earned, available(1)).reply_as<payout_id>() != payout);
 }
 
+TEST_CASE("the clicks until a payout are one of its items", "[ledger]") {
+  const auto campaign = nth<campaign_id>(1);
+  const charge_advertising click{{20, eur}};
+  auto held = onboarded().after(earned, available(500)).after(campaign, click);
+  const auto next_item = [&] {
+    payout_item item{};
+    REQUIRE(unpack(held.when(campaign, click).effects<store_row>().at(0).value, item));
+    return item.amount.amount;
+  };
+  CHECK(next_item() == -40);
+  held.after(self, pay_out{});
+  CHECK(next_item() == -20);
+}
+
 TEST_CASE("negative and small balances are carried and netted", "[ledger]") {
   auto owing = onboarded().after(earned, available(-500));
   owing.when({}, pay_out{}).then();
@@ -76,7 +90,7 @@ TEST_CASE("a balance takes every transition of its table", "[ledger]") {
 
 TEST_CASE("golden bytes of balance events and payout items decode", "[ledger]") {
   check_golden<event>(
-      "balance", {standing_notice{nth<user_id>(1), 4, true}, booked{eur, {1, 2, -3}},
+      "balance", {standing_notice{nth<user_id>(1), 4, true}, booked{eur, {1, 2, -3}}, advertising_charged{{5, eur}},
                   claimed{nth<payout_id>(1), {900, eur}}, destination_set{self, {2, "acct", daily}},
                   scheduled{noon}, unscheduled{}});
   check_golden<std::variant<payout_item>>(

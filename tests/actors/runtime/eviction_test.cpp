@@ -2,6 +2,9 @@
 #include <map>
 #include <utility>
 
+#include "actors/accounts/consents.hpp"
+#include "actors/catalog/import_job.hpp"
+#include "actors/promotion/campaign.hpp"
 #include "actors/catalog/question.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity_kinds.hpp"
@@ -111,6 +114,8 @@ class random_marketplace {
     for (const auto& who : users_) {
       listings_.push_back(market_.publish(who, "thing", 1 + draw(3)));
       carts_.push_back(market_.open_cart(who));
+      import_and_advertise(who);
+      accept_new_terms(who);
       bargain(who);
       run_consumer(to_text(who));
     }
@@ -192,6 +197,18 @@ class random_marketplace {
     send<consumer::command>(id, {}, consumer::take_lease{{{0, 0, 5}, {1, 0, 5}}});
     send<consumer::command>(
         id, {}, consumer::acknowledge{1, std::vector{consumer::failure{0, 2, "failed"}}});
+  }
+  void import_and_advertise(const user_id& who) {
+    const campaign_id ad{who.slot, who.unique};
+    send<import_job::command>(job_id{who.slot, who.unique}, who, import_job::start{{{2, listings_.back(), {who, listing::import_mode::update, {}, 4}}}});
+    send<campaign::command>(ad, who, campaign::create{{{listings_.back()}, ten_euro, ten_euro}, {ten_euro, 100}});
+    send<campaign::command>(ad, who, campaign::start{});
+    send<campaign::command>(ad, {}, campaign::record{campaign::interaction::click, 5});
+  }
+  void accept_new_terms(const user_id& who) {
+    const auto terms = legal_pages::page::terms;
+    send<legal_pages::command>(legal_pages::market_pages_id(), {}, legal_pages::publish{terms, {"Be fair"}, true});
+    send<consents::command>(consents::derive_id(who), who, consents::accept{{terms, 1}, 1});
   }
   void fill_cart(const user_id& who) {
     if (const auto facts = market_.quote(any(listings_)))

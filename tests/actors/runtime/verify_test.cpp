@@ -4,6 +4,7 @@
 #include "actors/money/earning.hpp"
 #include "actors/money/payment.hpp"
 #include "actors/money/payout.hpp"
+#include "actors/promotion/campaign.hpp"
 #include "actors/runtime/entity_audit.hpp"
 #include "actors/trade/order.hpp"
 #include "tests/storage/store_samples.hpp"
@@ -17,10 +18,14 @@ using enum invariant;
 
 namespace {
 
-/// Bob has talked to Ann and bought her bike, and she is paid out.
+/// Bob has talked to Ann and bought her bike, and she is paid out. She has paid for a click.
 struct traded_market {
   explicit traded_market(simulated_node_options options = {}) : market(options) {
     market.onboard(ann);
+    const campaign_id ad{ann.slot, ann.unique};
+    market.send<campaign::command>(ad, ann, campaign::create{{{bike}, ten_euro, ten_euro}, {ten_euro, 100}});
+    market.send<campaign::command>(ad, ann, campaign::start{});
+    market.send<campaign::command>(ad, bob, campaign::record{campaign::interaction::click, 5});
     market.receive(bob, ann, market.buy(bob, bike));
     const auto chat = room::derive_id(bob, bike);
     market.send<room::command>(chat, bob,
@@ -72,7 +77,7 @@ TEST_CASE("every check of verify can fail, and names an entity", "[verify]") {
   const auto sound = traded.market.collect_facts();
   const auto clean = check_invariants(sound);
   REQUIRE(to_json(clean.violations) + to_json(clean.in_flight) == "[][]");
-  REQUIRE(clean.transactions_checked == 4);
+  REQUIRE(clean.transactions_checked == 5);
 
   const damage claim_twice = [](auto& f) { f.payout_items.push_back(f.payout_items.at(0)); };
   const auto grow_balance = change<balance::state>("bal", [](auto& s) {
@@ -104,6 +109,8 @@ TEST_CASE("every check of verify can fail, and names an entity", "[verify]") {
       {money_accounted, "ern", "booked earning", lose("ern")},
       {money_accounted, "pay", "at the provider", lose(ledger::reason::capture)},
       {money_accounted, "pay", "belongs to no order", lose(ledger::reason::sale)},
+      {money_accounted, "cmp", "cost of the clicks", lose(ledger::reason::advertising)},
+      {money_accounted, "cmp", "than the budget", change<campaign::state>("cmp", [](auto& s) { s.settings.budget.value.amount = 4; })},
       {money_accounted, "pout", "on its way", lose(ledger::reason::payout)},
       {money_accounted, "pout", "has no payout", lose("pout")},
       {money_accounted, "bal", "balance in EUR", lose(ledger::reason::claim)},

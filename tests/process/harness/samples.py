@@ -6,6 +6,7 @@ import copy
 # Valid values for fields with a pattern or a format.
 SAMPLES = {
     "email": "sample@example.org", "password": "correct horse", "category": "bikes",
+    "listing_ids": [],
     "payment_method": "pm_card_visa", "client_msg_id": "sample-1",
     "price": {"amount": 100, "currency": "EUR"}, "currency": "EUR", "country": "DE",
 }
