@@ -178,6 +178,27 @@ class Shop:
         self.post(buyer, f"/v1/listings/{self.listings[listing][0]}/offers",
                   {"amount": money(amount)}, key=f"{buyer} bargains for {listing}")
 
+    def advertise(self, listing):
+        """Starts a campaign. Everybody sees it, and some people click."""
+        listing_id, seller = self.listings[listing]
+        body = {"listing_ids": [listing_id], "bid": money("0.20"), "budget": money("15")}
+        campaign = self.post(seller, "/v1/campaigns", body, key=listing)
+        self.post(seller, f"/v1/campaigns/{campaign['id']}/start", statuses=DONE)
+        for number, person in enumerate(self.tokens):
+            token = self.send(person, "GET", "/v1/search?sponsored=true")["hits"][0]["ad_token"]
+            if token:
+                self.post(person, "/v1/ads/events", {"token": token, "type": "impression"})
+            if token and number % 4 == 0:
+                self.post(person, "/v1/ads/events", {"token": token, "type": "click"})
+
+    def publish_legal_pages(self):
+        pages = tomllib.loads((HERE / "demo" / "legal.toml").read_text(encoding="utf-8"))
+        for page, text in pages.items():
+            self.post("admin", "/v1/admin/legal",
+                      {"page": page, "text": text, "requires_consent": page == "terms"}, key=page)
+        for person in filter(self.tokens.get, self.tokens):
+            self.post(person, "/v1/me/consents", {"page": "terms", "revision": 1})
+
     def add_to_cart(self, buyer, listing, quantity=1):
         cart = self.post(buyer, "/v1/carts", {})
         body = {"listing_id": self.listings[listing][0], "quantity": quantity}
@@ -239,7 +260,9 @@ def fill(address, admin=None):
             shop.add_to_cart(**line)
         for conversation in people["conversations"]:
             shop.talk(**conversation)
+        shop.advertise("Blue city bike, 7 gears")
         if admin and all(shop.hire(admin, *person) for person in STAFF):
+            shop.publish_legal_pages()
             shop.request_refund("mara")
         shop.sign_up("visitor", "Visitor")
     print(f"""

@@ -26,9 +26,14 @@ class seller_workload final : public client_workload {
     for (const auto number : reported_) clicks += fetch<campaign::receipt>(click(number)).counted;
     const auto cost = std::min(budget, clicks * click_price);
     check_eventually("sellers", 3 * delivery_limit_ns, [&]() -> std::string {
-      const auto sums = fetch<campaign::view>(query_of<campaign::query>(campaign_, seller_, campaign::read{})).totals;
-      const auto held = fetch<balance::view>(query_of<balance::query>(balance::derive_id(seller_), seller_, balance::read{})).balances;
-      const auto job = fetch<import_job::view>(query_of<import_job::query>(job_, seller_, import_job::read{}));
+      const auto sums =
+          fetch<campaign::view>(query_of<campaign::query>(campaign_, seller_, campaign::read{}))
+              .totals;
+      const auto held = fetch<balance::view>(query_of<balance::query>(balance::derive_id(seller_),
+                                                                      seller_, balance::read{}))
+                            .balances;
+      const auto job =
+          fetch<import_job::view>(query_of<import_job::query>(job_, seller_, import_job::read{}));
       if (sums.clicks != clicks || sums.spent.amount != cost ||
           cost != std::min(budget, std::ssize(reported_) * click_price))
         return std::to_string(clicks) + " clicks were counted as " + to_json(sums);
@@ -53,15 +58,19 @@ class seller_workload final : public client_workload {
     draft.fields.set(&listing::details::price, cents(500));
     import_job::start file;
     for (std::uint32_t line = 1; line <= lines; ++line)
-      file.lines.push_back({line, {seller_.slot, derive_ulid("imported", std::to_string(line))}, draft});
-    const campaign::create create{{{file.lines[0].target}, cents(10), cents(budget)}, {cents(1), 2 * budget}};
+      file.lines.push_back(
+          {line, {seller_.slot, derive_ulid("imported", std::to_string(line))}, draft});
+    const campaign::create create{{{file.lines[0].target}, cents(10), cents(budget)},
+                                  {cents(1), 2 * budget}};
     return {command_of<campaign::command>(campaign_, seller_, create, "create"),
             command_of<campaign::command>(campaign_, seller_, campaign::start{}, "start"),
             command_of<import_job::command>(job_, seller_, file, "import")};
   }
 
   resalehub::request_envelope click(std::uint64_t number) const {
-    return command_of<campaign::command>(campaign_, {}, campaign::record{campaign::interaction::click, click_price}, std::to_string(number));
+    return command_of<campaign::command>(
+        campaign_, {}, campaign::record{campaign::interaction::click, click_price},
+        std::to_string(number));
   }
 
   template <class View>
@@ -81,7 +90,8 @@ class seller_workload final : public client_workload {
          });
   }
 
-  const user_id seller_{static_cast<slot_number>(random_.below(slots_max)), derive_ulid("advertiser")};
+  const user_id seller_{static_cast<slot_number>(random_.below(slots_max)),
+                        derive_ulid("advertiser")};
   const campaign_id campaign_{seller_.slot, seller_.unique};
   const job_id job_{seller_.slot, seller_.unique};
   const std::vector<resalehub::request_envelope> setup_ = make_setup();

@@ -35,7 +35,8 @@ entity spent_for_today() { return running().after({}, click(30)).after({}, click
 }  // namespace
 
 TEST_CASE("a winner pays the next seller's bid, in any order of the bids", "[ads]") {
-  std::vector<std::pair<int, int>> bids{{1, 80}, {1, 90}, {2, 70}, {3, 60}, {4, 50}, {5, 40}, {6, 30}};
+  std::vector<std::pair<int, int>> bids{{1, 80}, {1, 90}, {2, 70}, {3, 60},
+                                        {4, 50}, {5, 40}, {6, 30}};
   std::mt19937 random{1};
   for (int round = 0; round < 100; ++round) {
     std::ranges::shuffle(bids, random);
@@ -55,7 +56,8 @@ TEST_CASE("equal bids win about equally often", "[ads]") {
   for (std::uint64_t seed = 0; seed < 1000; ++seed) {
     std::vector<auction::bid> ranking;
     for (const int n : {1, 2})
-      auction::add_bid(ranking, {self, nth<user_id>(n), {7, derive_ulid(std::to_string(n))}, 9}, seed);
+      auction::add_bid(ranking, {self, nth<user_id>(n), {7, derive_ulid(std::to_string(n))}, 9},
+                       seed);
     wins += ranking[0].seller == ann;
   }
   CHECK((wins > 400 && wins < 600));
@@ -116,8 +118,9 @@ TEST_CASE("a campaign takes every transition of its table and no other", "[ads]"
             {role::system, self, funds(-200)}};
   };
   // Starting a started campaign is a repetition.
-  check_transitions<entity>({entity{self}, spent_for_today()}, commands,
-                            {"active start", "active resume", "exhausted start", "exhausted resume"});
+  check_transitions<entity>(
+      {entity{self}, spent_for_today()}, commands,
+      {"active start", "active resume", "exhausted start", "exhausted resume"});
 }
 
 TEST_CASE("golden bytes of campaign events decode", "[ads]") {

@@ -4,13 +4,13 @@
 
 #include "actors/accounts/consents.hpp"
 #include "actors/catalog/import_job.hpp"
-#include "actors/promotion/campaign.hpp"
 #include "actors/catalog/question.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity_kinds.hpp"
 #include "actors/feed/consumer.hpp"
 #include "actors/feed/webhook_endpoint.hpp"
 #include "actors/money/approval.hpp"
+#include "actors/promotion/campaign.hpp"
 #include "actors/trade/offer.hpp"
 #include "actors/trade/order.hpp"
 #include "tests/support/marketplace_fixture.hpp"
@@ -200,14 +200,18 @@ class random_marketplace {
   }
   void import_and_advertise(const user_id& who) {
     const campaign_id ad{who.slot, who.unique};
-    send<import_job::command>(job_id{who.slot, who.unique}, who, import_job::start{{{2, listings_.back(), {who, listing::import_mode::update, {}, 4}}}});
-    send<campaign::command>(ad, who, campaign::create{{{listings_.back()}, ten_euro, ten_euro}, {ten_euro, 100}});
+    send<import_job::command>(
+        job_id{who.slot, who.unique}, who,
+        import_job::start{{{2, listings_.back(), {who, listing::import_mode::update, {}, 4}}}});
+    send<campaign::command>(
+        ad, who, campaign::create{{{listings_.back()}, ten_euro, ten_euro}, {ten_euro, 100}});
     send<campaign::command>(ad, who, campaign::start{});
     send<campaign::command>(ad, {}, campaign::record{campaign::interaction::click, 5});
   }
   void accept_new_terms(const user_id& who) {
     const auto terms = legal_pages::page::terms;
-    send<legal_pages::command>(legal_pages::market_pages_id(), {}, legal_pages::publish{terms, {"Be fair"}, true});
+    send<legal_pages::command>(legal_pages::market_pages_id(), {},
+                               legal_pages::publish{terms, {"Be fair"}, true});
     send<consents::command>(consents::derive_id(who), who, consents::accept{{terms, 1}, 1});
   }
   void fill_cart(const user_id& who) {

@@ -23,7 +23,8 @@ struct traded_market {
   explicit traded_market(simulated_node_options options = {}) : market(options) {
     market.onboard(ann);
     const campaign_id ad{ann.slot, ann.unique};
-    market.send<campaign::command>(ad, ann, campaign::create{{{bike}, ten_euro, ten_euro}, {ten_euro, 100}});
+    market.send<campaign::command>(ad, ann,
+                                   campaign::create{{{bike}, ten_euro, ten_euro}, {ten_euro, 100}});
     market.send<campaign::command>(ad, ann, campaign::start{});
     market.send<campaign::command>(ad, bob, campaign::record{campaign::interaction::click, 5});
     market.receive(bob, ann, market.buy(bob, bike));
@@ -110,7 +111,8 @@ TEST_CASE("every check of verify can fail, and names an entity", "[verify]") {
       {money_accounted, "pay", "at the provider", lose(ledger::reason::capture)},
       {money_accounted, "pay", "belongs to no order", lose(ledger::reason::sale)},
       {money_accounted, "cmp", "cost of the clicks", lose(ledger::reason::advertising)},
-      {money_accounted, "cmp", "than the budget", change<campaign::state>("cmp", [](auto& s) { s.settings.budget.value.amount = 4; })},
+      {money_accounted, "cmp", "than the budget",
+       change<campaign::state>("cmp", [](auto& s) { s.settings.budget.value.amount = 4; })},
       {money_accounted, "pout", "on its way", lose(ledger::reason::payout)},
       {money_accounted, "pout", "has no payout", lose("pout")},
       {money_accounted, "bal", "balance in EUR", lose(ledger::reason::claim)},

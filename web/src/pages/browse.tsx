@@ -36,7 +36,7 @@ export default function Browse() {
     queryKey: ['listings', 'hits', filters],
     queryFn: ({ pageParam }): Promise<SearchPage> => {
       const query = { ...filters, facets: `${isCounted}` as const, limit: 24, cursor: pageParam || undefined };
-      return bodyOf(api.GET('/v1/search', { params: { query } }));
+      return bodyOf(api.GET('/v1/search', { params: { query: { ...query, sponsored: 'true' } } }));
     },
     initialPageParam: '',
     getNextPageParam: (last) => last.page.next_cursor,

@@ -4,6 +4,7 @@ import { Link } from 'react-router-dom';
 import type { Hit, Listing } from '../api/types';
 import { formatMoney, type Money } from '../texts/format';
 import { useTexts } from '../texts/language';
+import { useAdReports } from './sponsored';
 
 const drawings = import.meta.glob<string>('../drawings/*.svg', { eager: true, query: '?url', import: 'default' });
 const drawingOf = (name: string) => drawings[`../drawings/${name}.svg`];
@@ -35,6 +36,7 @@ type CardListing = Omit<Listing | Hit, 'seller'> & Partial<Omit<Hit, 'published_
 export function ListingCard({ listing }: { listing: CardListing }) {
   const t = useTexts();
   const { snippet = [], distance_m } = listing;
+  const adReports = useAdReports(listing.ad_token);
   const marked = snippet.map(({ text, highlighted }, index) => (highlighted ? <mark key={index}>{text}</mark> : text));
   const isTitleMarked = snippet.map(({ text }) => text).join('') === listing.title;
   const place = [
@@ -43,7 +45,8 @@ export function ListingCard({ listing }: { listing: CardListing }) {
   ].filter(Boolean);
   return (
     <li className="card">
-      <Link to={`/listings/${listing.id}`}>
+      <Link to={`/listings/${listing.id}`} {...adReports}>
+        {listing.sponsored && <span className="sponsored">{t.ads.sponsored}</span>}
         <Picture category={listing.category} id={listing.id} />
         <Price price={listing.price} />
         <h2>{isTitleMarked ? marked : listing.title}</h2>
