@@ -13,6 +13,7 @@ export interface WaitingMessage {
   sender_id: string;
   room_id: string;
   text: string;
+  image?: string;
   created_at: string;
   /** The problem code if the server has refused the message. Only the sender can send it again. */
   refusal?: string;
@@ -40,9 +41,9 @@ export function discardMessage(id: string) {
   write(read().filter((one) => one.client_msg_id !== id));
 }
 
-export function postMessage(sender_id: string, room_id: string, text: string) {
+export function postMessage(sender_id: string, room_id: string, text: string, image?: string) {
   const client_msg_id = `web-${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 12)}`;
-  write([...read(), { client_msg_id, sender_id, room_id, text, created_at: new Date().toISOString() }]);
+  write([...read(), { client_msg_id, sender_id, room_id, text, image, created_at: new Date().toISOString() }]);
   void sendWaitingMessages(sender_id);
 }
 export function postAgain(message: WaitingMessage) {
@@ -57,10 +58,13 @@ export function sendWaitingMessages(sender_id: string): Promise<void> {
     for (;;) {
       const next = read().find((one) => one.sender_id === sender_id && !one.refusal);
       if (!next) return;
-      const { client_msg_id, text } = next;
+      const { client_msg_id, image } = next;
+      const text = next.text || undefined;
       try {
         const params = { path: { id: next.room_id } };
-        const sent = await bodyOf(api.POST('/v1/rooms/{id}/messages', { params, body: { client_msg_id, text } }));
+        const sent = await bodyOf(
+          api.POST('/v1/rooms/{id}/messages', { params, body: { client_msg_id, text, image } }),
+        );
         for (const listener of onSent) listener(sent);
         discardMessage(client_msg_id);
       } catch (error) {

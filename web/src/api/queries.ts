@@ -92,6 +92,13 @@ function findInLists(id: string): Listing | undefined {
   return pages.flatMap((page) => page.data).find((listing) => listing.id === id);
 }
 
+export function personQuery(id: string) {
+  return {
+    queryKey: ['person', id],
+    queryFn: () => bodyOf(api.GET('/v1/users/{id}', { params: { path: { id } } })),
+  };
+}
+
 export function orderQuery(id: string) {
   return {
     queryKey: ['orders', id],

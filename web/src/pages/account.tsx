@@ -19,6 +19,7 @@ import { Field, Form } from '../ui/form';
 import { notify } from '../ui/notices';
 import { Load, Page, PageHeading } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
+import { ProfilePicture } from './account_picture';
 
 export default function Account() {
   const t = useTexts();
@@ -51,6 +52,7 @@ export default function Account() {
         </Link>
       </div>
       <Name name={me.display_name} />
+      <ProfilePicture />
       <Addresses />
       <Password />
       <Sessions />

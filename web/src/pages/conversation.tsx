@@ -10,6 +10,7 @@ import { api, bodyOf } from '../api/client';
 import { useConversation, useRoom } from '../api/conversation';
 import { useIsLive } from '../api/live';
 import { discardMessage, postAgain, postMessage, useWaitingMessages, type WaitingMessage } from '../api/outbox';
+import { pictureUrl } from '../api/pictures';
 import { usePresence } from '../api/presence';
 import { queryClient, useMe } from '../api/queries';
 import type { Message, Room } from '../api/types';
@@ -21,8 +22,10 @@ import { Field, Form } from '../ui/form';
 import { Icon } from '../ui/icons';
 import { LinePicture } from '../ui/line_picture';
 import { Load, Page, PageHeading } from '../ui/page';
+import { Photo } from '../ui/photo';
 import { ProblemNote } from '../ui/problem';
 import { AllRooms, usePartner, useSubject } from '../ui/rooms';
+import { FileButton, UploadList, useFileDrop, useUploads } from '../ui/uploads';
 
 // The server's limits for edits and deletions.
 const changePeriodMs = 900_000;
@@ -109,7 +112,7 @@ function Chat({ room }: { room: Room }) {
           (isTyping || isHere) &&
           t.messages[isTyping ? 'typing' : 'here'](partner.display_name ?? '')}
       </p>
-      <Composer onTyping={reportTyping} onSend={(text) => me && postMessage(me.id, room.id, text)} />
+      <Composer onTyping={reportTyping} onSend={(text, image) => me && postMessage(me.id, room.id, text, image)} />
     </section>
   );
 }
@@ -186,6 +189,7 @@ function Bubble({ message, before, isOwn, isAmongLast, onChanged }: BubbleProps)
       )}
       <li className={isOwn ? 'bubble own' : 'bubble'}>
         {isOwn && <span className="hidden">{t.messages.you}: </span>}
+        {message.image && <Attachment id={message.image} />}
         {isEditing ? (
           <Form
             submit={t.actions.save}
@@ -225,10 +229,22 @@ function Bubble({ message, before, isOwn, isAmongLast, onChanged }: BubbleProps)
   );
 }
 
+function Attachment({ id }: { id: string }) {
+  const t = useTexts();
+  return (
+    <a href={pictureUrl(id, 1600)} target="_blank">
+      <Photo id={id} sizes="16rem" alt={t.pictures.one}>
+        {t.pictures.unavailable}
+      </Photo>
+    </a>
+  );
+}
+
 function WaitingBubble({ message }: { message: WaitingMessage }) {
   const t = useTexts();
   return (
     <li className={`bubble own waiting-bubble ${message.refusal ? 'refused' : ''}`}>
+      {message.image && <Attachment id={message.image} />}
       <p>{message.text}</p>
       {message.refusal ? (
         <>
@@ -249,43 +265,57 @@ function WaitingBubble({ message }: { message: WaitingMessage }) {
   );
 }
 
-function Composer({ onSend, onTyping }: { onSend: (text: string) => void; onTyping: (on: boolean) => void }) {
+function Composer({
+  onSend,
+  onTyping,
+}: {
+  onSend: (text: string, image?: string) => void;
+  onTyping: (on: boolean) => void;
+}) {
   const t = useTexts();
   const [text, setText] = useState('');
+  const uploads = useUploads(1);
+  const image = uploads.list[0]?.id;
+  const isUploading = uploads.list.length > 0 && !image;
   function change(typed: string) {
     setText(typed);
     onTyping(typed !== '');
   }
   function send() {
-    if (!text.trim()) return;
-    onSend(text.trim());
+    if (isUploading || !(text.trim() || image)) return;
+    onSend(text.trim(), image);
+    uploads.clear();
     change('');
   }
   return (
-    <form
-      className="composer"
-      onSubmit={(event) => {
-        event.preventDefault();
-        send();
-      }}
-    >
-      <TextField
-        className="field"
-        aria-label={t.messages.message}
-        value={text}
-        onChange={change}
-        maxLength={4000}
-        onKeyDown={(event) => {
-          if (event.key !== 'Enter' || event.shiftKey || event.nativeEvent.isComposing) return;
+    <div {...useFileDrop(uploads.add)}>
+      <UploadList uploads={uploads} />
+      <form
+        className="composer"
+        onSubmit={(event) => {
           event.preventDefault();
           send();
         }}
       >
-        <TextArea rows={1} placeholder={t.messages.placeholder} />
-      </TextField>
-      <Button kind="round" type="submit" aria-label={t.messages.send}>
-        <Icon name="send" />
-      </Button>
-    </form>
+        <FileButton label={t.pictures.attach} onFiles={uploads.add} isIcon />
+        <TextField
+          className="field"
+          aria-label={t.messages.message}
+          value={text}
+          onChange={change}
+          maxLength={4000}
+          onKeyDown={(event) => {
+            if (event.key !== 'Enter' || event.shiftKey || event.nativeEvent.isComposing) return;
+            event.preventDefault();
+            send();
+          }}
+        >
+          <TextArea rows={1} placeholder={t.messages.placeholder} />
+        </TextField>
+        <Button kind="round" type="submit" aria-label={t.messages.send} isDisabled={isUploading}>
+          <Icon name="send" />
+        </Button>
+      </form>
+    </div>
   );
 }

@@ -14,7 +14,7 @@ import { useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { Icon } from '../ui/icons';
-import { ListingCard, Picture, Price } from '../ui/listing';
+import { ListingCard, Price } from '../ui/listing';
 import { notify } from '../ui/notices';
 import { OfferForm } from '../ui/offer_form';
 import { Load, Loading, Page, PageHeading } from '../ui/page';
@@ -22,6 +22,7 @@ import { ProblemNote } from '../ui/problem';
 import { Questions } from '../ui/questions';
 import { Stepper } from '../ui/stepper';
 import { useCategoryName } from '../ui/category';
+import { Gallery } from './listing_gallery';
 
 export default function ListingPage() {
   const t = useTexts();
@@ -57,7 +58,7 @@ function ListingDetails({ listing }: { listing: Listing }) {
   useAnnouncedPrice(listing);
   return (
     <article className="listing">
-      <Picture category={listing.category} id={listing.id} />
+      <Gallery key={listing.id} listing={listing} />
       <div className="listing-main">
         <nav className="crumbs" aria-label={t.browse.categories}>
           <Link to={`/?category=${encodeURIComponent(listing.category)}`}>{categoryName}</Link>

@@ -2,8 +2,7 @@
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router-dom';
 
-import { api, bodyOf } from '../api/client';
-import { listingsQuery } from '../api/queries';
+import { listingsQuery, personQuery } from '../api/queries';
 import { formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { Avatar } from '../ui/avatar';
@@ -15,10 +14,7 @@ import { Verified } from '../ui/verified';
 export default function Person() {
   const t = useTexts();
   const { id = '' } = useParams();
-  const person = useQuery({
-    queryKey: ['person', id],
-    queryFn: () => bodyOf(api.GET('/v1/users/{id}', { params: { path: { id } } })),
-  });
+  const person = useQuery(personQuery(id));
   const listings = useInfiniteQuery(listingsQuery({ seller_id: id }));
   return (
     <Page title={person.data?.display_name ?? t.person.title} ownHeading={!!person.data}>

@@ -102,7 +102,7 @@ function ListingRow({ listing }: { listing: Listing }) {
   return (
     <li>
       <Link className="row" to={`/sell/${listing.id}`}>
-        <Picture category={listing.category} id={listing.id} />
+        <Picture category={listing.category} id={listing.id} images={listing.images} />
         <span className="row-text">
           <strong>{listing.title}</strong>
           <span className="quiet">

@@ -24,8 +24,18 @@ import { RoomList } from '../ui/rooms';
 const changes = ['publish', 'pause', 'resume', 'close'] as const;
 
 /** The form is filled again only when one of its fields has changed: a restock or a pause keeps unsaved edits. */
-const formKey = ({ id, title, description, category, condition, price, shipping_options, allow_offers }: Listing) =>
-  JSON.stringify([id, title, description, category, condition, price, shipping_options, allow_offers]);
+const formKey = ({
+  id,
+  title,
+  description,
+  category,
+  condition,
+  price,
+  shipping_options,
+  images,
+  allow_offers,
+}: Listing) =>
+  JSON.stringify([id, title, description, category, condition, price, shipping_options, images, allow_offers]);
 
 export default function SellListing() {
   const t = useTexts();
@@ -76,7 +86,7 @@ function Status({ listing }: { listing: Listing }) {
   const can = (action: string) => listing.allowed_actions.includes(action);
   return (
     <aside className="summary own-listing" aria-label={t.sell.status}>
-      <Picture category={listing.category} id={listing.id} />
+      <Picture category={listing.category} id={listing.id} images={listing.images} sizes="12rem" />
       <Price price={listing.price} />
       <p>
         <strong role="status">{t.sell.statuses[listing.status]}</strong>

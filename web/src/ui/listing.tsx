@@ -4,6 +4,7 @@ import { Link } from 'react-router-dom';
 import type { Hit, Listing } from '../api/types';
 import { formatMoney, type Money } from '../texts/format';
 import { useTexts } from '../texts/language';
+import { Photo } from './photo';
 import { useAdReports } from './sponsored';
 
 const drawings = import.meta.glob<string>('../drawings/*.svg', { eager: true, query: '?url', import: 'default' });
@@ -16,12 +17,21 @@ function hash(id: string): number {
 
 export const tintOf = (id: string) => `tint-${hash(id) % 8}`;
 
-/** The drawing of the category, on a colour that belongs to the listing. It shows nothing that the text does not say. */
-export function Picture({ category, id }: { category: string; id: string }) {
+interface PictureProps {
+  category: string;
+  id: string;
+  images?: string[] | null;
+  sizes?: string;
+}
+
+/** A listing's first picture, or else the drawing of its category on a colour that belongs to the listing. */
+export function Picture({ category, id, images, sizes = '5rem' }: PictureProps) {
   const source = drawingOf(category) ?? drawingOf(category.split('.')[0]!) ?? drawingOf('other');
   return (
     <span className={`picture ${tintOf(id)} ${hash(id) % 3 ? '' : 'mirrored'}`}>
-      <img src={source} alt="" width="240" height="240" loading="lazy" />
+      <Photo id={images?.[0]} sizes={sizes}>
+        <img src={source} alt="" width="240" height="240" loading="lazy" />
+      </Photo>
     </span>
   );
 }
@@ -47,7 +57,7 @@ export function ListingCard({ listing }: { listing: CardListing }) {
     <li className="card">
       <Link to={`/listings/${listing.id}`} {...adReports}>
         {listing.sponsored && <span className="sponsored">{t.ads.sponsored}</span>}
-        <Picture category={listing.category} id={listing.id} />
+        <Picture category={listing.category} id={listing.id} images={listing.images} sizes="18rem" />
         <Price price={listing.price} />
         <h2>{isTitleMarked ? marked : listing.title}</h2>
         <p>

@@ -5,6 +5,7 @@ import { FieldError } from 'react-aria-components/FieldError';
 import { Label } from 'react-aria-components/Label';
 import { Radio, RadioGroup } from 'react-aria-components/RadioGroup';
 
+import { Problem } from '../api/client';
 import { categoriesQuery } from '../api/queries';
 import type { Listing, ListingDetails } from '../api/types';
 import { conditions, currencies, listingLanguages, shippingMethods } from '../market';
@@ -20,6 +21,9 @@ import { Load } from './page';
 import { findPosition } from './position';
 import { ProblemNote } from './problem';
 import { Select } from './select';
+import { PicturesField, useUploads } from './uploads';
+
+const imagesMax = 12;
 
 interface ListingFormProps {
   listing?: Listing;
@@ -47,7 +51,10 @@ function Fields({
   const currency = listing?.price.currency ?? mainCurrency;
   const [coordinates, setCoordinates] = useState(listing?.location?.coordinates ?? null);
   const togglePosition = useAction(async () => setCoordinates(coordinates ? null : await findPosition()));
-  function send(values: Record<string, string>) {
+  const uploads = useUploads(imagesMax, listing?.images ?? []);
+  async function send(values: Record<string, string>) {
+    const images = await uploads.finish();
+    if (!images) throw new Problem(422, 'upload_failed');
     const price = moneyIn(values, 'price', values.currency || currency);
     const shipping_options = shippingMethods
       .filter((method) => values[method] || (method === 'standard' && values.express))
@@ -61,6 +68,7 @@ function Fields({
         condition: values.condition as Listing['condition'],
         price,
         shipping_options,
+        images,
         allow_offers: values.offers === 'yes',
         language: (values.language || undefined) as Listing['language'],
         location: { place: values.location ?? '', coordinates },
@@ -69,7 +77,8 @@ function Fields({
     );
   }
   return (
-    <Form submit={submit} onSubmit={async (values) => send(values)} actions={actions} label={t.sell.details}>
+    <Form submit={submit} onSubmit={send} actions={actions} label={t.sell.details}>
+      <PicturesField uploads={uploads} />
       <Field
         name="title"
         label={t.sell.name}
