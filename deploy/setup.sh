@@ -8,7 +8,7 @@ DEBIAN_PACKAGES="
   libspdlog-dev prometheus-cpp-dev libsodium-dev libcli11-dev libtomlplusplus-dev
   libstemmer-dev libarchive-dev
   libcurl4-openssl-dev libssl-dev libutf8proc-dev libgoogle-perftools-dev catch2 protobuf-compiler
-  zlib1g-dev python3-yaml
+  zlib1g-dev python3-pil python3-yaml
   python3 python3-pytest python3-jsonschema python3-websockets python3-aiosmtpd python3-cryptography
   clang-format-14 curl git iproute2"
 # Only needed if there is no cargo, or an old one like Debian's package `cargo`.

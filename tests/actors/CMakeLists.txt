@@ -1,5 +1,6 @@
 resalehub_test(actors
   accounts/email_claim_test.cpp
+  accounts/picture_test.cpp
   accounts/user_test.cpp
   catalog/category_tree_test.cpp
   accounts/consents_test.cpp

@@ -67,6 +67,7 @@ add_library(resalehub_simulated_cluster STATIC
   outbox_workload.cpp
   process.cpp
   purchase_workload.cpp
+  picture_workload.cpp
   question_workload.cpp
   register_entity.cpp
   register_workload.cpp

@@ -15,6 +15,7 @@ std::unique_ptr<workload> make_outbox_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_chain_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_timer_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_cart_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_picture_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_room_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_ban_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_seller_workload(simulated_cluster& cluster);
@@ -58,6 +59,7 @@ inline constexpr std::array workload_rows{
     // These come last, because their checks advance the clocks.
     workload_row{"bargains", make_bargain_workload},
     workload_row{"histories", make_history_workload},
+    workload_row{"pictures", make_picture_workload},
 };
 
 }  // namespace resalehub::simulation

@@ -316,6 +316,7 @@ TEST_CASE("golden bytes of user events decode") {
                                session_refreshed{1, noon},
                                session_ended{1},
                                session_revoked{1},
+                               avatar_set{nth<picture_id>(1)},
                                seller_opened{},
                                cart_opened{ann_cart},
                                cart_closed{},

@@ -125,6 +125,7 @@ class Document:
             assert response.body == b"", f"{one} lists no content: {response}"
             return
         media = response.field("Content-Type").split(";")[0]
+        media = "image/*" if media.startswith("image/") else media
         assert media in listed["content"], f"{one} lists no {media}: {response}"
         if media in ("application/json", PROBLEM):
             where = (one.pattern, one.method, response.status)

@@ -1,0 +1,68 @@
+"""Makes picture files and uploads them."""
+
+import hashlib
+import io
+import random
+from urllib.parse import urlsplit
+
+from PIL import Image
+
+from harness.client import Client
+
+
+def encode(image, kind="JPEG", **options):
+    file = io.BytesIO()
+    image.save(file, kind, **options)
+    return file.getvalue()
+
+
+def decode(file):
+    image = Image.open(io.BytesIO(file))
+    image.load()
+    return image
+
+
+def photograph(seed=0, size=(640, 480), grain=80, mode="RGB"):
+    """Returns random patches of colour, each `grain` pixels wide."""
+    cells = size[0] // grain, size[1] // grain
+    colours = random.Random(seed).randbytes(cells[0] * cells[1] * len(mode))
+    return Image.frombytes(mode, cells, colours).resize(size)
+
+
+def description(file, content_type="image/jpeg"):
+    return {"content_type": content_type, "bytes": len(file),
+            "sha256": hashlib.sha256(file).hexdigest()}
+
+
+def start_upload(person, file, content_type="image/jpeg"):
+    return person.api.post_with_key("/v1/uploads", description(file, content_type)).expect(201)
+
+
+def send_file(address, started, file, method="PUT"):
+    """Sends a file without credentials to the node at `address`, or to the upload's bucket."""
+    url = urlsplit(started["url"])
+    client, target = Client(url.netloc or address), f"{url.path}?{url.query}"
+    try:
+        if url.netloc:
+            return client.exchange(method, target, file, started["headers"])
+        headers = {name.title(): value for name, value in started["headers"].items()}
+        return client.call(method, target, file, headers=headers)
+    finally:
+        client.close()
+
+
+def complete(person, started):
+    return person.api.post(f"/v1/uploads/{started['upload_id']}/complete")
+
+
+def upload(person, file, content_type="image/jpeg"):
+    started = start_upload(person, file, content_type)
+    sent = send_file(person.market.http, started, file)
+    assert sent.status == 200, sent
+    return complete(person, started).expect(200)
+
+
+def download(client, picture, width=1600):
+    response = client.get(f"{picture['url']}?width={width}")
+    assert response.status == 200, response
+    return response.body
