@@ -6,6 +6,7 @@
 #include "actors/accounts/picture_use.hpp"
 #include "actors/accounts/user_access_rules.hpp"
 #include "actors/accounts/user_sign_in_rules.hpp"
+#include "actors/accounts/user_name.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "base/json.hpp"
@@ -97,7 +98,7 @@ decision_result handle(const state& s, const sign_up& c, const context& ctx) {
                                                                      .by = ctx.caller,
                                                                      .tag = tag,
                                                                      .client = c.client,
-                                                                     .merge = c.merge},
+                                                                     .merge = c.merge, .name_screening = c.name_screening},
                                                          .sign_in = c.sign_in}},
                          .reply = {.content = reply_deferred{}},
                          .effects = {send_to<email_claim::command>(
@@ -132,6 +133,7 @@ decision_result handle(const state& s, const receive_answer& c, const context& c
   if (const auto& identity = s.sign_in.provider)
     d.effects.push_back(send_to<email_claim::command>(email_claim::derive_id(*identity),
                                                       email_claim::claim{s.version}));
+  submit_name(s, s.profile.display_name.value, s.waiting.name_screening, d);
   if (s.waiting.merge) start_merge(s, *s.waiting.merge, ctx, d);
   d.deferred_replies.push_back(
       {.request = s.waiting.request,
@@ -207,6 +209,7 @@ decision_result handle(const state& s, const edit& c, const context& ctx) {
   if (e.changes.locale == s.profile.locale) e.changes.locale.reset();
   if (!e.changes.display_name && !e.changes.locale) return decision<event>{};
   decision<event> d{.events = {e}};
+  if (e.changes.display_name) submit_name(s, e.changes.display_name->value, c.name_screening, d);
   if (e.changes.locale) d.effects.push_back(report_contact(s, d.events));
   return d;
 }
@@ -371,6 +374,7 @@ void apply_event(state& s, const password_changed& e) {
   s.password_hash = e.password_hash;
   std::erase_if(s.sessions, [&](const auto& one) { return one.first != e.session; });
 }
+void apply_event(state& s, const name_moderated& e) { s.name_standing = e.standing; }
 void apply_event(state& s, const avatar_set& e) { s.avatar = e.image; }
 void apply_event(state& s, const address_saved& e) { s.addresses[e.id] = e.address; }
 void apply_event(state& s, const address_removed& e) { s.addresses.erase(e.id); }
@@ -421,7 +425,7 @@ result<answer> answer_query(const state& s, const read_seller_status&, const con
 }
 result<answer> answer_query(const state& s, const read_public_profile&, const context&) {
   const public_profile known{.id = s.id,
-                             .display_name = s.profile.display_name.value,
+                             .display_name = public_name(s),
                              .created_at = s.created_at,
                              .seller = s.is_seller,
                              .rating = rating_of(s.reviews.as_seller),
@@ -468,6 +472,7 @@ std::string view_json(const state& s, const entity_id& viewer) {
          .allowed_actions = {},
          .avatar = s.avatar,
          .verification = verification_of(s.sign_in)};
+  v.display_name_status = s.name_standing.status;
   if (s.is_seller) v.capabilities.push_back("seller");
   if (viewer == s.id && !s.is_seller)
     v.allowed_actions = table.allowed_actions(s.phase, role::owner);

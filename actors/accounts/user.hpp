@@ -17,6 +17,7 @@
 #include "actors/accounts/user_sign_in.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
+#include "actors/moderation/moderation.hpp"
 #include "base/bounded.hpp"
 
 namespace resalehub::user {
@@ -123,8 +124,9 @@ struct deferred_request {
   std::string tag;
   user::client client = {};
   std::optional<merge_guest_cart> merge = {};
+  moderation::screening name_screening = {};
 };
-RESALEHUB_DESCRIBE(deferred_request, request, by, tag, client, merge)
+RESALEHUB_DESCRIBE(deferred_request, request, by, tag, client, merge, name_screening)
 
 struct state {
   user_id id;
@@ -145,10 +147,11 @@ struct state {
   std::uint64_t version = 0;
   std::optional<picture_id> avatar = {};
   sign_in_state sign_in = {};
+  moderation::standing name_standing = {};
 };
 RESALEHUB_DESCRIBE(state, id, phase, profile, password_hash, is_seller, created_at, waiting,
                    sessions, sessions_started, devices, addresses, cart, version, avatar, sign_in,
-                   access, reviews)
+                   access, reviews, name_standing)
 
 // -- commands of the gateway ----------------------------------------------------------------------
 
@@ -160,6 +163,7 @@ struct sign_up {
   user::client client = {};
   std::optional<merge_guest_cart> merge = {};
   sign_in_state sign_in = {};
+  moderation::screening name_screening = {};
 };
 /// Sent by the gateway for a sign-in. The reply is an encoded `session_grant`.
 struct open_session {
@@ -193,6 +197,7 @@ struct use_ticket {
 /// Sent by the user to change the profile. The reply is the `view` of the account.
 struct edit {
   edit_body body;
+  moderation::screening name_screening = {};
 };
 /// Sent by the gateway for the user, after it has checked the current password and hashed the new
 /// one. Ends all sessions but `session`. The reply is an encoded `ended_sessions`. Refused with
@@ -233,11 +238,11 @@ using command = boost::mp11::mp_push_front<
     sign_in_command, sign_up, open_session, refresh, end_session, open_seller, open_cart,
     close_cart, receive_answer, use_ticket, edit, change_password, save_address, remove_address,
     merge_guest_cart, set_avatar, set_roles, set_standing, open_support_access, create_key,
-    edit_key, rotate_key, revoke_key, note_key_use, count_review, erase_person>;
-RESALEHUB_DESCRIBE(sign_up, profile, password_hash, client, merge, sign_in)
+    edit_key, rotate_key, revoke_key, note_key_use, count_review, erase_person, moderation::verdict>;
+RESALEHUB_DESCRIBE(sign_up, profile, password_hash, client, merge, sign_in, name_screening)
 RESALEHUB_DESCRIBE(open_session, client, merge, evidence)
 RESALEHUB_DESCRIBE(refresh, session, generation, device)
-RESALEHUB_DESCRIBE(edit, body)
+RESALEHUB_DESCRIBE(edit, body, name_screening)
 RESALEHUB_DESCRIBE(change_password, checked_hash, password_hash, session)
 RESALEHUB_DESCRIBE(set_avatar, image)
 RESALEHUB_DESCRIBE(save_address, id, address)
@@ -292,6 +297,9 @@ struct password_changed {
   static constexpr bool changes_access = true;
   static constexpr std::string_view audit_action = "user.password_changed";
 };
+struct name_moderated {
+  moderation::standing standing;
+};
 struct avatar_set {
   std::optional<picture_id> image;
 };
@@ -317,7 +325,7 @@ using event = boost::mp11::mp_push_front<
     sign_in_event, registration_started, registered, registration_refused, session_opened,
     session_refreshed, session_ended, session_revoked, seller_opened, cart_opened, cart_closed,
     edited, password_changed, address_saved, address_removed, avatar_set, roles_set, standing_set,
-    key_saved, key_revoked, key_used, review_counted, anonymized>;
+    key_saved, key_revoked, key_used, review_counted, anonymized, name_moderated>;
 RESALEHUB_DESCRIBE(registration_started, id, profile, password_hash, waiting, sign_in)
 RESALEHUB_DESCRIBE(registered, at)
 RESALEHUB_DESCRIBE(registration_refused)
@@ -325,6 +333,7 @@ RESALEHUB_DESCRIBE(session_opened, session, at, client, is_proof)
 RESALEHUB_DESCRIBE(session_refreshed, session, at, device)
 RESALEHUB_DESCRIBE(edited, changes)
 RESALEHUB_DESCRIBE(password_changed, password_hash, session)
+RESALEHUB_DESCRIBE(name_moderated, standing)
 RESALEHUB_DESCRIBE(avatar_set, image)
 RESALEHUB_DESCRIBE(address_saved, id, address)
 RESALEHUB_DESCRIBE(address_removed, id)
@@ -366,7 +375,7 @@ struct list_sessions {
 struct list_addresses {};  ///< Sent by the user. The reply is the `address_list` as JSON.
 using query =
     std::variant<read, read_credentials, read_session, read_seller_status, read_public_profile,
-                 list_sessions, list_addresses, read_as_staff, list_keys>;
+                 list_sessions, list_addresses, read_as_staff, list_keys, moderation::read_reported>;
 RESALEHUB_DESCRIBE(read)
 RESALEHUB_DESCRIBE(read_credentials, device, session)
 RESALEHUB_DESCRIBE(read_public_profile)
@@ -388,6 +397,7 @@ struct view {
   std::vector<std::string> allowed_actions;
   std::optional<picture_id> avatar = {};
   user::verification verification = {};
+  moderation::content_status display_name_status = {};
 };
 /// The public fields of a person.
 struct public_profile {
@@ -458,7 +468,7 @@ struct open_cart_response {
   bool created;
 };
 RESALEHUB_DESCRIBE(view, id, profile, capabilities, status, created_at, version, allowed_actions,
-                   avatar, verification, privileges)
+                   avatar, verification, privileges, display_name_status)
 RESALEHUB_DESCRIBE(public_profile, id, display_name, created_at, seller, avatar, verification,
                    rating, buyer_rating)
 RESALEHUB_DESCRIBE(session_view, id, created_at, last_used_at, user_agent, current)

@@ -53,7 +53,7 @@ task<result<room::subject>> room_subject_for_listing(request_context& context,
   co_return subject;
 }
 
-/// The buyer and the seller of an order may always write to each other, so this does not read the
+/// The buyer and the seller of an order may write to each other whatever has become of the
 /// listing. The number of orders limits the number of these rooms.
 task<result<room::subject>> room_subject_for_order(request_context& context,
                                                    const id_text& written) {
@@ -63,6 +63,8 @@ task<result<room::subject>> room_subject_for_order(request_context& context,
   if (!response) co_return std::move(response).problem();
   const auto sold = from_own_json<order::view>(response->bytes);
   if (!sold) co_return sold.problem();
+  const auto partner = context.user() == sold->buyer_id ? sold->seller_id : sold->buyer_id;
+  if (auto refusal = co_await check_not_blocked(context, partner)) co_return *std::move(refusal);
   const room::subject subject{.order = *id, .buyer = sold->buyer_id, .seller = sold->seller_id};
   co_return subject;
 }
