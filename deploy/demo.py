@@ -25,10 +25,15 @@ HERE = pathlib.Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent / "tests" / "process"))
 
 from harness.client import Client  # noqa: E402
-from harness.waiting import wait_until  # noqa: E402
 
 PASSWORD = "a bicycle for two"
 CONNECTIONS = 8
+RULES = [
+    {"name": "Contact details in public", "type": "contact_details", "action": "hold",
+     "applies_to": ["question", "review", "profile"]},
+    {"name": "Advance payment", "type": "words", "action": "hold",
+     "applies_to": ["listing", "message"], "values": ["gift card", "wire the money"]},
+]
 COUPON = {"code": "SPRING10", "percent_off": 10}
 STAFF = [("admin", "Ada", "administrator"), ("moderator", "Milo", "moderator"),
          ("support", "Sunny", "support")]
@@ -208,16 +213,23 @@ class Shop:
         listing_id, seller = self.listings[listing]
         question = self.post(author, f"/v1/listings/{listing_id}/questions", {"text": text},
                              key=f"{author} asks about {listing}")
-
-        def try_to_answer():
-            """Returns whether the question has its answer. Before its text has been checked, the
-            seller gets 404."""
-            reply = self.post(seller, f"/v1/questions/{question['id']}/answer", {"text": answer},
-                              statuses=(200, 404, 409))
-            return reply.get("code") != "not_found"
-
         if answer:
-            wait_until(try_to_answer, f"{seller} can answer: {text}")
+            self.post(seller, f"/v1/questions/{question['id']}/answer", {"text": answer},
+                      statuses=DONE)
+
+    def fill_desks(self):
+        """Adds moderation rules, a held question, a report and a support ticket."""
+        for rule in RULES:
+            self.post("moderator", "/v1/admin/rules", rule, key=rule["name"])
+        listing = next(one for one, seller in self.listings.values() if seller == "aino")
+        self.post("mara", f"/v1/listings/{listing}/questions",
+                  {"text": "Could you send more pictures to mara@demo.example?"}, key="held")
+        self.post("mara", "/v1/reports", {"target_id": listing, "reason": "fraud",
+                                          "note": "I saw the same text on another site."},
+                  statuses=(204,))
+        self.post("mara", "/v1/support-tickets",
+                  {"subject": "Can I use two coupons?", "text": "I have one from each seller.",
+                   "context": {"page": "/cart"}}, key="ticket")
 
     def talk(self, listing, buyer, text, unread=False):
         """Posts the lines of a conversation. Whoever writes has read what was written before."""
@@ -264,6 +276,7 @@ def fill(address, admin=None):
         if admin and all(shop.hire(admin, *person) for person in STAFF):
             shop.publish_legal_pages()
             shop.request_refund("mara")
+            shop.fill_desks()
         shop.sign_up("visitor", "Visitor")
     print(f"""
 The shop is full: http://{address}

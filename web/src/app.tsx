@@ -60,11 +60,19 @@ const router = createBrowserRouter([
               { path: '/sell/integration/:id', ...page(() => import('./pages/webhook_endpoint')) },
               { path: '/notifications', ...page(() => import('./pages/notifications')) },
               { path: '/notifications/settings', ...page(() => import('./pages/notification_settings')) },
+{ path: '/report/:target/:item', ...page(() => import('./pages/report')) },
+{ path: '/cases', ...page(() => import('./pages/cases')) },
+{ path: '/cases/:id', ...page(() => import('./pages/case')) },
+{ path: '/support', ...page(() => import('./pages/support')) },
+{ path: '/support/:id', ...page(() => import('./pages/support_ticket')) },
               { path: '/messages', ...page(() => import('./pages/messages')) },
               { path: '/messages/:id', ...page(() => import('./pages/conversation')) },
               {
                 element: <StaffOnly />,
                 children: [
+{ path: '/staff/cases', ...page(() => import('./pages/staff_cases')) },
+{ path: '/staff/rules', ...page(() => import('./pages/staff_rules')) },
+{ path: '/staff/tickets', ...page(() => import('./pages/staff_tickets')) },
                   // The guard sends this address on to the first desk.
                   { path: '/staff', element: null },
                   { path: '/staff/people', ...page(() => import('./pages/staff_people')) },

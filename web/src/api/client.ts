@@ -104,10 +104,15 @@ api.use({
   },
 });
 
+let refusal: string | undefined;
+/** Describes the latest request that failed, for a message to support. */
+export const lastRefusal = () => refusal;
+
 /** Returns the body of a successful response. Throws a `Problem` for all others. */
 export async function bodyOf<T>(call: Promise<{ data?: T; error?: unknown; response: Response }>): Promise<T> {
   const { data, error, response } = await call;
   if (response.ok) return data as T;
   const body = (typeof error === 'object' && error !== null ? error : {}) as Partial<Problem>;
+  refusal = `${new Date().toISOString()} ${new URL(response.url, location.origin).pathname}: ${body.code ?? response.status}`;
   throw new Problem(response.status, body.code ?? 'internal', body.detail, body.errors, body.meta);
 }

@@ -16,6 +16,7 @@ import { addressesQuery, AddressForm } from '../ui/address_form';
 import { Avatar } from '../ui/avatar';
 import { Button } from '../ui/button';
 import { Field, Form } from '../ui/form';
+import { ModerationNote } from '../ui/moderation';
 import { notify } from '../ui/notices';
 import { Load, Page, PageHeading } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
@@ -47,12 +48,14 @@ export default function Account() {
         <Link className="button secondary" to="/account/api-keys">
           {t.apiKeys.title}
         </Link>
+<Link className="button secondary" to="/cases">{t.moderation.title}</Link>
         <Link className="button secondary" to="/account/events">
           {t.events.title}
         </Link>
       </div>
       <Name name={me.display_name} />
-      <ProfilePicture />
+      <ModerationNote status={me.display_name_status} />
+<ProfilePicture />
       <Addresses />
       <Password />
       <Sessions />

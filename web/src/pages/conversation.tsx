@@ -21,6 +21,7 @@ import { Button } from '../ui/button';
 import { Field, Form } from '../ui/form';
 import { Icon } from '../ui/icons';
 import { LinePicture } from '../ui/line_picture';
+import { BlockButton, CaseNote, ReportButton } from '../ui/moderation';
 import { Load, Page, PageHeading } from '../ui/page';
 import { Photo } from '../ui/photo';
 import { ProblemNote } from '../ui/problem';
@@ -112,13 +113,14 @@ function Chat({ room }: { room: Room }) {
           (isTyping || isHere) &&
           t.messages[isTyping ? 'typing' : 'here'](partner.display_name ?? '')}
       </p>
-      <Composer onTyping={reportTyping} onSend={(text, image) => me && postMessage(me.id, room.id, text, image)} />
+      {room.blocked ? <p className="quiet chat-note">{t.problems.user_blocked}</p> : <Composer onTyping={reportTyping} onSend={(text, image) => me && postMessage(me.id, room.id, text, image)} />}
     </section>
   );
 }
 
 function Options({ room }: { room: Room }) {
   const t = useTexts();
+  const partner = usePartner(room);
   const toggle = useAction(async (option: 'mute' | 'archive') => {
     const path = `/v1/rooms/{id}/${option}` as const;
     const params = { path: { id: room.id } };
@@ -134,6 +136,7 @@ function Options({ room }: { room: Room }) {
       <Button kind="plain" onPress={() => toggle.run('archive')}>
         {room.archived ? t.messages.unarchive : t.messages.archive}
       </Button>
+{partner && <BlockButton id={partner.id} />}
       <ProblemNote error={toggle.error} />
     </div>
   );
@@ -172,6 +175,7 @@ interface BubbleProps {
 function Bubble({ message, before, isOwn, isAmongLast, onChanged }: BubbleProps) {
   const t = useTexts();
   const [isEditing, setEditing] = useState(false);
+  const isShown = !message.deleted && !message.case_id;
   const isRecent = isAmongLast && Date.now() - Date.parse(message.created_at) < changePeriodMs;
   const path = '/v1/rooms/{id}/messages/{message_id}';
   const params = { path: { id: message.room_id, message_id: message.id } };
@@ -206,13 +210,15 @@ function Bubble({ message, before, isOwn, isAmongLast, onChanged }: BubbleProps)
               autoFocus
             />
           </Form>
+        ) : message.case_id ? (isOwn ? <CaseNote id={message.case_id} withText /> : <p><i>{t.moderation.hiddenMessage}</i></p>
         ) : (
           <p>{message.deleted ? <i>{t.messages.deleted}</i> : message.text}</p>
         )}
         <div className="bubble-foot">
           <time dateTime={message.created_at}>{formatDate(message.created_at, { timeStyle: 'short' })}</time>
-          {message.version > 1 && !message.deleted && <span className="bubble-state">{t.messages.edited}</span>}
-          {isOwn && isRecent && !message.deleted && !isEditing && (
+          {message.version > 1 && isShown && <span className="bubble-state">{t.messages.edited}</span>}
+          {!isOwn && isShown && <ReportButton target={message.room_id} item={message.seq} />}
+{isOwn && isRecent && isShown && !isEditing && (
             <>
               <Button kind="plain" onPress={() => setEditing(true)}>
                 {t.actions.edit}

@@ -15,6 +15,7 @@ import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { Icon } from '../ui/icons';
 import { ListingCard, Price } from '../ui/listing';
+import { ReportButton } from '../ui/moderation';
 import { notify } from '../ui/notices';
 import { OfferForm } from '../ui/offer_form';
 import { Load, Loading, Page, PageHeading } from '../ui/page';
@@ -107,6 +108,7 @@ function ListingDetails({ listing }: { listing: Listing }) {
           )}
         </dl>
         {listing.description && <p className="description">{listing.description}</p>}
+{!isOwn && <p><ReportButton target={listing.id} label={t.moderation.reportListing} /></p>}
         <Questions listing={listing} isOwn={isOwn} />
       </div>
     </article>

@@ -2,17 +2,19 @@
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router-dom';
 
-import { listingsQuery, personQuery } from '../api/queries';
+import { listingsQuery, personQuery, useMe } from '../api/queries';
 import { formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { Avatar } from '../ui/avatar';
 import { ListingCard } from '../ui/listing';
+import { BlockButton, ReportButton } from '../ui/moderation';
 import { More } from '../ui/more';
 import { Load, Loading, Page, PageHeading } from '../ui/page';
 import { Verified } from '../ui/verified';
 
 export default function Person() {
   const t = useTexts();
+  const me = useMe();
   const { id = '' } = useParams();
   const person = useQuery(personQuery(id));
   const listings = useInfiniteQuery(listingsQuery({ seller_id: id }));
@@ -27,6 +29,7 @@ export default function Person() {
                 <PageHeading>{display_name}</PageHeading>
                 <p className="quiet">{t.person.since(formatDate(created_at, { month: 'long', year: 'numeric' }))}</p>
                 <Verified {...verification} />
+{me?.id !== id && <div className="buttons"><ReportButton target={id} />{person.data?.avatar && <ReportButton target={person.data.avatar} label={t.moderation.reportPicture} />}<BlockButton id={id} /></div>}
               </div>
             </header>
             <Load

@@ -14,6 +14,7 @@ import { Button } from '../ui/button';
 import { Field, Form } from '../ui/form';
 import { Picture, Price } from '../ui/listing';
 import { ListingForm } from '../ui/listing_form';
+import { CaseNote } from '../ui/moderation';
 import { More } from '../ui/more';
 import { notify } from '../ui/notices';
 import { Load, Loading, Page } from '../ui/page';
@@ -92,6 +93,7 @@ function Status({ listing }: { listing: Listing }) {
         <strong role="status">{t.sell.statuses[listing.status]}</strong>
         <span className="quiet">{t.sell.stock(listing.available, listing.quantity)}</span>
       </p>
+{listing.case_id && <CaseNote key={listing.version} id={listing.case_id} withText={['published', 'paused', 'sold_out'].includes(listing.status)} />}
       <div className="buttons">
         {changes.filter(can).map((action) => (
           <Button

@@ -25,10 +25,10 @@ export default function SellNew() {
           }
           const body = { ...details, quantity: Number(quantity) };
           const { id } = await bodyOf(api.POST('/v1/listings', { params: { header: keyed }, body }));
-          if (as !== 'draft') await bodyOf(api.POST('/v1/listings/{id}/publish', { params: { path: { id } } }));
+          const sent = as !== 'draft' && await bodyOf(api.POST('/v1/listings/{id}/publish', { params: { path: { id } } }));
           void queryClient.invalidateQueries({ queryKey: ['my listings'] });
           void queryClient.invalidateQueries({ queryKey: ['listings'] });
-          notify(as === 'draft' ? t.sell.saved : t.sell.published, { to: `/listings/${id}`, text: t.sell.view });
+          notify(!sent || sent.case_id ? t.sell.saved : t.sell.published, { to: `/listings/${id}`, text: t.sell.view });
           navigate(`/sell/${id}`);
         }}
         actions={

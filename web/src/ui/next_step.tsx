@@ -87,6 +87,8 @@ interface OneOfProps {
   name: string;
   label: string;
   choices: Record<string, string>;
+  value?: string;
+  defaultValue?: string;
   onChange?: (value: string) => void;
 }
 

@@ -9,6 +9,7 @@ import { formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { Button } from './button';
 import { Field, Form } from './form';
+import { ModerationNote, ReportButton } from './moderation';
 import { More } from './more';
 import { Load, Loading } from './page';
 
@@ -24,9 +25,7 @@ export function Questions({ listing, isOwn }: { listing: Listing; isOwn: boolean
       bodyOf(api.GET('/v1/listings/{id}/questions', { params: { path, query: { cursor: pageParam || undefined } } })),
     initialPageParam: '',
     getNextPageParam: (last) => (last.page.has_more ? last.page.next_cursor : undefined),
-    // Questions have no live messages, and the check of a new one ends after the response.
-    refetchInterval: ({ state }) =>
-      state.data?.pages[0]?.data.some((one) => one.status === 'pending') ? 1000 : 15_000,
+    refetchInterval: 15_000, // questions have no live messages
   });
   const reload = () => client.invalidateQueries({ queryKey: key });
   return (
@@ -73,19 +72,22 @@ function QuestionItem({
   onAnswered: () => unknown;
 }) {
   const t = useTexts();
+  const me = useMe();
   const [isAnswering, setAnswering] = useState(false);
   return (
     <li className="question">
       <p className="question-text">{question.text}</p>
       <p className="quiet">
         {question.author.display_name} · {formatDate(question.created_at)}
-        {question.status === 'pending' && ` · ${t.questions.pending}`}
-        {question.status === 'rejected' && ` · ${t.questions.rejected}`}
-      </p>
+{question.author.id !== me?.id && <> · <ReportButton target={question.id} /></>}
+{question.answer && !isOwn && <> · <ReportButton target={question.id} item={1} label={t.moderation.reportAnswer} /></>}
+</p>
+{(question.status === 'pending' || question.status === 'rejected') && <ModerationNote status={question.status} />}
       {question.answer && (
         <blockquote>
           <span className="hidden">{t.questions.answer}: </span>
           {question.answer}
+<ModerationNote status={question.answer_status} />
         </blockquote>
       )}
       {isOwn && question.status === 'approved' && !isAnswering && (

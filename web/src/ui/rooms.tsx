@@ -60,7 +60,8 @@ function RoomItem({ room }: { room: Room }) {
           <span className="room-subject">{subject.title}</span>
           <span className="room-last">
             {last && last.sender_id === me?.id && `${t.messages.you}: `}
-            {last?.deleted ? t.messages.deleted : last?.text || (last?.image && t.pictures.one)}
+            {last?.case_id && t.moderation.hiddenMessage}
+{last?.deleted ? t.messages.deleted : last?.text || (last?.image && t.pictures.one)}
           </span>
         </span>
         <span className="room-side">

@@ -46,6 +46,7 @@ export function Shell() {
             </Link>
           )}
           {me && <Bell />}
+<SupportLink />
           <LanguageSwitch />
           <SchemeSwitch />
         </div>
@@ -118,6 +119,13 @@ function Item({
       )}
     </NavLink>
   );
+}
+
+/** The query of the address is left out, because it may contain a code or search words. */
+function SupportLink() {
+  const t = useTexts();
+  const from = encodeURIComponent(useLocation().pathname);
+  return <Link className="button round" to={`/support?from=${from}`} aria-label={t.support.contact}><Icon name="help" /></Link>;
 }
 
 function LanguageSwitch() {

@@ -1,0 +1,30 @@
+/** The support desk. */
+import { useState } from 'react';
+
+import { api, bodyOf } from '../api/client';
+import { useTexts } from '../texts/language';
+import { Icon } from '../ui/icons';
+import { OneOf } from '../ui/next_step';
+import { PagedRows } from '../ui/paged_rows';
+import { StaffPage } from '../ui/staff';
+import { TicketSummary, TicketThread } from '../ui/support_ticket';
+
+export default function SupportDesk() {
+  const t = useTexts().support;
+  const [status, setStatus] = useState<'open' | 'answered' | 'closed'>('open');
+  return (
+    <StaffPage title={t.desk}>
+      <div className="toolbar">
+        <OneOf name="status" label={t.status} choices={t.statuses} value={status} onChange={(chosen) => setStatus(chosen as typeof status)} />
+      </div>
+      <PagedRows queryKey={['tickets', status]} load={(query) => bodyOf(api.GET('/v1/admin/support-tickets', { params: { query: { ...query, status } } }))} empty={t.none}>
+        {(ticket) => (
+          <details className="ticket">
+            <summary className="row"><TicketSummary ticket={ticket} /><Icon name="down" /></summary>
+            <TicketThread ticket={ticket} isStaff />
+          </details>
+        )}
+      </PagedRows>
+    </StaffPage>
+  );
+}

@@ -1,0 +1,55 @@
+/** Reporting, blocking, and the note on one's own hidden content. */
+import { useQuery } from '@tanstack/react-query';
+import { Link } from 'react-router-dom';
+
+import { api, bodyOf } from '../api/client';
+import { reload, useMe } from '../api/queries';
+import type { Case } from '../api/types';
+import { useTexts } from '../texts/language';
+import { useAction } from './action';
+import { Button } from './button';
+import { ProblemNote } from './problem';
+
+export const blocksQuery = { queryKey: ['blocks'], queryFn: () => bodyOf(api.GET('/v1/me/blocks')) };
+export const caseQuery = (id: string) => ({
+  queryKey: ['cases', id],
+  queryFn: () => bodyOf(api.GET('/v1/cases/{id}', { params: { path: { id } } })),
+  staleTime: 0,
+});
+
+export function ReportButton({ target, item = 0, label }: { target: string; item?: number; label?: string }) {
+  const t = useTexts();
+  return <Link className="report-link" to={`/report/${target}/${item}`}>{label ?? t.moderation.report}</Link>;
+}
+
+export function BlockButton({ id }: { id: string }) {
+  const t = useTexts();
+  const me = useMe();
+  const blocks = useQuery({ ...blocksQuery, enabled: !!me }).data;
+  const isBlocked = blocks?.data.some((person) => person.id === id);
+  const toggle = useAction(async () => {
+    if (isBlocked) await bodyOf(api.DELETE('/v1/me/blocks/{id}', { params: { path: { id } } }));
+    else await bodyOf(api.POST('/v1/me/blocks', { body: { user_id: id } }));
+    await reload('blocks');
+  });
+  if (!blocks) return null;
+  return (<>
+    <Button kind="plain" onPress={() => toggle.run()} isPending={toggle.isPending}>{isBlocked ? t.moderation.unblock : t.moderation.block}</Button>
+    <ProblemNote error={toggle.error} />
+  </>);
+}
+
+export function ModerationNote({ status, to = '/cases' }: { status: Case['target']['content_status']; to?: string }) {
+  const t = useTexts();
+  if (status === 'approved') return null;
+  return <p className="moderation-note">{t.moderation.hidden[status]} <Link to={to}>{t.moderation.details}</Link></p>;
+}
+
+/** The note for content that names its case. A hidden chat message has its text only there. */
+export function CaseNote({ id, withText }: { id: string; withText?: boolean }) {
+  const found = useQuery({ ...caseQuery(id), refetchInterval: 15_000 }).data;
+  return (<>
+    {withText && <p className="written">{found?.evidence.text}</p>}
+    <ModerationNote status={found?.target.content_status ?? 'pending'} to={`/cases/${id}`} />
+  </>);
+}
