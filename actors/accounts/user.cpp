@@ -5,8 +5,8 @@
 #include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/picture_use.hpp"
 #include "actors/accounts/user_access_rules.hpp"
-#include "actors/accounts/user_sign_in_rules.hpp"
 #include "actors/accounts/user_name.hpp"
+#include "actors/accounts/user_sign_in_rules.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "base/json.hpp"
@@ -91,18 +91,20 @@ decision_result handle(const state& s, const sign_up& c, const context& ctx) {
   if (auto to = table.next(s.phase, c, role::anyone); !to) return to.problem();
   const auto tag = "claim/" + std::to_string(s.version);
   const auto& email = c.profile.email.value;
-  return decision<event>{.events = {registration_started{.id = user_id{ctx.self},
-                                                         .profile = c.profile,
-                                                         .password_hash = c.password_hash,
-                                                         .waiting = {.request = ctx.request,
-                                                                     .by = ctx.caller,
-                                                                     .tag = tag,
-                                                                     .client = c.client,
-                                                                     .merge = c.merge, .name_screening = c.name_screening},
-                                                         .sign_in = c.sign_in}},
-                         .reply = {.content = reply_deferred{}},
-                         .effects = {send_to<email_claim::command>(
-                             email_claim::derive_id(email), email_claim::claim{s.version}, tag)}};
+  return decision<event>{
+      .events = {registration_started{.id = user_id{ctx.self},
+                                      .profile = c.profile,
+                                      .password_hash = c.password_hash,
+                                      .waiting = {.request = ctx.request,
+                                                  .by = ctx.caller,
+                                                  .tag = tag,
+                                                  .client = c.client,
+                                                  .merge = c.merge,
+                                                  .name_screening = c.name_screening},
+                                      .sign_in = c.sign_in}},
+      .reply = {.content = reply_deferred{}},
+      .effects = {send_to<email_claim::command>(email_claim::derive_id(email),
+                                                email_claim::claim{s.version}, tag)}};
 }
 
 /// Handles the answer of the entity email_claim.

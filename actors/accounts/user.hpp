@@ -234,11 +234,13 @@ struct open_cart {};
 struct close_cart {
   resalehub::cart_id cart_id;
 };
-using command = boost::mp11::mp_push_front<
-    sign_in_command, sign_up, open_session, refresh, end_session, open_seller, open_cart,
-    close_cart, receive_answer, use_ticket, edit, change_password, save_address, remove_address,
-    merge_guest_cart, set_avatar, set_roles, set_standing, open_support_access, create_key,
-    edit_key, rotate_key, revoke_key, note_key_use, count_review, erase_person, moderation::verdict>;
+using command =
+    boost::mp11::mp_push_front<sign_in_command, sign_up, open_session, refresh, end_session,
+                               open_seller, open_cart, close_cart, receive_answer, use_ticket, edit,
+                               change_password, save_address, remove_address, merge_guest_cart,
+                               set_avatar, set_roles, set_standing, open_support_access, create_key,
+                               edit_key, rotate_key, revoke_key, note_key_use, count_review,
+                               erase_person, moderation::verdict>;
 RESALEHUB_DESCRIBE(sign_up, profile, password_hash, client, merge, sign_in, name_screening)
 RESALEHUB_DESCRIBE(open_session, client, merge, evidence)
 RESALEHUB_DESCRIBE(refresh, session, generation, device)
@@ -373,9 +375,9 @@ struct list_sessions {
   std::uint64_t current;  ///< number of the session that sends this query
 };
 struct list_addresses {};  ///< Sent by the user. The reply is the `address_list` as JSON.
-using query =
-    std::variant<read, read_credentials, read_session, read_seller_status, read_public_profile,
-                 list_sessions, list_addresses, read_as_staff, list_keys, moderation::read_reported>;
+using query = std::variant<read, read_credentials, read_session, read_seller_status,
+                           read_public_profile, list_sessions, list_addresses, read_as_staff,
+                           list_keys, moderation::read_reported>;
 RESALEHUB_DESCRIBE(read)
 RESALEHUB_DESCRIBE(read_credentials, device, session)
 RESALEHUB_DESCRIBE(read_public_profile)

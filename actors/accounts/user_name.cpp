@@ -4,7 +4,11 @@ namespace resalehub::user {
 namespace {
 
 moderation::content name_content(const state& s, const std::string& name) {
-  return {.kind = moderation::content_kind::profile, .entity = s.id, .author = s.id, .text = name, .link = "/people/" + to_text(s.id)};
+  return {.kind = moderation::content_kind::profile,
+          .entity = s.id,
+          .author = s.id,
+          .text = name,
+          .link = "/people/" + to_text(s.id)};
 }
 
 }  // namespace
@@ -15,19 +19,23 @@ std::string public_name(const state& s) {
   return '#' + id.substr(id.size() - 6);
 }
 
-void submit_name(const state& s, const std::string& name, const moderation::screening& screened, decision<event>& d) {
-  const auto after = moderation::submit(name_content(s, name), screened, s.name_standing, d.effects);
+void submit_name(const state& s, const std::string& name, const moderation::screening& screened,
+                 decision<event>& d) {
+  const auto after =
+      moderation::submit(name_content(s, name), screened, s.name_standing, d.effects);
   if (after != s.name_standing) d.events.push_back(name_moderated{after});
 }
 
 result<decision<event>> handle(const state& s, const moderation::verdict& c, const context& ctx) {
   decision<event> d{.reply = empty_reply()};
-  if (moderation::is_current(c, s.name_standing, ctx)) d.events.push_back(name_moderated{c.standing});
+  if (moderation::is_current(c, s.name_standing, ctx))
+    d.events.push_back(name_moderated{c.standing});
   return d;
 }
 
 result<answer> answer_query(const state& s, const moderation::read_reported&, const context&) {
-  return moderation::answer_reporter(name_content(s, s.profile.display_name.value), s.name_standing);
+  return moderation::answer_reporter(name_content(s, s.profile.display_name.value),
+                                     s.name_standing);
 }
 
 }  // namespace resalehub::user

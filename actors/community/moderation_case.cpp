@@ -105,7 +105,10 @@ void send_verdict(const state& s, content_status status, decision<event>& d) {
 
 send suspend_author(const state& s, policy why) {
   const auto reason = enum_from_name<user::restriction_reason>(name_of(why));
-  return send_to<user::command>(s.content.author, user::set_standing{.standing = account_standing::suspended, .reason = reason.value_or(user::restriction_reason::other)});
+  return send_to<user::command>(
+      s.content.author,
+      user::set_standing{.standing = account_standing::suspended,
+                         .reason = reason.value_or(user::restriction_reason::other)});
 }
 
 /// Returns true if a later submission or a decision to hide the content has overtaken this one.
@@ -170,7 +173,8 @@ decision_result handle(const state& s, const decide_& c, const context& ctx) {
   decision<event> d{.events = {is_appeal ? event{overturned{made}} : event{decided{made}}}};
   if (status_after(chosen) != s.standing.status && !s.verdict_under_way)
     send_verdict(s, status_after(chosen), d);
-  if (chosen == outcome::suspend) d.effects.push_back(suspend_author(s, c.body.policy_ref.value_or(policy::other)));
+  if (chosen == outcome::suspend)
+    d.effects.push_back(suspend_author(s, c.body.policy_ref.value_or(policy::other)));
   return d;
 }
 

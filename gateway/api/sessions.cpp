@@ -284,7 +284,8 @@ handler_result start_session(const request_context& context, const user_id& acco
 handler_result start_first_session(const request_context& context, const user_id& account,
                                    std::string_view key, user::sign_up& command,
                                    const session_choices& choices) {
-  const auto screened = co_await screen_text(context, moderation::content_kind::profile, command.profile.display_name.value);
+  const auto screened = co_await screen_text(context, moderation::content_kind::profile,
+                                             command.profile.display_name.value);
   if (!screened) co_return screened.problem();
   command.name_screening = *screened;
   command.client = client_info_of_request(context);

@@ -12,10 +12,11 @@ namespace {
 handler_result edit_profile(request_context& context) {
   user::edit command{context.body<user::edit_body>()};
   if (const auto& name = command.body.display_name) {
-  const auto screened = co_await screen_text(context, moderation::content_kind::profile, name->value);
-  if (!screened) co_return screened.problem();
-  command.name_screening = *screened;
-}
+    const auto screened =
+        co_await screen_text(context, moderation::content_kind::profile, name->value);
+    if (!screened) co_return screened.problem();
+    command.name_screening = *screened;
+  }
   auto request = context.command<user::command>(context.user(), command);
   auto response = co_await context.send(std::move(request));
   forget_name_on_all_loops(context.services(), context.user());

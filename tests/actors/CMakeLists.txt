@@ -12,6 +12,9 @@ resalehub_test(actors
   community/notified_transitions_test.cpp
   community/room_list_test.cpp
   community/room_test.cpp
+  community/support_ticket_test.cpp
+  community/moderation_case_test.cpp
+  moderation/rule_book_test.cpp
   entity/entity_test.cpp
   entity_kinds_test.cpp
   feed/consumer_test.cpp

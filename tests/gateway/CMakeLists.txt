@@ -17,6 +17,7 @@ resalehub_test(gateway
   api/live_connection_test.cpp
   api/live_messages_test.cpp
   api/market_test.cpp
+  api/moderation_test.cpp
   api/orders_test.cpp
   api/pages_test.cpp
   api/payments_test.cpp

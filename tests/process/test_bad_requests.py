@@ -13,6 +13,7 @@ from harness.payouts import earn, onboard, pay_out
 from harness.samples import of_wrong_type, out_of_bounds, sample, sample_object, with_field
 from harness.shims import ShiftedClock
 from harness.story import Market
+from harness.waiting import wait_until
 
 HANDSHAKE = "/v1/ws"  # is tested in test_websocket_tickets.py
 
@@ -22,6 +23,7 @@ PREFIX = {"listings": "lst", "carts": "crt", "checkouts": "chk", "orders": "ord"
           "campaigns": "cmp", "jobs": "job",
           "webhook-endpoints": "whk",
           "disputes": "dsp", "order-groups": "grp",
+          "cases": "case", "support-tickets": "tkt",
           "payments": "pay", "refunds": "rfd",
           "questions": "qst"}
 OPTIONS = {"questions.blocked_words": "spam"}
@@ -168,6 +170,9 @@ def test_other_users_resources_are_not_found(prober, market, roles):
         # Only its author can see a question with a blocked word.
         "questions": {"id": bea.api.post_with_key(f"/v1/listings/{thing['id']}/questions",
                                                   {"text": "spam"}).expect(201)["id"]},
+        "cases": wait_until(lambda: bea.api.get_all("/v1/cases"), "the question has a case")[0],
+        "support-tickets": bea.api.post_with_key("/v1/support-tickets",
+                                                 {"subject": "Help", "text": "Why?"}).expect(201),
     }
     market.operator().put(f"/admin/users/{eve.id}/roles", {"roles": roles}).expect(200)
     prober.person = eve

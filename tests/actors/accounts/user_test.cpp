@@ -318,6 +318,7 @@ TEST_CASE("golden bytes of user events decode") {
                                session_revoked{1},
                                avatar_set{nth<picture_id>(1)},
                                seller_opened{},
+                               name_moderated{},
                                cart_opened{ann_cart},
                                cart_closed{},
                                edited{{.display_name = "Anna", .locale = "de"}},

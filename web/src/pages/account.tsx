@@ -48,14 +48,16 @@ export default function Account() {
         <Link className="button secondary" to="/account/api-keys">
           {t.apiKeys.title}
         </Link>
-<Link className="button secondary" to="/cases">{t.moderation.title}</Link>
+        <Link className="button secondary" to="/cases">
+          {t.moderation.title}
+        </Link>
         <Link className="button secondary" to="/account/events">
           {t.events.title}
         </Link>
       </div>
       <Name name={me.display_name} />
       <ModerationNote status={me.display_name_status} />
-<ProfilePicture />
+      <ProfilePicture />
       <Addresses />
       <Password />
       <Sessions />

@@ -27,7 +27,14 @@ export default function OwnCase() {
             <CaseFacts shown={shown} />
             {shown.appeal_until && Date.parse(shown.appeal_until) > serverNow() && (
               <Form submit={t.sendAppeal} onSubmit={appeal}>
-                <Field name="text" label={t.appealText} hint={t.appealHint(formatDate(shown.appeal_until))} rows={3} maxLength={1000} isRequired />
+                <Field
+                  name="text"
+                  label={t.appealText}
+                  hint={t.appealHint(formatDate(shown.appeal_until))}
+                  rows={3}
+                  maxLength={1000}
+                  isRequired
+                />
               </Form>
             )}
           </div>

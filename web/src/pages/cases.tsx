@@ -19,23 +19,38 @@ export default function Cases() {
       <section>
         <h2>{t.blockedPeople}</h2>
         <Load query={blocks}>
-          {({ data }) => data.length === 0 ? <p className="quiet">{t.noBlocks}</p> : (
-            <ul className="rows">
-              {data.map(({ id, display_name }) => (
-                <li key={id} className="row"><Link className="case-row" to={`/people/${id}`}>{display_name || id}</Link><BlockButton id={id} /></li>
-              ))}
-            </ul>
-          )}
+          {({ data }) =>
+            data.length === 0 ? (
+              <p className="quiet">{t.noBlocks}</p>
+            ) : (
+              <ul className="rows">
+                {data.map(({ id, display_name }) => (
+                  <li key={id} className="row">
+                    <Link className="case-row" to={`/people/${id}`}>
+                      {display_name || id}
+                    </Link>
+                    <BlockButton id={id} />
+                  </li>
+                ))}
+              </ul>
+            )
+          }
         </Load>
       </section>
       <section>
         <h2>{t.yourContent}</h2>
-        <PagedRows queryKey={['cases']} load={(query) => bodyOf(api.GET('/v1/cases', { params: { query } }))} empty={t.noCases}>
+        <PagedRows
+          queryKey={['cases']}
+          load={(query) => bodyOf(api.GET('/v1/cases', { params: { query } }))}
+          empty={t.noCases}
+        >
           {({ id, evidence, target, status, changed_at }) => (
             <Link className="row" to={`/cases/${id}`}>
               <span className="case-row">
                 <strong>{evidence.text || t.kinds[target.kind]}</strong>
-                <span className="quiet">{t.kinds[target.kind]} · {t.statuses[status]} · {formatRecent(changed_at)}</span>
+                <span className="quiet">
+                  {t.kinds[target.kind]} · {t.statuses[status]} · {formatRecent(changed_at)}
+                </span>
               </span>
             </Link>
           )}

@@ -113,7 +113,11 @@ function Chat({ room }: { room: Room }) {
           (isTyping || isHere) &&
           t.messages[isTyping ? 'typing' : 'here'](partner.display_name ?? '')}
       </p>
-      {room.blocked ? <p className="quiet chat-note">{t.problems.user_blocked}</p> : <Composer onTyping={reportTyping} onSend={(text, image) => me && postMessage(me.id, room.id, text, image)} />}
+      {room.blocked ? (
+        <p className="quiet chat-note">{t.problems.user_blocked}</p>
+      ) : (
+        <Composer onTyping={reportTyping} onSend={(text, image) => me && postMessage(me.id, room.id, text, image)} />
+      )}
     </section>
   );
 }
@@ -136,7 +140,7 @@ function Options({ room }: { room: Room }) {
       <Button kind="plain" onPress={() => toggle.run('archive')}>
         {room.archived ? t.messages.unarchive : t.messages.archive}
       </Button>
-{partner && <BlockButton id={partner.id} />}
+      {partner && <BlockButton id={partner.id} />}
       <ProblemNote error={toggle.error} />
     </div>
   );
@@ -210,7 +214,14 @@ function Bubble({ message, before, isOwn, isAmongLast, onChanged }: BubbleProps)
               autoFocus
             />
           </Form>
-        ) : message.case_id ? (isOwn ? <CaseNote id={message.case_id} withText /> : <p><i>{t.moderation.hiddenMessage}</i></p>
+        ) : message.case_id ? (
+          isOwn ? (
+            <CaseNote id={message.case_id} withText />
+          ) : (
+            <p>
+              <i>{t.moderation.hiddenMessage}</i>
+            </p>
+          )
         ) : (
           <p>{message.deleted ? <i>{t.messages.deleted}</i> : message.text}</p>
         )}
@@ -218,7 +229,7 @@ function Bubble({ message, before, isOwn, isAmongLast, onChanged }: BubbleProps)
           <time dateTime={message.created_at}>{formatDate(message.created_at, { timeStyle: 'short' })}</time>
           {message.version > 1 && isShown && <span className="bubble-state">{t.messages.edited}</span>}
           {!isOwn && isShown && <ReportButton target={message.room_id} item={message.seq} />}
-{isOwn && isRecent && isShown && !isEditing && (
+          {isOwn && isRecent && isShown && !isEditing && (
             <>
               <Button kind="plain" onPress={() => setEditing(true)}>
                 {t.actions.edit}

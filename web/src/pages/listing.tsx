@@ -108,7 +108,11 @@ function ListingDetails({ listing }: { listing: Listing }) {
           )}
         </dl>
         {listing.description && <p className="description">{listing.description}</p>}
-{!isOwn && <p><ReportButton target={listing.id} label={t.moderation.reportListing} /></p>}
+        {!isOwn && (
+          <p>
+            <ReportButton target={listing.id} label={t.moderation.reportListing} />
+          </p>
+        )}
         <Questions listing={listing} isOwn={isOwn} />
       </div>
     </article>

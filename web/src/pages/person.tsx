@@ -29,7 +29,15 @@ export default function Person() {
                 <PageHeading>{display_name}</PageHeading>
                 <p className="quiet">{t.person.since(formatDate(created_at, { month: 'long', year: 'numeric' }))}</p>
                 <Verified {...verification} />
-{me?.id !== id && <div className="buttons"><ReportButton target={id} />{person.data?.avatar && <ReportButton target={person.data.avatar} label={t.moderation.reportPicture} />}<BlockButton id={id} /></div>}
+                {me?.id !== id && (
+                  <div className="buttons">
+                    <ReportButton target={id} />
+                    {person.data?.avatar && (
+                      <ReportButton target={person.data.avatar} label={t.moderation.reportPicture} />
+                    )}
+                    <BlockButton id={id} />
+                  </div>
+                )}
               </div>
             </header>
             <Load

@@ -23,7 +23,11 @@ export default function Report() {
   }
   return (
     <Page title={t.moderation.reportTitle} width="narrow">
-      <Form submit={t.moderation.sendReport} onSubmit={send} actions={<Button onPress={leave}>{t.actions.cancel}</Button>}>
+      <Form
+        submit={t.moderation.sendReport}
+        onSubmit={send}
+        actions={<Button onPress={leave}>{t.actions.cancel}</Button>}
+      >
         <OneOf name="reason" label={t.moderation.reason} choices={t.moderation.policies} />
         <Field name="note" label={t.moderation.reportNote} hint={t.moderation.reportHint} rows={3} maxLength={1000} />
       </Form>

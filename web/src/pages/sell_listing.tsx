@@ -93,7 +93,13 @@ function Status({ listing }: { listing: Listing }) {
         <strong role="status">{t.sell.statuses[listing.status]}</strong>
         <span className="quiet">{t.sell.stock(listing.available, listing.quantity)}</span>
       </p>
-{listing.case_id && <CaseNote key={listing.version} id={listing.case_id} withText={['published', 'paused', 'sold_out'].includes(listing.status)} />}
+      {listing.case_id && (
+        <CaseNote
+          key={listing.version}
+          id={listing.case_id}
+          withText={['published', 'paused', 'sold_out'].includes(listing.status)}
+        />
+      )}
       <div className="buttons">
         {changes.filter(can).map((action) => (
           <Button

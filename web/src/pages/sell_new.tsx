@@ -25,7 +25,8 @@ export default function SellNew() {
           }
           const body = { ...details, quantity: Number(quantity) };
           const { id } = await bodyOf(api.POST('/v1/listings', { params: { header: keyed }, body }));
-          const sent = as !== 'draft' && await bodyOf(api.POST('/v1/listings/{id}/publish', { params: { path: { id } } }));
+          const sent =
+            as !== 'draft' && (await bodyOf(api.POST('/v1/listings/{id}/publish', { params: { path: { id } } })));
           void queryClient.invalidateQueries({ queryKey: ['my listings'] });
           void queryClient.invalidateQueries({ queryKey: ['listings'] });
           notify(!sent || sent.case_id ? t.sell.saved : t.sell.published, { to: `/listings/${id}`, text: t.sell.view });

@@ -17,7 +17,15 @@ import { ProblemNote } from '../ui/problem';
 import { StaffPage } from '../ui/staff';
 
 type Choice = Case['allowed_decisions'][number] | 'skip';
-const keys: Record<Choice, string> = { approve: 'A', reject: 'R', remove: 'R', request_changes: 'C', warn: 'W', suspend: 'Shift+S', skip: 'J' };
+const keys: Record<Choice, string> = {
+  approve: 'A',
+  reject: 'R',
+  remove: 'R',
+  request_changes: 'C',
+  warn: 'W',
+  suspend: 'Shift+S',
+  skip: 'J',
+};
 
 const isTaken = (error: unknown) => error instanceof Problem && error.status === 409;
 const release = (id: string) => bodyOf(api.DELETE('/v1/admin/cases/{id}/claim', { params: { path: { id } } }));
@@ -49,10 +57,24 @@ export default function CaseDesk() {
   });
   return (
     <StaffPage title={t.queue}>
-      {query.error ? <Failure error={query.error} onRetry={() => void query.refetch()} /> : (
-      <Load query={query}>
-        {(shown) => shown ? <ClaimedCase key={shown.id + shown.version} shown={shown} onSkip={() => skipped.add(shown.id)} onDone={query.refetch} /> : <Message icon="check" title={t.queueEmpty} />}
-      </Load>)}
+      {query.error ? (
+        <Failure error={query.error} onRetry={() => void query.refetch()} />
+      ) : (
+        <Load query={query}>
+          {(shown) =>
+            shown ? (
+              <ClaimedCase
+                key={shown.id + shown.version}
+                shown={shown}
+                onSkip={() => skipped.add(shown.id)}
+                onDone={query.refetch}
+              />
+            ) : (
+              <Message icon="check" title={t.queueEmpty} />
+            )
+          }
+        </Load>
+      )}
     </StaffPage>
   );
 }
@@ -71,8 +93,14 @@ function ClaimedCase({ shown, onSkip, onDone }: { shown: Case; onSkip: () => voi
     try {
       if (decision === 'skip') await release(shown.id).then(onSkip);
       else {
-        const body = { decision, policy_ref: decision === 'approve' ? undefined : policy, note: note.trim() || undefined };
-        await bodyOf(api.POST('/v1/admin/cases/{id}/decide', { params: { path: { id: shown.id }, header: keyed }, body }));
+        const body = {
+          decision,
+          policy_ref: decision === 'approve' ? undefined : policy,
+          note: note.trim() || undefined,
+        };
+        await bodyOf(
+          api.POST('/v1/admin/cases/{id}/decide', { params: { path: { id: shown.id }, header: keyed }, body }),
+        );
       }
     } catch (error) {
       if (!isTaken(error)) throw error;
@@ -96,19 +124,41 @@ function ClaimedCase({ shown, onSkip, onDone }: { shown: Case; onSkip: () => voi
   }
 
   return (
-    <article ref={desk} className="case-desk two-columns" tabIndex={-1} aria-label={t.kinds[shown.target.kind]} onKeyDownCapture={onKey}>
+    <article
+      ref={desk}
+      className="case-desk two-columns"
+      tabIndex={-1}
+      aria-label={t.kinds[shown.target.kind]}
+      onKeyDownCapture={onKey}
+    >
       <div className="case">
-        <h2><Link to={`/staff/people/${shown.author.id}`}>{shown.author.display_name || shown.author.id}</Link></h2>
+        <h2>
+          <Link to={`/staff/people/${shown.author.id}`}>{shown.author.display_name || shown.author.id}</Link>
+        </h2>
         <CaseFacts shown={shown} />
-        {shown.evidence.picture_hash && <p className="quiet">{t.pictureHash}: <code>{shown.evidence.picture_hash}</code></p>}
+        {shown.evidence.picture_hash && (
+          <p className="quiet">
+            {t.pictureHash}: <code>{shown.evidence.picture_hash}</code>
+          </p>
+        )}
       </div>
       <div className="summary">
-        <OneOf name="policy" label={t.reason} value={policy} onChange={(chosen) => setPolicy(chosen as Policy)}
-          choices={Object.fromEntries(policies.map((one, index) => [one, `${index + 1} · ${t.policies[one]}`]))} />
+        <OneOf
+          name="policy"
+          label={t.reason}
+          value={policy}
+          onChange={(chosen) => setPolicy(chosen as Policy)}
+          choices={Object.fromEntries(policies.map((one, index) => [one, `${index + 1} · ${t.policies[one]}`]))}
+        />
         <Field label={t.note} hint={t.noteHint} rows={2} maxLength={1000} value={note} onChange={setNote} />
         <div className="buttons">
           {choices.map((one) => (
-            <Button key={one} kind={one === 'approve' ? 'primary' : 'secondary'} isPending={choose.isPending} onPress={() => choose.run(one)}>
+            <Button
+              key={one}
+              kind={one === 'approve' ? 'primary' : 'secondary'}
+              isPending={choose.isPending}
+              onPress={() => choose.run(one)}
+            >
               {names[one]} <kbd>{keys[one]}</kbd>
             </Button>
           ))}

@@ -15,12 +15,25 @@ export default function SupportDesk() {
   return (
     <StaffPage title={t.desk}>
       <div className="toolbar">
-        <OneOf name="status" label={t.status} choices={t.statuses} value={status} onChange={(chosen) => setStatus(chosen as typeof status)} />
+        <OneOf
+          name="status"
+          label={t.status}
+          choices={t.statuses}
+          value={status}
+          onChange={(chosen) => setStatus(chosen as typeof status)}
+        />
       </div>
-      <PagedRows queryKey={['tickets', status]} load={(query) => bodyOf(api.GET('/v1/admin/support-tickets', { params: { query: { ...query, status } } }))} empty={t.none}>
+      <PagedRows
+        queryKey={['tickets', status]}
+        load={(query) => bodyOf(api.GET('/v1/admin/support-tickets', { params: { query: { ...query, status } } }))}
+        empty={t.none}
+      >
         {(ticket) => (
           <details className="ticket">
-            <summary className="row"><TicketSummary ticket={ticket} /><Icon name="down" /></summary>
+            <summary className="row">
+              <TicketSummary ticket={ticket} />
+              <Icon name="down" />
+            </summary>
             <TicketThread ticket={ticket} isStaff />
           </details>
         )}

@@ -12,12 +12,17 @@ import { TicketSummary } from '../ui/support_ticket';
 export default function Support() {
   const t = useTexts().support;
   const navigate = useNavigate();
-  const page = useSearchParams()[0].get('from')?.match(/^\/\w[!-~]{0,400}/)?.[0] ?? '/';
+  const page =
+    useSearchParams()[0]
+      .get('from')
+      ?.match(/^\/\w[!-~]{0,400}/)?.[0] ?? '/';
   // A repeated attempt needs the same body to keep its idempotency key.
   const [lastError] = useState(lastRefusal);
   async function send({ subject = '', text = '' }: Record<string, string>) {
     const context = { page, user_agent: navigator.userAgent.slice(0, 300), last_error: lastError?.slice(0, 300) };
-    const { id } = await bodyOf(api.POST('/v1/support-tickets', { params: { header: keyed }, body: { subject, text, context } }));
+    const { id } = await bodyOf(
+      api.POST('/v1/support-tickets', { params: { header: keyed }, body: { subject, text, context } }),
+    );
     navigate(`/support/${id}`);
   }
   return (
@@ -28,8 +33,16 @@ export default function Support() {
       </Form>
       <section>
         <h2>{t.yours}</h2>
-        <PagedRows queryKey={['tickets']} load={(query) => bodyOf(api.GET('/v1/support-tickets', { params: { query } }))} empty={t.none}>
-          {(ticket) => <Link className="row" to={`/support/${ticket.id}`}><TicketSummary ticket={ticket} /></Link>}
+        <PagedRows
+          queryKey={['tickets']}
+          load={(query) => bodyOf(api.GET('/v1/support-tickets', { params: { query } }))}
+          empty={t.none}
+        >
+          {(ticket) => (
+            <Link className="row" to={`/support/${ticket.id}`}>
+              <TicketSummary ticket={ticket} />
+            </Link>
+          )}
         </PagedRows>
       </section>
     </Page>

@@ -10,25 +10,42 @@ import { useTexts } from '../texts/language';
 export function CaseFacts({ shown }: { shown: Case }) {
   const t = useTexts().moderation;
   const { evidence, target, ruling, appeal_ruling } = shown;
-  return (<>
-    <p className="quiet">
-      {target.link ? <Link to={target.link}>{t.kinds[target.kind]}</Link> : t.kinds[target.kind]} · {t.statuses[shown.status]} · {formatRecent(shown.changed_at)}
-    </p>
-    <blockquote className="case-quote written">
-      {evidence.picture_url && <img src={evidence.picture_url} alt={t.kinds.picture} />}
-      {evidence.text}
-    </blockquote>
-    {evidence.earlier_text && <Statement title={t.earlierText} text={evidence.earlier_text} />}
-    {shown.reasons.length > 0 && <Statement title={t.matchedRules} text={shown.reasons.join(', ')} />}
-    {shown.reports.map(({ reporter, reason, note }) => (
-      <Statement key={reporter.id} title={`${t.reportedBy(reporter.display_name)}: ${t.policies[reason]}`} text={note} />
-    ))}
-    {ruling && <Statement title={t.decisions[ruling.decision] + (ruling.policy_ref ? `: ${t.policies[ruling.policy_ref]}` : '')} text={ruling.note} />}
-    {shown.appeal_text && <Statement title={t.appeal} text={shown.appeal_text} />}
-    {appeal_ruling && <Statement title={t.statuses[shown.status]!} text={appeal_ruling.note} />}
-  </>);
+  return (
+    <>
+      <p className="quiet">
+        {target.link ? <Link to={target.link}>{t.kinds[target.kind]}</Link> : t.kinds[target.kind]} ·{' '}
+        {t.statuses[shown.status]} · {formatRecent(shown.changed_at)}
+      </p>
+      <blockquote className="case-quote written">
+        {evidence.picture_url && <img src={evidence.picture_url} alt={t.kinds.picture} />}
+        {evidence.text}
+      </blockquote>
+      {evidence.earlier_text && <Statement title={t.earlierText} text={evidence.earlier_text} />}
+      {shown.reasons.length > 0 && <Statement title={t.matchedRules} text={shown.reasons.join(', ')} />}
+      {shown.reports.map(({ reporter, reason, note }) => (
+        <Statement
+          key={reporter.id}
+          title={`${t.reportedBy(reporter.display_name)}: ${t.policies[reason]}`}
+          text={note}
+        />
+      ))}
+      {ruling && (
+        <Statement
+          title={t.decisions[ruling.decision] + (ruling.policy_ref ? `: ${t.policies[ruling.policy_ref]}` : '')}
+          text={ruling.note}
+        />
+      )}
+      {shown.appeal_text && <Statement title={t.appeal} text={shown.appeal_text} />}
+      {appeal_ruling && <Statement title={t.statuses[shown.status]!} text={appeal_ruling.note} />}
+    </>
+  );
 }
 
 function Statement({ title, text }: { title: string; text?: string | null }) {
-  return <div><strong>{title}</strong>{text && <p className="written">{text}</p>}</div>;
+  return (
+    <div>
+      <strong>{title}</strong>
+      {text && <p className="written">{text}</p>}
+    </div>
+  );
 }

@@ -19,7 +19,11 @@ export const caseQuery = (id: string) => ({
 
 export function ReportButton({ target, item = 0, label }: { target: string; item?: number; label?: string }) {
   const t = useTexts();
-  return <Link className="report-link" to={`/report/${target}/${item}`}>{label ?? t.moderation.report}</Link>;
+  return (
+    <Link className="report-link" to={`/report/${target}/${item}`}>
+      {label ?? t.moderation.report}
+    </Link>
+  );
 }
 
 export function BlockButton({ id }: { id: string }) {
@@ -33,23 +37,33 @@ export function BlockButton({ id }: { id: string }) {
     await reload('blocks');
   });
   if (!blocks) return null;
-  return (<>
-    <Button kind="plain" onPress={() => toggle.run()} isPending={toggle.isPending}>{isBlocked ? t.moderation.unblock : t.moderation.block}</Button>
-    <ProblemNote error={toggle.error} />
-  </>);
+  return (
+    <>
+      <Button kind="plain" onPress={() => toggle.run()} isPending={toggle.isPending}>
+        {isBlocked ? t.moderation.unblock : t.moderation.block}
+      </Button>
+      <ProblemNote error={toggle.error} />
+    </>
+  );
 }
 
 export function ModerationNote({ status, to = '/cases' }: { status: Case['target']['content_status']; to?: string }) {
   const t = useTexts();
   if (status === 'approved') return null;
-  return <p className="moderation-note">{t.moderation.hidden[status]} <Link to={to}>{t.moderation.details}</Link></p>;
+  return (
+    <p className="moderation-note">
+      {t.moderation.hidden[status]} <Link to={to}>{t.moderation.details}</Link>
+    </p>
+  );
 }
 
 /** The note for content that names its case. A hidden chat message has its text only there. */
 export function CaseNote({ id, withText }: { id: string; withText?: boolean }) {
   const found = useQuery({ ...caseQuery(id), refetchInterval: 15_000 }).data;
-  return (<>
-    {withText && <p className="written">{found?.evidence.text}</p>}
-    <ModerationNote status={found?.target.content_status ?? 'pending'} to={`/cases/${id}`} />
-  </>);
+  return (
+    <>
+      {withText && <p className="written">{found?.evidence.text}</p>}
+      <ModerationNote status={found?.target.content_status ?? 'pending'} to={`/cases/${id}`} />
+    </>
+  );
 }

@@ -21,12 +21,22 @@ export function PagedRows<Item extends { id: string }>({ queryKey, load, empty, 
     staleTime: 0,
     refetchInterval: 5000,
   });
-  return (<>
-    <Load query={{ ...query, data: query.data?.pages.flatMap((page) => page.data) }}>
-      {(items) => items.length === 0 ? <p className="quiet">{empty}</p> : (
-        <ul className="rows">{items.map((item) => <li key={item.id}>{children(item)}</li>)}</ul>
-      )}
-    </Load>
-    <More query={query} />
-  </>);
+  return (
+    <>
+      <Load query={{ ...query, data: query.data?.pages.flatMap((page) => page.data) }}>
+        {(items) =>
+          items.length === 0 ? (
+            <p className="quiet">{empty}</p>
+          ) : (
+            <ul className="rows">
+              {items.map((item) => (
+                <li key={item.id}>{children(item)}</li>
+              ))}
+            </ul>
+          )
+        }
+      </Load>
+      <More query={query} />
+    </>
+  );
 }

@@ -79,15 +79,25 @@ function QuestionItem({
       <p className="question-text">{question.text}</p>
       <p className="quiet">
         {question.author.display_name} · {formatDate(question.created_at)}
-{question.author.id !== me?.id && <> · <ReportButton target={question.id} /></>}
-{question.answer && !isOwn && <> · <ReportButton target={question.id} item={1} label={t.moderation.reportAnswer} /></>}
-</p>
-{(question.status === 'pending' || question.status === 'rejected') && <ModerationNote status={question.status} />}
+        {question.author.id !== me?.id && (
+          <>
+            {' '}
+            · <ReportButton target={question.id} />
+          </>
+        )}
+        {question.answer && !isOwn && (
+          <>
+            {' '}
+            · <ReportButton target={question.id} item={1} label={t.moderation.reportAnswer} />
+          </>
+        )}
+      </p>
+      {(question.status === 'pending' || question.status === 'rejected') && <ModerationNote status={question.status} />}
       {question.answer && (
         <blockquote>
           <span className="hidden">{t.questions.answer}: </span>
           {question.answer}
-<ModerationNote status={question.answer_status} />
+          <ModerationNote status={question.answer_status} />
         </blockquote>
       )}
       {isOwn && question.status === 'approved' && !isAnswering && (

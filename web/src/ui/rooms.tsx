@@ -61,7 +61,7 @@ function RoomItem({ room }: { room: Room }) {
           <span className="room-last">
             {last && last.sender_id === me?.id && `${t.messages.you}: `}
             {last?.case_id && t.moderation.hiddenMessage}
-{last?.deleted ? t.messages.deleted : last?.text || (last?.image && t.pictures.one)}
+            {last?.deleted ? t.messages.deleted : last?.text || (last?.image && t.pictures.one)}
           </span>
         </span>
         <span className="room-side">

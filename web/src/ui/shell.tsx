@@ -46,7 +46,7 @@ export function Shell() {
             </Link>
           )}
           {me && <Bell />}
-<SupportLink />
+          <SupportLink />
           <LanguageSwitch />
           <SchemeSwitch />
         </div>
@@ -125,7 +125,11 @@ function Item({
 function SupportLink() {
   const t = useTexts();
   const from = encodeURIComponent(useLocation().pathname);
-  return <Link className="button round" to={`/support?from=${from}`} aria-label={t.support.contact}><Icon name="help" /></Link>;
+  return (
+    <Link className="button round" to={`/support?from=${from}`} aria-label={t.support.contact}>
+      <Icon name="help" />
+    </Link>
+  );
 }
 
 function LanguageSwitch() {

@@ -16,9 +16,9 @@ interface Desk {
 }
 
 const desks: Desk[] = [
-{ path: '/staff/cases', roles: ['moderator'], name: (t) => t.moderation.queue },
-{ path: '/staff/rules', roles: ['moderator'], name: (t) => t.moderation.rules },
-{ path: '/staff/tickets', roles: ['support'], name: (t) => t.support.desk },
+  { path: '/staff/cases', roles: ['moderator'], name: (t) => t.moderation.queue },
+  { path: '/staff/rules', roles: ['moderator'], name: (t) => t.moderation.rules },
+  { path: '/staff/tickets', roles: ['support'], name: (t) => t.support.desk },
   { path: '/staff/people', roles: ['moderator', 'support'], name: (t) => t.staff.people },
   { path: '/staff/approvals', roles: ['support'], name: (t) => t.staff.approvals },
   { path: '/staff/legal', roles: ['administrator'], name: (t) => t.legal.title },

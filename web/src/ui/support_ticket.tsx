@@ -18,7 +18,9 @@ export function TicketSummary({ ticket }: { ticket: SupportTicket }) {
   return (
     <span className="case-row">
       <strong>{ticket.subject}</strong>
-      <span className="quiet">{ticket.user.display_name} · {t.statuses[ticket.status]} · {formatRecent(ticket.changed_at)}</span>
+      <span className="quiet">
+        {ticket.user.display_name} · {t.statuses[ticket.status]} · {formatRecent(ticket.changed_at)}
+      </span>
     </span>
   );
 }
@@ -42,18 +44,40 @@ export function TicketThread({ ticket, isStaff }: { ticket: SupportTicket; isSta
   return (
     <div className="case">
       <p className="quiet">
-        {isStaff ? <Link to={`/staff/people/${user.id}`}>{user.display_name || user.id}</Link> : t.statuses[ticket.status]}
-        {context?.page && <> · <Link to={context.page}>{context.page}</Link></>}
+        {isStaff ? (
+          <Link to={`/staff/people/${user.id}`}>{user.display_name || user.id}</Link>
+        ) : (
+          t.statuses[ticket.status]
+        )}
+        {context?.page && (
+          <>
+            {' '}
+            · <Link to={context.page}>{context.page}</Link>
+          </>
+        )}
         {isStaff && [context?.last_error, context?.user_agent].map((fact) => fact && ` · ${fact}`)}
       </p>
       {ticket.messages.map(({ from_support, text, at }, index) => (
         <div key={index} className={from_support ? 'case-quote from-staff' : 'case-quote'}>
-          <p className="quiet">{from_support ? t.desk : user.display_name} · {formatRecent(at)}</p>
+          <p className="quiet">
+            {from_support ? t.desk : user.display_name} · {formatRecent(at)}
+          </p>
           <p className="written">{text}</p>
         </div>
       ))}
       {!(isStaff && isClosed) && (
-        <Form submit={t.send} onSubmit={send} resets actions={!isClosed && <Button onPress={() => close.run()} isPending={close.isPending}>{t.close}</Button>}>
+        <Form
+          submit={t.send}
+          onSubmit={send}
+          resets
+          actions={
+            !isClosed && (
+              <Button onPress={() => close.run()} isPending={close.isPending}>
+                {t.close}
+              </Button>
+            )
+          }
+        >
           <Field name="text" label={t.reply} rows={3} maxLength={2000} isRequired />
         </Form>
       )}

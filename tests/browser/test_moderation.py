@@ -1,0 +1,120 @@
+"""Reports, the moderator's desk, appeals, blocks and support."""
+
+import time
+
+from playwright.sync_api import expect
+
+from harness.waiting import wait_until
+
+
+def click(page, name, role="button"):
+    page.get_by_role(role, name=name, exact=True).click()
+
+
+def shows(page, text):
+    expect(page.get_by_role("main")).to_contain_text(text)
+
+
+def open_case(browse, moderator, text):
+    page = browse(moderator)
+    page.goto("/staff/cases")
+    shows(page, text)
+    expect(page.get_by_role("article")).to_be_focused()
+    return page
+
+
+def finish(desk, key):
+    """Decides the last case, and closes the desk so that it claims no further one."""
+    desk.keyboard.press(key)
+    shows(desk, "No case is waiting")
+    desk.close()
+
+
+def test_report_decision_and_appeal(market, browse):
+    seller = market.seller()
+    path = f"/listings/{seller.sell(title='Golden watch')['id']}"
+    bea = browse(market.person("Bea"))
+    bea.goto(path)
+    click(bea, "Report this listing", "link")
+    bea.get_by_role("radio", name="Fraud").check()
+    click(bea, "Send report")
+
+    desk = open_case(browse, market.staff("moderator"), "Reported by Bea: Fraud")
+    desk.keyboard.type("4nIt is a copy.")
+    desk.keyboard.press("Escape")
+    finish(desk, "r")
+    wait_until(lambda: market.visitor().get(f"/v1{path}").status == 404, "the listing is hidden")
+
+    sam = browse(seller)
+    sam.goto("/notifications")
+    sam.get_by_role("main").get_by_role("link", name="A decision about your content").click()
+    shows(sam, "Removed: Prohibited item")
+    shows(sam, "It is a copy.")
+    sam.get_by_role("textbox", name="Why is the decision wrong?").fill("I have the receipt.")
+    click(sam, "Send appeal")
+
+    finish(open_case(browse, market.staff("moderator"), "I have the receipt."), "a")
+    sam.reload()
+    shows(sam, "The appeal was successful")
+    bea.goto(path)
+    shows(bea, "Golden watch")
+
+
+def test_held_messages_are_released_by_one_key_each(market, browse, figure):
+    seller, buyer, moderator = market.seller(), market.person("Bea"), market.staff("moderator")
+    rules = browse(moderator)
+    rules.goto("/staff/rules")
+    click(rules, "New rule")
+    rules.get_by_role("textbox", name="Name").fill("Wildlife")
+    rules.get_by_role("textbox", name="Words or phrases").fill("ivory\ntortoise shell\n")
+    click(rules, "Save")
+    shows(rules, "Words · Hold until checked")
+
+    room = buyer.open_room(seller.sell())
+    texts = [f"Is part {number} ivory?" for number in range(5)]
+    for text in texts:
+        buyer.send_message(room, text)
+    sam, bea = browse(seller), browse(buyer)
+    for page in (sam, bea):
+        page.goto(f"/messages/{room['id']}")
+    shows(bea, texts[0])
+    expect(sam.get_by_role("log").get_by_text("Hidden by moderation")).to_have_count(len(texts))
+
+    desk = open_case(browse, moderator, texts[0])
+    started = time.monotonic()
+    for text in texts[1:]:
+        desk.keyboard.press("a")
+        desk.wait_for_function("text => document.querySelector(':focus')?.innerText.includes(text)",
+                               arg=text)
+    figure(f"The desk shows the next case after {(time.monotonic() - started) / 4:.2f} s")
+    finish(desk, "a")
+    expect(sam.get_by_role("log").get_by_text("ivory")).to_have_count(len(texts))
+
+    click(sam, "Block")
+    shows(bea, "one of you has blocked the other")
+    sam.goto("/cases")
+    click(sam, "Unblock")
+    expect(bea.get_by_role("textbox", name="Message")).to_be_visible()
+
+
+def test_support_gets_the_context_and_answers(market, browse):
+    bea, desk = browse(market.person("Bea")), browse(market.staff("support"))
+    bea.goto("/orders/missing")
+    expect(bea.locator(".message")).to_be_visible()
+    click(bea, "Contact support", "link")
+    bea.get_by_role("textbox", name="Subject").fill("My order is gone")
+    bea.get_by_role("textbox", name="How can we help?").fill("Where is it?")
+    click(bea, "Send")
+    shows(bea, "Waiting for support")
+
+    desk.goto("/staff/tickets")
+    desk.get_by_text("My order is gone").click()
+    expect(desk.get_by_role("link", name="/orders/missing")).to_be_visible()
+    shows(desk, "not_found")
+    desk.get_by_role("textbox", name="Your reply").fill("The link is incomplete.")
+    click(desk, "Send")
+    shows(desk, "No requests.")
+    bea.reload()
+    shows(bea, "The link is incomplete.")
+    click(bea, "Mark as solved")
+    shows(bea, "Solved")
