@@ -8,8 +8,10 @@ resalehub_test(actors
   catalog/listing_test.cpp
   catalog/question_test.cpp
   catalog/vacation_test.cpp
+  catalog/wishlist_test.cpp
   community/inbox_test.cpp
   community/notified_transitions_test.cpp
+  community/review_test.cpp
   community/room_list_test.cpp
   community/room_test.cpp
   community/support_ticket_test.cpp
@@ -62,6 +64,7 @@ resalehub_test(runtime
   runtime/slow_reads_test.cpp
   runtime/stored_rows_test.cpp
   runtime/verify_test.cpp
+  runtime/watchers_crash_test.cpp
   ../support/marketplace_fixture.cpp
   ../support/simulated_node.cpp
   ../support/tally.cpp

@@ -24,6 +24,7 @@ resalehub_test(gateway
   api/questions_test.cpp
   api/people_test.cpp
   api/sessions_test.cpp
+  api/wishes_test.cpp
   auth/access_token_test.cpp
   auth/rate_limiter_test.cpp
   auth/web_push_crypto_test.cpp

@@ -22,7 +22,7 @@ PREFIX = {"listings": "lst", "carts": "crt", "checkouts": "chk", "orders": "ord"
           "payouts": "pout",
           "campaigns": "cmp", "jobs": "job",
           "webhook-endpoints": "whk",
-          "disputes": "dsp", "order-groups": "grp",
+          "disputes": "dsp", "order-groups": "grp", "reviews": "rev",
           "cases": "case", "support-tickets": "tkt",
           "payments": "pay", "refunds": "rfd",
           "questions": "qst"}
@@ -46,7 +46,7 @@ class Prober:
         path = operation.pattern
         kind = path.split("/")[2] if path.startswith(("/v1/", "/admin/")) else ""
         given = {"id": f"{PREFIX.get(kind, 'lst')}_{UNKNOWN}", "line_id": "1",
-                 "message_id": f"msg_{UNKNOWN}", "name": "n9",
+                 "message_id": f"msg_{UNKNOWN}", "name": "n9", "listing_id": f"lst_{UNKNOWN}",
                  "provider": "nobody", "hash": f"pic_{UNKNOWN}",
                  "token": "forged",
                  "number": "99", "code": "no_such_code"} | (path_variables or {})
@@ -166,6 +166,7 @@ def test_other_users_resources_are_not_found(prober, market, roles):
         "orders": {"id": bea.buy(thing)["order_ids"][0]},
         "order-groups": {"id": bea.buy(owner.sell())["order_group_id"]},
         "disputes": {"id": bea.open_dispute(owner.ship(bea.buy(owner.sell())))["id"]},
+        "reviews": {"id": bea.review(bea.receive(owner.ship(bea.buy(owner.sell()))))["id"]},
         "rooms": {"id": bea.open_room(thing)["id"]},
         # Only its author can see a question with a blocked word.
         "questions": {"id": bea.api.post_with_key(f"/v1/listings/{thing['id']}/questions",
@@ -198,6 +199,7 @@ def test_an_unknown_id_is_not_found(prober):
     for one in prober.operations(
         lambda one: one.path_variables
         and str(one) not in ("GET /admin/where/{id}", "PUT /v1/me/addresses/{id}",
+                             "DELETE /v1/me/wishlist/{listing_id}",
                              "PUT /admin/consumers/{name}")
     ):
         for wrong in (f"usr_{UNKNOWN}", UNKNOWN, "x", "lst_", "lst_" + "U" * 29, "%F0%9F%98%80",

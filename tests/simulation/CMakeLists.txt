@@ -80,6 +80,7 @@ add_library(resalehub_simulated_cluster STATIC
   takeover_workload.cpp
   timer_workload.cpp
   webhook_workload.cpp
+  wish_workload.cpp
   workload.cpp
 )
 target_link_libraries(resalehub_simulated_cluster

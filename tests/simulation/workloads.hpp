@@ -29,6 +29,7 @@ std::unique_ptr<workload> make_history_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_feed_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_notification_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_question_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_wish_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_takeover_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_webhook_workload(simulated_cluster& cluster);
 
@@ -54,6 +55,7 @@ inline constexpr std::array workload_rows{
     workload_row{"notifications", make_notification_workload},
     workload_row{"bans", make_ban_workload},
     workload_row{"sellers", make_seller_workload},
+    workload_row{"wishes", make_wish_workload},
     workload_row{"takeovers", make_takeover_workload},
     workload_row{"webhooks", make_webhook_workload},
     // These come last, because their checks advance the clocks.

@@ -229,7 +229,7 @@ TEST_CASE("the view of a listing contains the actions allowed to its viewer") {
       draft().view_for(ann) ==
       R"({"id":")" + to_text(bike) + R"(","seller_id":")" + to_text(ann) + R"(","seller":{"id":")" +
           to_text(ann) +
-          R"(","display_name":""},"title":"A bicycle","description":"Red","category":"bikes","condition":"good",)"
+          R"(","display_name":"","rating":null},"title":"A bicycle","description":"Red","category":"bikes","condition":"good",)"
           R"("price":{"amount":1000,"currency":"EUR"},"shipping_options":null,)"
           R"("allow_offers":null,"language":null,"location":null,"quantity":2,"available":2,)"
           R"("status":"draft","version":1,"created_at":"2026-01-01T12:00:00.000Z",)"
@@ -480,6 +480,7 @@ TEST_CASE("golden bytes of listing events decode") {
                                   adjusted(-1, "broken"),
                                   stock_ran_out{},
                                   restocked{},
+watching_noted{{1, true}},
                                   sale_undone{nth<order_id>(1), 1},
                                   reserved(3, 2),
                                   reservation_released{purchase},

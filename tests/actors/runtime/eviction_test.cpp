@@ -5,6 +5,8 @@
 #include "actors/accounts/consents.hpp"
 #include "actors/catalog/import_job.hpp"
 #include "actors/catalog/question.hpp"
+#include "actors/catalog/saved_searches.hpp"
+#include "actors/catalog/wishlist.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity_kinds.hpp"
 #include "actors/feed/consumer.hpp"
@@ -14,6 +16,7 @@
 #include "actors/trade/offer.hpp"
 #include "actors/trade/order.hpp"
 #include "tests/support/marketplace_fixture.hpp"
+#include "tests/support/sample_review.hpp"
 
 using namespace resalehub;
 using namespace resalehub::testing;
@@ -116,6 +119,7 @@ class random_marketplace {
       carts_.push_back(market_.open_cart(who));
       import_and_advertise(who);
       accept_new_terms(who);
+      wish_and_review(who);
       bargain(who);
       run_consumer(to_text(who));
     }
@@ -213,6 +217,15 @@ class random_marketplace {
     send<legal_pages::command>(legal_pages::market_pages_id(), {},
                                legal_pages::publish{terms, {"Be fair"}, true});
     send<consents::command>(consents::derive_id(who), who, consents::accept{{terms, 1}, 1});
+  }
+  void wish_and_review(const user_id& seller) {
+    const auto buyer = users_[seller == users_[0] ? 1 : 0];
+    send<wishlist::command>(wishlist::derive_id(buyer), buyer, wishlist::add{*market_.quote(listings_.back())});
+    const auto searches = saved_searches::derive_id(buyer);
+    send<saved_searches::command>(searches, buyer, saved_searches::save{{.seller_id = seller}});
+    send<saved_searches::command>(searches, searches, erase_person{buyer});  // this node cannot search
+    const auto one = sample_review({buyer.slot, seller.unique}, buyer, seller, trade_side::seller);
+    send<review::command>(one.details.id, buyer, one);
   }
   void fill_cart(const user_id& who) {
     if (const auto facts = market_.quote(any(listings_)))

@@ -9,6 +9,7 @@
 #include "actors/trade/order.hpp"
 #include "tests/storage/store_samples.hpp"
 #include "tests/support/marketplace_fixture.hpp"
+#include "tests/support/sample_review.hpp"
 #include "tests/support/tally.hpp"
 
 namespace resalehub::verify {
@@ -27,7 +28,10 @@ struct traded_market {
                                    campaign::create{{{bike}, ten_euro, ten_euro}, {ten_euro, 100}});
     market.send<campaign::command>(ad, ann, campaign::start{});
     market.send<campaign::command>(ad, bob, campaign::record{campaign::interaction::click, 5});
-    market.receive(bob, ann, market.buy(bob, bike));
+    const auto order = market.buy(bob, bike);
+    market.receive(bob, ann, order);
+    for (const auto& one : {sample_review(order, bob, ann, trade_side::seller), sample_review(order, ann, bob, trade_side::buyer)})
+      market.send<review::command>(one.details.id, one.details.author.id, one);
     const auto chat = room::derive_id(bob, bike);
     market.send<room::command>(chat, bob,
                                room::open{{.listing = bike, .buyer = bob, .seller = ann}});
@@ -136,6 +140,7 @@ TEST_CASE("every check of verify can fail, and names an entity", "[verify]") {
       {messages_dense, "room", "number of messages", [](auto& f) { f.messages.clear(); }},
       {messages_dense, "room", "highest seq",
        [](auto& f) { ++f.messages.begin()->second.last_seq; }},
+      {ratings_counted, "usr", "recount", lose(review_id::kind)},
       {projections_current, "usr", "snapshot",
        [](auto& f) { first_of(f, "usr").audit.stale_projections = {"snapshot"}; }},
       {events_delivered, "usr", "not arrived", lose(event_log_id::kind)},

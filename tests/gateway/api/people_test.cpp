@@ -10,7 +10,7 @@ TEST_CASE("listings and questions show the present names of their people") {
   const auto anna = api.sign_up("anna");
   const auto bob = api.sign_up("bob");
   const std::string path = "/v1/listings/" + api.sell(anna, 1000, 1)["id"].get<std::string>();
-  const json seller = {{"id", anna.id}, {"display_name", "anna"}};
+  const json seller = {{"id", anna.id}, {"display_name", "anna"}, {"rating", nullptr}};
   CHECK(api.call("GET", path).body["seller"] == seller);
   CHECK(api.call("GET", "/v1/listings").body["data"][0]["seller"] == seller);
   const auto asked = api.call("POST", path + "/questions",
@@ -31,7 +31,7 @@ TEST_CASE("a response does not fail because a name cannot be read") {
   api.market.unavailable.insert(kind_prefix{"usr"});
   const auto seen = api.call("GET", path);
   CHECK(seen.status == 200);
-  CHECK(seen.body["seller"] == json{{"id", anna.id}, {"display_name", "anna"}});
+  CHECK(seen.body["seller"] == json{{"id", anna.id}, {"display_name", "anna"}, {"rating", nullptr}});
 
   // A change of the name removes the last known one.
   api.market.unavailable.clear();
@@ -39,7 +39,7 @@ TEST_CASE("a response does not fail because a name cannot be read") {
   REQUIRE(api.call("PATCH", "/v1/me", {.token = anna.token, .body = renamed}).status == 200);
   api.run_ready_work();
   api.market.unavailable.insert(kind_prefix{"usr"});
-  CHECK(api.call("GET", path).body["seller"] == json{{"id", anna.id}, {"display_name", ""}});
+  CHECK(api.call("GET", path).body["seller"] == json{{"id", anna.id}, {"display_name", ""}, {"rating", nullptr}});
 }
 
 TEST_CASE("a person's profile is public, and their address is not") {

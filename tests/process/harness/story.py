@@ -175,6 +175,13 @@ class Person:
         return self.api.post(f"/v1/orders/{checkout['order_ids'][0]}/ship",
                              {"carrier": "DHL"}).expect(200)
 
+    def receive(self, order):
+        return self.api.post(f"/v1/orders/{order['id']}/confirm-receipt").expect(200)
+
+    def review(self, order, rating=5, text="Fine."):
+        return self.api.post_with_key(f"/v1/orders/{order['id']}/reviews",
+                                      {"rating": rating, "text": text}).expect(201)
+
     def open_dispute(self, order):
         return self.api.post_with_key(f"/v1/orders/{order['id']}/disputes",
                                       {"reason": "damaged"}).expect(201)
