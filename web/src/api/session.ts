@@ -2,6 +2,7 @@
  * The session of this browser. The tokens are HttpOnly cookies; this page only knows the CSRF token and when
  * to renew the access token. All tabs share one session: a lock lets one tab renew it at a time.
  */
+import { forgetRecentlySeen } from './recently_seen';
 
 const renewalKey = 'session.renew_at';
 const startKey = 'session.started_at';
@@ -69,6 +70,7 @@ export function endSession() {
   document.cookie = 'csrf_token=; Path=/; Max-Age=0';
   localStorage.removeItem(renewalKey);
   localStorage.removeItem(startKey);
+  forgetRecentlySeen();
   notifyListeners();
 }
 

@@ -30,6 +30,9 @@ export type Message = Schemas['room_message'];
 export type NotificationPreferences = Schemas['inbox_preferences'];
 export type Order = Schemas['order_view'];
 export type Question = Schemas['question_view'];
+export type Review = Schemas['review_view'];
+export type SavedSearch = Schemas['saved_searches_view'];
+export type Criteria = Schemas['search_criteria_request'];
 export type Room = Schemas['room_view'];
 export type WebhookEndpoint = Schemas['webhook_endpoint_view'];
 
@@ -51,5 +54,7 @@ export type OrderPage = Body<'get_v1_orders'>;
 export type SearchPage = Body<'get_v1_search'>;
 export type StatementPage = Body<'get_v1_disputes_id_messages'>;
 export type QuestionPage = Body<'get_v1_listings_id_questions'>;
+export type ReviewPage = Body<'get_v1_users_id_reviews'>;
+export type WishPage = Body<'get_v1_me_wishlist'>;
 export type RoomPage = Body<'get_v1_rooms'>;
 export type WebhookDeliveryPage = Body<'get_v1_webhook_endpoints_id_deliveries'>;

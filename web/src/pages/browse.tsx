@@ -2,11 +2,11 @@
 import './browse.css';
 
 import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-query';
-import { lazy, Suspense, useState } from 'react';
+import { lazy, type ReactNode, Suspense, useState } from 'react';
 import { Link, useNavigate, useSearchParams } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
-import { filtersOf, nearOf, sortingsOf } from '../api/filters';
+import { criteriaOf, filtersOf, nearOf, sortingsOf } from '../api/filters';
 import { categoriesQuery } from '../api/queries';
 import type { Category, SearchPage } from '../api/types';
 import { currentLanguage, useTexts } from '../texts/language';
@@ -19,6 +19,7 @@ import { Load, Loading, Message, Page } from '../ui/page';
 import { findPosition } from '../ui/position';
 import { ProblemNote } from '../ui/problem';
 import { SearchField } from './browse_search';
+import { SaveSearch } from '../ui/wishes';
 
 const FilterPanel = lazy(() => import('./browse_filters'));
 
@@ -59,7 +60,7 @@ export default function Browse() {
     <Page title={filters?.q ?? name ?? 'Resale Hub'} heading={name ?? t.browse.heading}>
       <SearchField value={address.get('q') ?? ''} category={filters?.category} onSearch={(q) => navigate(to({ q }))} />
       <CategoryStrip categories={categories} counts={first?.facets?.category} />
-      <Toolbar counts={first?.facets?.condition} />
+      <Toolbar counts={first?.facets?.condition}>{filters && <SaveSearch criteria={criteriaOf(filters)} />}</Toolbar>
       <p className="found quiet" aria-live="polite">
         {!!first?.total && t.browse.found(first.total, first.approximate)}
       </p>
@@ -150,7 +151,7 @@ function CategoryStrip({ categories, counts }: { categories: Category[]; counts?
   );
 }
 
-function Toolbar({ counts }: { counts?: Counts }) {
+function Toolbar({ counts, children }: { counts?: Counts; children: ReactNode }) {
   const t = useTexts();
   const to = useAddress();
   const [address, setAddress] = useSearchParams();
@@ -178,6 +179,7 @@ function Toolbar({ counts }: { counts?: Counts }) {
           <Icon name="place" />
           {t.browse.nearMe}
         </Button>
+{children}
         <nav aria-label={t.browse.sortBy} className="sorting">
           {sortingsOf(address).map((sort) => (
             <Link key={sort} to={to({ sort })} aria-current={(address.get('sort') ?? '') === sort ? 'true' : undefined}>

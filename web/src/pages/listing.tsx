@@ -8,6 +8,7 @@ import { Link, useLocation, useNavigate, useParams } from 'react-router-dom';
 import { openCart } from '../api/cart';
 import { api, bodyOf, keyed } from '../api/client';
 import { listingsQuery, showCart, useListing, useMe } from '../api/queries';
+import { noteSeen } from '../api/recently_seen';
 import type { Listing } from '../api/types';
 import { formatDate, formatMoney } from '../texts/format';
 import { useTexts } from '../texts/language';
@@ -21,7 +22,11 @@ import { OfferForm } from '../ui/offer_form';
 import { Load, Loading, Page, PageHeading } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
 import { Questions } from '../ui/questions';
+import { Rating } from '../ui/rating';
+import { RecentlySeen } from '../ui/recently_seen';
+import { ReviewList } from '../ui/reviews';
 import { Stepper } from '../ui/stepper';
+import { Heart } from '../ui/wishes';
 import { useCategoryName } from '../ui/category';
 import { Gallery } from './listing_gallery';
 
@@ -37,6 +42,7 @@ export default function ListingPage() {
             <ListingDetails key={listing.id} listing={listing} />
             <MoreOfSeller listing={listing} />
             <SimilarListings id={listing.id} />
+<RecentlySeen key={`seen ${listing.id}`} except={listing.id} count={4} />
           </>
         )}
       </Load>
@@ -57,6 +63,7 @@ function ListingDetails({ listing }: { listing: Listing }) {
   const isOwn = me?.id === listing.seller_id;
   const categoryName = useCategoryName(listing.category);
   useAnnouncedPrice(listing);
+  useEffect(() => noteSeen(listing.id), [listing.id]);
   return (
     <article className="listing">
       <Gallery key={listing.id} listing={listing} />
@@ -65,7 +72,7 @@ function ListingDetails({ listing }: { listing: Listing }) {
           <Link to={`/?category=${encodeURIComponent(listing.category)}`}>{categoryName}</Link>
         </nav>
         <PageHeading>{listing.title}</PageHeading>
-        <Price key={listing.price.amount} price={listing.price} size="large" />
+        <div className="price-and-heart"><Price key={listing.price.amount} price={listing.price} size="large" /><Heart listing={listing} /></div>
         <Availability listing={listing} />
         {isOwn ? (
           <div className="buttons">
@@ -86,6 +93,7 @@ function ListingDetails({ listing }: { listing: Listing }) {
             <dt>{t.listing.seller}</dt>
             <dd>
               <Link to={`/people/${listing.seller_id}`}>{listing.seller.display_name}</Link>
+<Rating of={listing.seller.rating} />
             </dd>
           </div>
           {listing.location?.place && (
@@ -113,6 +121,7 @@ function ListingDetails({ listing }: { listing: Listing }) {
             <ReportButton target={listing.id} label={t.moderation.reportListing} />
           </p>
         )}
+<ReviewList id={listing.id}>{t.reviews.title}</ReviewList>
         <Questions listing={listing} isOwn={isOwn} />
       </div>
     </article>

@@ -14,6 +14,7 @@ import { Fact, formatMoment, OrderAddress, OrderTotals } from '../ui/order_facts
 import { OrderSteps } from '../ui/order_steps';
 import { Load, Loading, Page } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
+import { OrderReviews } from '../ui/reviews';
 
 export default function OrderPage() {
   const t = useTexts();
@@ -51,6 +52,7 @@ function OrderDetails({ order }: { order: Order }) {
             </li>
           ))}
         </ul>
+<OrderReviews order={order} other={other.display_name} />
         <History id={order.id} />
       </div>
       <aside className="summary">

@@ -10,7 +10,10 @@ import { ListingCard } from '../ui/listing';
 import { BlockButton, ReportButton } from '../ui/moderation';
 import { More } from '../ui/more';
 import { Load, Loading, Page, PageHeading } from '../ui/page';
+import { Rating } from '../ui/rating';
+import { ReviewList } from '../ui/reviews';
 import { Verified } from '../ui/verified';
+import { Follow } from '../ui/wishes';
 
 export default function Person() {
   const t = useTexts();
@@ -21,7 +24,7 @@ export default function Person() {
   return (
     <Page title={person.data?.display_name ?? t.person.title} ownHeading={!!person.data}>
       <Load query={person}>
-        {({ display_name, verification, created_at }) => (
+        {({ display_name, verification, created_at, seller, rating, buyer_rating }) => (
           <>
             <header className="person">
               <Avatar id={id} name={display_name} />
@@ -39,7 +42,9 @@ export default function Person() {
                   </div>
                 )}
               </div>
-            </header>
+            {seller && <Follow seller={id} />}</header>
+<ReviewList id={id} role="seller">{t.reviews.asSeller}<Rating of={rating} /></ReviewList>
+<ReviewList id={id} role="buyer">{t.reviews.asBuyer}<Rating of={buyer_rating} /></ReviewList>
             <Load
               query={{ ...listings, data: listings.data?.pages.flatMap((page) => page.data) }}
               ghost={<Loading shape="card" count={4} />}

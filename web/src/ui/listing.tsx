@@ -6,6 +6,8 @@ import { formatMoney, type Money } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { Photo } from './photo';
 import { useAdReports } from './sponsored';
+import { Rating } from './rating';
+import { Heart } from './wishes';
 
 const drawings = import.meta.glob<string>('../drawings/*.svg', { eager: true, query: '?url', import: 'default' });
 const drawingOf = (name: string) => drawings[`../drawings/${name}.svg`];
@@ -64,9 +66,13 @@ export function ListingCard({ listing }: { listing: CardListing }) {
           {t.conditions[listing.condition]}
           {listing.seller && ` · ${listing.seller.display_name}`}
         </p>
-        {place.length > 0 && <p>{place.join(' · ')}</p>}
+        <p>
+<Rating of={listing.seller?.rating} />
+{listing.seller?.rating && place.length > 0 && ' · '}
+{place.join(' · ')}</p>
         {marked.length > 0 && !isTitleMarked && <p className="snippet">{marked}</p>}
       </Link>
+      <Heart listing={listing} />
     </li>
   );
 }

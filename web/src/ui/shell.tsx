@@ -78,6 +78,7 @@ function Navigation() {
       {me ? (
         <>
           <Item to="/messages" icon="messages" name={t.nav.messages} count={unread} countText={t.nav.unread(unread)} />
+          <Item to="/wishlist" icon="heart" name={t.wishes.title} />
           <Item to="/orders" icon="orders" name={t.nav.orders} />
           {cartItem}
           <Item to="/account" icon="account" name={t.nav.account} />
