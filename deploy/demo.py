@@ -153,7 +153,7 @@ class Shop:
         self.listings[row["title"]] = listing["id"], row["seller"]
         self.post(row["seller"], f"/v1/listings/{listing['id']}/publish", statuses=DONE)
 
-    def buy(self, buyer, listing, quantity=1, status="paid"):
+    def buy(self, buyer, listing, quantity=1, status="paid", reviews=()):
         """Places an order and takes it to this status. A buyer without an address picks it up."""
         listing_id, seller = self.listings[listing]
         key = f"{buyer} buys {listing}"
@@ -175,6 +175,8 @@ class Shop:
             self.post(seller, f"{order}/ship", parcel, statuses=DONE)
         if status in ("received", "return_requested"):
             self.post(buyer, f"{order}/confirm-receipt", statuses=DONE)
+        for author, review in zip((seller, buyer), reviews):
+            self.post(author, f"{order}/reviews", review, key=key)
         if status == "return_requested":
             self.post(buyer, f"{order}/request-return", {"reason": "Too small for me, sorry."},
                       statuses=DONE)
@@ -203,6 +205,13 @@ class Shop:
                       {"page": page, "text": text, "requires_consent": page == "terms"}, key=page)
         for person in filter(self.tokens.get, self.tokens):
             self.post(person, "/v1/me/consents", {"page": "terms", "revision": 1})
+
+    def wish(self, person, listings, searches, follows):
+        for title in listings:
+            self.send(person, "PUT", f"/v1/me/wishlist/{self.listings[title][0]}", {})
+        sellers = [{"seller_id": self.send(name, "GET", "/v1/me")["id"]} for name in follows]
+        for criteria in searches + sellers:
+            self.post(person, "/v1/me/saved-searches", criteria)
 
     def add_to_cart(self, buyer, listing, quantity=1):
         cart = self.post(buyer, "/v1/carts", {})
@@ -265,6 +274,7 @@ def fill(address, admin=None):
             list(threads.map(shop.sell, listings))
             for_all(shop.ask, people["questions"])
             for_all(shop.offer, people["offers"])
+            for_all(shop.wish, people["wishes"])
         shop.post("aino", "/v1/me/seller/coupons", COUPON, statuses=DONE)
         for order in people["orders"]:
             shop.buy(**order)

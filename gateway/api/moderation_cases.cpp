@@ -130,7 +130,7 @@ api_resource moderation_case_routes() {
            .summary = "Reports content to the moderators.",
            .description = "The target is a listing, a question, a review, a picture, a user or a "
                           "chat room. `item` is the `seq` of a chat message, or 1 for the answer "
-                          "to a question. A repeated report counts once.",
+                          "to a question or the reply to a review. A repeated report counts once.",
            .rate = rate_class::chat,
            .body = &json_body<moderation_case::report_body>,
            .handler = report_content,

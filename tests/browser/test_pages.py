@@ -57,6 +57,9 @@ PAGES = {
     "order": ("mara", "/orders/{order}"),
     "notifications": ("mara", "/notifications"),
     "notification_settings": ("mara", "/notifications/settings"),
+    "wishlist": ("mara", "/wishlist"),
+    "saved_searches": ("mara", "/wishlist/searches"),
+    "review": ("mara", "/orders/{received}"),
     "receipt": ("mara", "/orders/{order}/receipt"),
     "dispute": ("mara", "/disputes/{dispute}"),
     "messages": ("mara", "/messages"),
@@ -131,6 +134,7 @@ def ids(node):
         "bought": orders[0]["checkout_id"],
         "dispute": open_dispute(mara, aino),
         "order": orders[0]["id"],
+        "received": next(one["id"] for one in orders if one["status"] == "received"),
         "room": max(rooms, key=lambda room: room["last_seq"])["id"],
     }
 

@@ -55,7 +55,8 @@ class wish_workload final : public client_workload {
         .profile = {.email = to_text(me.id) + "@example.org", .display_name = "Wisher"},
         .password_hash = "hash"};
     const listing::create thing{
-        {{"A thing", "", "wished", listing::condition::good, price_of(me.amount)}, 1}, {me.id, true}};
+        {{"A thing", "", "wished", listing::condition::good, price_of(me.amount)}, 1},
+        {me.id, true}};
     if (me.steps == 0) perform<user::command>(client, me.id, {}, account);
     else if (me.steps == 1) perform<listing::command>(client, me.thing, me.id, thing);
     else perform<listing::command>(client, me.thing, me.id, listing::publish{});
@@ -112,7 +113,8 @@ class wish_workload final : public client_workload {
         return to_text(owner) + " has an alert twice";
     for (const auto& item : items) {
       listing::quote now{};
-      if (!unpack(read_bytes(query_of<listing::query>(item.listing_id, {}, listing::read_quote{})), now))
+      if (!unpack(read_bytes(query_of<listing::query>(item.listing_id, {}, listing::read_quote{})),
+                  now))
         return "a listing cannot be read";
       const auto values = R"({"amount":)" + to_json(now.unit_price) + R"(,"title":"A thing"})";
       if (now.unit_price != item.added_price &&
@@ -126,13 +128,16 @@ class wish_workload final : public client_workload {
     std::map<listing_id, std::size_t> wishes;
     for (const auto& one : people_) {
       std::vector<wishlist::item> items;
-      if (!unpack(read_bytes(query_of<wishlist::query>(wishlist::derive_id(one.id), one.id, wishlist::read{})), items))
+      if (!unpack(read_bytes(query_of<wishlist::query>(wishlist::derive_id(one.id), one.id,
+                                                       wishlist::read{})),
+                  items))
         return "a wishlist cannot be read";
       for (const auto& item : items) ++wishes[item.listing_id];
       if (auto wrong = find_wrong_alert(one.id, items); !wrong.empty()) return wrong;
     }
     for (const auto& one : people_) {
-      if (read_rows(watchers::wishes_index(listing::watchers_of(one.thing)), one.id.slot).size() != wishes[one.thing])
+      if (read_rows(watchers::wishes_index(listing::watchers_of(one.thing)), one.id.slot).size() !=
+          wishes[one.thing])
         return "the watchers of " + to_text(one.thing) + " differ from the wishlists";
       const auto profile = from_own_json<user::public_profile>(
           read_bytes(query_of<user::query>(one.id, {}, user::read_public_profile{})));

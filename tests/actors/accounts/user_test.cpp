@@ -321,7 +321,7 @@ TEST_CASE("golden bytes of user events decode") {
                                name_moderated{},
                                cart_opened{ann_cart},
                                cart_closed{},
-review_counted{{trade_side::seller, 5, 1}},
+                               review_counted{{trade_side::seller, 5, 1}},
                                edited{{.display_name = "Anna", .locale = "de"}},
                                password_changed{"new", 1},
                                address_saved{"home", home},

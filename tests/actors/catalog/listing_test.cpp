@@ -480,7 +480,7 @@ TEST_CASE("golden bytes of listing events decode") {
                                   adjusted(-1, "broken"),
                                   stock_ran_out{},
                                   restocked{},
-watching_noted{{1, true}},
+                                  watching_noted{{1, true}},
                                   sale_undone{nth<order_id>(1), 1},
                                   reserved(3, 2),
                                   reservation_released{purchase},

@@ -115,8 +115,9 @@ TEST_CASE("a sweep has one page under way, and later occasions share one more sw
 }
 
 TEST_CASE("golden bytes of watchers events decode", "[wishes]") {
-  check_golden<event>("watchers", {joined{}, left{}, news_received{reduction(3, 90)},
-                                   sweep_started{}, page_sent{"key", 1}, delivered{}, sweep_ended{}});
+  check_golden<event>("watchers",
+                      {joined{}, left{}, news_received{reduction(3, 90)}, sweep_started{},
+                       page_sent{"key", 1}, delivered{}, sweep_ended{}});
 }
 
 }  // namespace resalehub::watchers
@@ -140,14 +141,16 @@ TEST_CASE("a saved search runs again after a failure, and not after its removal"
   entity.after(self, erase_person{owner});
   CHECK(entity.when(self, failure).made().effects.empty());
   CHECK(entity.when(self, run{id}).made().effects.empty());
-  for (std::size_t n = 0; n < searches_max; ++n) entity.after(owner, save{{.q = std::to_string(n)}});
+  for (std::size_t n = 0; n < searches_max; ++n)
+    entity.after(owner, save{{.q = std::to_string(n)}});
   entity.when(owner, save{{.q = "bike"}}).refused(code::limit_exceeded);
 }
 
 TEST_CASE("golden bytes of saved_searches events decode", "[wishes]") {
   const auto id = nth<search_id>(1);
-  check_golden<event>("saved_searches", {saved{owner, {id, search::criteria{.q = "bike"}, noon, noon}},
-                                         removed{id}, matched{{id, 2, bike, "Bike"}, noon}});
+  check_golden<event>("saved_searches",
+                      {saved{owner, {id, search::criteria{.q = "bike"}, noon, noon}}, removed{id},
+                       matched{{id, 2, bike, "Bike"}, noon}});
 }
 
 }  // namespace resalehub::saved_searches

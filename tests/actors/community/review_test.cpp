@@ -32,7 +32,8 @@ void check_blindness(entity_simulator& market, const entity_id& id) {
   if (!ask(s, read{}, {.caller = s.details.subject.id})) return;
   const auto& of = s.details;
   const auto own = sample_review(of.order_id, of.subject.id, of.author.id, trade_side::buyer);
-  REQUIRE_FALSE(decide(market.state_of<state>(own.details.id), own, {.caller = of.subject.id}).ok());
+  REQUIRE_FALSE(
+      decide(market.state_of<state>(own.details.id), own, {.caller = of.subject.id}).ok());
 }
 
 /// Both sides may write, also twice, and moderators hide and restore, all at random moments.
@@ -124,9 +125,9 @@ TEST_CASE("10,000 random lives stay blind, and the rating equals the recount", "
 }
 
 TEST_CASE("golden bytes of review events decode", "[reviews]") {
-  check_golden<event>("review", {submitted{of_ann.details, {nth<listing_id>(1)}, {}, noon},
-                                 requested{noon}, published{noon}, expired{},
-                                 replied{{"Thanks", noon}}, moderated{reply_item, {}}});
+  check_golden<event>(
+      "review", {submitted{of_ann.details, {nth<listing_id>(1)}, {}, noon}, requested{noon},
+                 published{noon}, expired{}, replied{{"Thanks", noon}}, moderated{reply_item, {}}});
 }
 
 }  // namespace resalehub::review

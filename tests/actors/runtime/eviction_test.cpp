@@ -220,10 +220,12 @@ class random_marketplace {
   }
   void wish_and_review(const user_id& seller) {
     const auto buyer = users_[seller == users_[0] ? 1 : 0];
-    send<wishlist::command>(wishlist::derive_id(buyer), buyer, wishlist::add{*market_.quote(listings_.back())});
+    send<wishlist::command>(wishlist::derive_id(buyer), buyer,
+                            wishlist::add{*market_.quote(listings_.back())});
     const auto searches = saved_searches::derive_id(buyer);
     send<saved_searches::command>(searches, buyer, saved_searches::save{{.seller_id = seller}});
-    send<saved_searches::command>(searches, searches, erase_person{buyer});  // this node cannot search
+    send<saved_searches::command>(searches, searches,
+                                  erase_person{buyer});  // this node cannot search
     const auto one = sample_review({buyer.slot, seller.unique}, buyer, seller, trade_side::seller);
     send<review::command>(one.details.id, buyer, one);
   }

@@ -30,7 +30,8 @@ struct traded_market {
     market.send<campaign::command>(ad, bob, campaign::record{campaign::interaction::click, 5});
     const auto order = market.buy(bob, bike);
     market.receive(bob, ann, order);
-    for (const auto& one : {sample_review(order, bob, ann, trade_side::seller), sample_review(order, ann, bob, trade_side::buyer)})
+    for (const auto& one : {sample_review(order, bob, ann, trade_side::seller),
+                            sample_review(order, ann, bob, trade_side::buyer)})
       market.send<review::command>(one.details.id, one.details.author.id, one);
     const auto chat = room::derive_id(bob, bike);
     market.send<room::command>(chat, bob,

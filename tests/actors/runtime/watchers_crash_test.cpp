@@ -19,7 +19,8 @@ TEST_CASE("each of many watchers gets one alert through crashes of the sweep", "
   while (people.size() < count) {
     const auto name = std::to_string(people.size());
     people.push_back({derive_slot("watcher", name), derive_ulid("watcher", name)});
-    REQUIRE(market.send<wishlist::command>(wishlist::derive_id(people.back()), people.back(), wish)->ok());
+    REQUIRE(market.send<wishlist::command>(wishlist::derive_id(people.back()), people.back(), wish)
+                ->ok());
   }
   market.node.advance(milliseconds{1000});
 

@@ -31,7 +31,8 @@ TEST_CASE("a response does not fail because a name cannot be read") {
   api.market.unavailable.insert(kind_prefix{"usr"});
   const auto seen = api.call("GET", path);
   CHECK(seen.status == 200);
-  CHECK(seen.body["seller"] == json{{"id", anna.id}, {"display_name", "anna"}, {"rating", nullptr}});
+  CHECK(seen.body["seller"] ==
+        json{{"id", anna.id}, {"display_name", "anna"}, {"rating", nullptr}});
 
   // A change of the name removes the last known one.
   api.market.unavailable.clear();
@@ -39,7 +40,8 @@ TEST_CASE("a response does not fail because a name cannot be read") {
   REQUIRE(api.call("PATCH", "/v1/me", {.token = anna.token, .body = renamed}).status == 200);
   api.run_ready_work();
   api.market.unavailable.insert(kind_prefix{"usr"});
-  CHECK(api.call("GET", path).body["seller"] == json{{"id", anna.id}, {"display_name", ""}, {"rating", nullptr}});
+  CHECK(api.call("GET", path).body["seller"] ==
+        json{{"id", anna.id}, {"display_name", ""}, {"rating", nullptr}});
 }
 
 TEST_CASE("a person's profile is public, and their address is not") {

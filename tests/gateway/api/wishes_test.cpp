@@ -40,7 +40,8 @@ struct watched_market {
   }
   std::string buy(int quantity) {
     const std::string checkout =
-        call(berta, "POST", "/v1/checkouts", {{"listing_id", id}, {"quantity", quantity}}).body["id"];
+        call(berta, "POST", "/v1/checkouts", {{"listing_id", id}, {"quantity", quantity}})
+            .body["id"];
     const auto paid = call(berta, "POST", "/v1/checkouts/" + checkout + "/complete",
                            {{"payment_method", "pm_card_visa"}});
     return "/v1/orders/" + std::string{paid.body["order_ids"][0]};
@@ -151,7 +152,8 @@ TEST_CASE_METHOD(watched_market, "a saved search reports new matches once a day"
   CHECK(alerts(berta, "saved_search.") == types{"matched", "matched", "seller_published"});
 }
 
-TEST_CASE_METHOD(watched_market, "neither side sees the other's review before its own", "[reviews]") {
+TEST_CASE_METHOD(watched_market, "neither side sees the other's review before its own",
+                 "[reviews]") {
   const auto profile = "/v1/users/" + anna.id;
   CHECK(call(berta, "POST", buy(1) + "/reviews", {{"rating", 4}}).code() == "invalid_transition");
   const auto reviews = receive();
@@ -165,7 +167,9 @@ TEST_CASE_METHOD(watched_market, "neither side sees the other's review before it
   const auto about = "/v1/users/" + second.id;
   for (const auto& target : types{reviews, path, about, about + "/reviews?role=buyer",
                                   about + "/reviews", listing + "/reviews", "/v1/events?limit=100"})
-    CHECK_THAT(get(second, target).dump(), !Catch::Contains("canary") && !Catch::Contains("rating\":4") && !Catch::Contains("avg"));
+    CHECK_THAT(get(second, target).dump(), !Catch::Contains("canary") &&
+                                               !Catch::Contains("rating\":4") &&
+                                               !Catch::Contains("avg"));
   CHECK(call(first, "POST", reviews, {{"rating", 1}}).code() == "invalid_transition");
 
   CHECK(call(second, "POST", reviews, {{"rating", 4}}).body["visibility"] == "public");

@@ -34,12 +34,30 @@ export function filtersOf(address: URLSearchParams, currency?: string): SearchFi
 /** The filters as the body of a saved search. */
 export function criteriaOf({ q, category, condition, near, radius_km, ...prices }: SearchFilters): Criteria {
   const [latitude_e6 = 0, longitude_e6 = 0] = near?.split(',').map((one) => Math.round(Number(one) * 1e6)) ?? [];
-  return { q, category, condition, price_min: prices['price[gte]'], price_max: prices['price[lte]'], near: near ? { latitude_e6, longitude_e6 } : undefined, radius_km };
+  return {
+    q,
+    category,
+    condition,
+    price_min: prices['price[gte]'],
+    price_max: prices['price[lte]'],
+    near: near ? { latitude_e6, longitude_e6 } : undefined,
+    radius_km,
+  };
 }
 
 /** The address that shows the matches of a saved search, newest first. */
 export function addressOf({ q, category, condition, currency, price_min, price_max, near, radius_km }: Criteria) {
-  const price = (amount?: number | null) => currency && typeof amount === 'number' && moneyForField({ amount, currency });
-  const values = { q, category, condition, from: price(price_min), to: price(price_max), near: near && nearOf(near), radius: radius_km, sort: q && '-published_at' };
+  const price = (amount?: number | null) =>
+    currency && typeof amount === 'number' && moneyForField({ amount, currency });
+  const values = {
+    q,
+    category,
+    condition,
+    from: price(price_min),
+    to: price(price_max),
+    near: near && nearOf(near),
+    radius: radius_km,
+    sort: q && '-published_at',
+  };
   return `/?${new URLSearchParams(Object.entries(values).flatMap(([name, value]) => (value ? [[name, `${value}`]] : [])))}`;
 }

@@ -179,7 +179,7 @@ function Toolbar({ counts, children }: { counts?: Counts; children: ReactNode })
           <Icon name="place" />
           {t.browse.nearMe}
         </Button>
-{children}
+        {children}
         <nav aria-label={t.browse.sortBy} className="sorting">
           {sortingsOf(address).map((sort) => (
             <Link key={sort} to={to({ sort })} aria-current={(address.get('sort') ?? '') === sort ? 'true' : undefined}>

@@ -42,7 +42,7 @@ export default function ListingPage() {
             <ListingDetails key={listing.id} listing={listing} />
             <MoreOfSeller listing={listing} />
             <SimilarListings id={listing.id} />
-<RecentlySeen key={`seen ${listing.id}`} except={listing.id} count={4} />
+            <RecentlySeen key={`seen ${listing.id}`} except={listing.id} count={4} />
           </>
         )}
       </Load>
@@ -72,7 +72,10 @@ function ListingDetails({ listing }: { listing: Listing }) {
           <Link to={`/?category=${encodeURIComponent(listing.category)}`}>{categoryName}</Link>
         </nav>
         <PageHeading>{listing.title}</PageHeading>
-        <div className="price-and-heart"><Price key={listing.price.amount} price={listing.price} size="large" /><Heart listing={listing} /></div>
+        <div className="price-and-heart">
+          <Price key={listing.price.amount} price={listing.price} size="large" />
+          <Heart listing={listing} />
+        </div>
         <Availability listing={listing} />
         {isOwn ? (
           <div className="buttons">
@@ -93,7 +96,7 @@ function ListingDetails({ listing }: { listing: Listing }) {
             <dt>{t.listing.seller}</dt>
             <dd>
               <Link to={`/people/${listing.seller_id}`}>{listing.seller.display_name}</Link>
-<Rating of={listing.seller.rating} />
+              <Rating of={listing.seller.rating} />
             </dd>
           </div>
           {listing.location?.place && (
@@ -121,7 +124,7 @@ function ListingDetails({ listing }: { listing: Listing }) {
             <ReportButton target={listing.id} label={t.moderation.reportListing} />
           </p>
         )}
-<ReviewList id={listing.id}>{t.reviews.title}</ReviewList>
+        <ReviewList id={listing.id}>{t.reviews.title}</ReviewList>
         <Questions listing={listing} isOwn={isOwn} />
       </div>
     </article>

@@ -52,7 +52,7 @@ function OrderDetails({ order }: { order: Order }) {
             </li>
           ))}
         </ul>
-<OrderReviews order={order} other={other.display_name} />
+        <OrderReviews order={order} other={other.display_name} />
         <History id={order.id} />
       </div>
       <aside className="summary">

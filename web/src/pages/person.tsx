@@ -42,9 +42,16 @@ export default function Person() {
                   </div>
                 )}
               </div>
-            {seller && <Follow seller={id} />}</header>
-<ReviewList id={id} role="seller">{t.reviews.asSeller}<Rating of={rating} /></ReviewList>
-<ReviewList id={id} role="buyer">{t.reviews.asBuyer}<Rating of={buyer_rating} /></ReviewList>
+              {seller && <Follow seller={id} />}
+            </header>
+            <ReviewList id={id} role="seller">
+              {t.reviews.asSeller}
+              <Rating of={rating} />
+            </ReviewList>
+            <ReviewList id={id} role="buyer">
+              {t.reviews.asBuyer}
+              <Rating of={buyer_rating} />
+            </ReviewList>
             <Load
               query={{ ...listings, data: listings.data?.pages.flatMap((page) => page.data) }}
               ghost={<Loading shape="card" count={4} />}

@@ -12,7 +12,8 @@ import { Icon } from '../ui/icons';
 import { Load, Message, Page } from '../ui/page';
 import { removeSearch, savedSearchesQuery, useWishChange, WishTabs } from '../ui/wishes';
 
-const resultsOf = ({ criteria }: SavedSearch) => (criteria.seller_id ? `/people/${criteria.seller_id}` : addressOf(criteria));
+const resultsOf = ({ criteria }: SavedSearch) =>
+  criteria.seller_id ? `/people/${criteria.seller_id}` : addressOf(criteria);
 
 export default function SavedSearches() {
   const t = useTexts();
@@ -28,7 +29,11 @@ export default function SavedSearches() {
           data.length === 0 ? (
             <Message icon="bell" title={t.wishes.noSearches} text={t.wishes.noSearchesText} />
           ) : (
-            <ul className="rows">{data.map((one) => <SearchRow key={one.id} search={one} />)}</ul>
+            <ul className="rows">
+              {data.map((one) => (
+                <SearchRow key={one.id} search={one} />
+              ))}
+            </ul>
           )
         }
       </Load>
@@ -54,10 +59,14 @@ function SearchRow({ search }: { search: SavedSearch }) {
     <li className="row">
       <Icon name={search.followed ? 'account' : 'filter'} />
       <div className="row-text">
-        <Link to={resultsOf(search)}><strong>{parts.filter(Boolean).join(' · ') || t.wishes.everything}</strong></Link>
+        <Link to={resultsOf(search)}>
+          <strong>{parts.filter(Boolean).join(' · ') || t.wishes.everything}</strong>
+        </Link>
         <span className="quiet">{t.wishes.since(formatDate(search.created_at))}</span>
       </div>
-      <Button kind="plain" {...remove}>{search.followed ? t.wishes.unfollow : t.actions.remove}</Button>
+      <Button kind="plain" {...remove}>
+        {search.followed ? t.wishes.unfollow : t.actions.remove}
+      </Button>
     </li>
   );
 }

@@ -34,10 +34,16 @@ export default function Wishlist() {
         {(wishes) =>
           wishes.length === 0 ? (
             <Message icon="heart" title={t.wishes.none} text={t.wishes.noneText}>
-              <Link className="button primary" to="/">{t.actions.browse}</Link>
+              <Link className="button primary" to="/">
+                {t.actions.browse}
+              </Link>
             </Message>
           ) : (
-            <ul className="rows">{wishes.map((wish) => <Wish key={wish.listing_id} wish={wish} />)}</ul>
+            <ul className="rows">
+              {wishes.map((wish) => (
+                <Wish key={wish.listing_id} wish={wish} />
+              ))}
+            </ul>
           )
         }
       </Load>
@@ -66,7 +72,9 @@ function Wish({ wish }: { wish: WishPage['data'][number] }) {
         <div className="row-text">
           <strong>{listing ? <Link to={`/listings/${listing_id}`}>{title}</Link> : title}</strong>
           <span className="quiet">
-            {listing?.status === 'published' ? t.listing.available(listing.available) : t.listing.statuses[listing?.status ?? 'removed']}
+            {listing?.status === 'published'
+              ? t.listing.available(listing.available)
+              : t.listing.statuses[listing?.status ?? 'removed']}
             {listing && listing.price.amount !== added_price.amount && ` · ${t.wishes.was(formatMoney(added_price))}`}
           </span>
           {listing && (
@@ -80,7 +88,14 @@ function Wish({ wish }: { wish: WishPage['data'][number] }) {
       </div>
       {isEditing && (
         <Form submit={t.actions.save} onSubmit={saveAlert}>
-          <Field name="alert" label={t.wishes.limit} hint={t.wishes.limitHint} inputMode="decimal" autoFocus defaultValue={limit ? moneyForField(limit) : ''} />
+          <Field
+            name="alert"
+            label={t.wishes.limit}
+            hint={t.wishes.limitHint}
+            inputMode="decimal"
+            autoFocus
+            defaultValue={limit ? moneyForField(limit) : ''}
+          />
         </Form>
       )}
     </li>

@@ -287,7 +287,8 @@ const de: Texts = {
     searches: 'Suchen und Personen',
     heart: (title) => `Merkliste: ${title}`,
     none: 'Deine Merkliste ist leer',
-    noneText: 'Drück bei einem Artikel auf das Herz. Wir sagen dir, wenn er günstiger, wieder zu haben oder fast ausverkauft ist.',
+    noneText:
+      'Drück bei einem Artikel auf das Herz. Wir sagen dir, wenn er günstiger, wieder zu haben oder fast ausverkauft ist.',
     was: (price) => `vorher ${price}`,
     setLimit: 'Wunschpreis festlegen',
     alertsBelow: (price) => `Hinweis unter ${price}`,

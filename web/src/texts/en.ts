@@ -314,8 +314,10 @@ const en = {
     text: 'Your review (optional)',
     hint: 'It becomes public when both of you have written one, or after seven days. You cannot change it.',
     send: 'Send review',
-    yourTurn: (name: string, date: string) => `${name} has reviewed you. Write your own review by ${date} to read it now.`,
-    waiting: (name: string, date: string) => `Only you can see your review until ${name} has written one, or until ${date}.`,
+    yourTurn: (name: string, date: string) =>
+      `${name} has reviewed you. Write your own review by ${date} to read it now.`,
+    waiting: (name: string, date: string) =>
+      `Only you can see your review until ${name} has written one, or until ${date}.`,
     more: 'More reviews',
     formerMember: 'A former member',
     reply: 'Reply',

@@ -67,9 +67,10 @@ export function ListingCard({ listing }: { listing: CardListing }) {
           {listing.seller && ` · ${listing.seller.display_name}`}
         </p>
         <p>
-<Rating of={listing.seller?.rating} />
-{listing.seller?.rating && place.length > 0 && ' · '}
-{place.join(' · ')}</p>
+          <Rating of={listing.seller?.rating} />
+          {listing.seller?.rating && place.length > 0 && ' · '}
+          {place.join(' · ')}
+        </p>
         {marked.length > 0 && !isTitleMarked && <p className="snippet">{marked}</p>}
       </Link>
       <Heart listing={listing} />

@@ -25,10 +25,14 @@ export function RecentlySeen({ except, count }: { except?: string; count?: numbe
     <section className="recently-seen" aria-labelledby="recently-seen">
       <header>
         <h2 id="recently-seen">{t.wishes.recent}</h2>
-        <Button kind="plain" onPress={forget}>{t.wishes.forget}</Button>
+        <Button kind="plain" onPress={forget}>
+          {t.wishes.forget}
+        </Button>
       </header>
       <ul className="cards">
-        {listings.map((one) => <ListingCard key={one.id} listing={one} />)}
+        {listings.map((one) => (
+          <ListingCard key={one.id} listing={one} />
+        ))}
       </ul>
     </section>
   );

@@ -42,7 +42,9 @@ export function OrderReviews({ order, other }: { order: Order; other: string }) 
   return (
     <section className="reviews" aria-labelledby="reviews">
       <h2 id="reviews">{t.reviews.title}</h2>
-      {deadline && <p className="quiet">{(data.can_review ? t.reviews.yourTurn : t.reviews.waiting)(other, deadline)}</p>}
+      {deadline && (
+        <p className="quiet">{(data.can_review ? t.reviews.yourTurn : t.reviews.waiting)(other, deadline)}</p>
+      )}
       {data.can_review ? (
         <Form submit={t.reviews.send} onSubmit={submit}>
           <fieldset className="stars">
@@ -57,7 +59,11 @@ export function OrderReviews({ order, other }: { order: Order; other: string }) 
           <Field name="text" label={t.reviews.text} hint={t.reviews.hint} rows={3} maxLength={2000} />
         </Form>
       ) : (
-        <ul>{data.data.map((one) => <ReviewItem key={one.id} review={one} />)}</ul>
+        <ul>
+          {data.data.map((one) => (
+            <ReviewItem key={one.id} review={one} />
+          ))}
+        </ul>
       )}
     </section>
   );
@@ -81,9 +87,15 @@ export function ReviewList({ id, role, children }: { id: string; role?: Review['
   return (
     <section className="reviews" aria-labelledby={heading}>
       <h2 id={heading}>{children}</h2>
-      <ul>{reviews.map((one) => <ReviewItem key={one.id} review={one} />)}</ul>
+      <ul>
+        {reviews.map((one) => (
+          <ReviewItem key={one.id} review={one} />
+        ))}
+      </ul>
       {query.hasNextPage && (
-        <Button onPress={() => query.fetchNextPage()} isPending={query.isFetchingNextPage}>{t.reviews.more}</Button>
+        <Button onPress={() => query.fetchNextPage()} isPending={query.isFetchingNextPage}>
+          {t.reviews.more}
+        </Button>
       )}
     </section>
   );
@@ -103,7 +115,9 @@ function ReviewItem({ review }: { review: Review }) {
     <li className="review">
       <span className="stars" role="img" aria-label={t.reviews.stars(review.rating)}>
         {scale.map((stars) => (
-          <span key={stars} className={stars <= review.rating ? 'given' : undefined}><Icon name="star" /></span>
+          <span key={stars} className={stars <= review.rating ? 'given' : undefined}>
+            <Icon name="star" />
+          </span>
         ))}
       </span>
       {review.text && <p>{review.text}</p>}
@@ -116,13 +130,25 @@ function ReviewItem({ review }: { review: Review }) {
         <blockquote>
           <strong>{t.reviews.replyOf(subject.display_name)}</strong>
           <p>{reply.text}</p>
-          {me?.id === subject.id ? <ModerationNote status={reply.moderation_status} /> : <ReportButton target={id} item={replyItem} />}
+          {me?.id === subject.id ? (
+            <ModerationNote status={reply.moderation_status} />
+          ) : (
+            <ReportButton target={id} item={replyItem} />
+          )}
         </blockquote>
       )}
       {canReply && !isReplying && <Button onPress={() => setReplying(true)}>{t.reviews.reply}</Button>}
       {canReply && isReplying && (
         <Form submit={t.reviews.sendReply} onSubmit={sendReply}>
-          <Field name="text" label={t.reviews.yourReply} hint={t.reviews.replyHint} rows={2} isRequired autoFocus maxLength={2000} />
+          <Field
+            name="text"
+            label={t.reviews.yourReply}
+            hint={t.reviews.replyHint}
+            rows={2}
+            isRequired
+            autoFocus
+            maxLength={2000}
+          />
         </Form>
       )}
     </li>

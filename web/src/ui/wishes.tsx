@@ -18,7 +18,8 @@ export const savedSearchesQuery = {
   queryKey: ['wishes', 'searches'],
   queryFn: () => bodyOf(api.GET('/v1/me/saved-searches')),
 };
-export const removeSearch = (id: string) => bodyOf(api.DELETE('/v1/me/saved-searches/{id}', { params: { path: { id } } }));
+export const removeSearch = (id: string) =>
+  bodyOf(api.DELETE('/v1/me/saved-searches/{id}', { params: { path: { id } } }));
 const saveSearch = (body: Criteria) => bodyOf(api.POST('/v1/me/saved-searches', { body }));
 
 /** Returns the properties of a button that makes this change. A visitor is asked to sign in first. */
@@ -38,7 +39,11 @@ export function useWishChange(change: () => Promise<unknown>) {
 export function Heart({ listing }: { listing: { id: string; title: string; seller_id?: string } }) {
   const t = useTexts();
   const me = useMe();
-  const ids = useQuery({ queryKey: ['wishes', 'ids'], queryFn: () => bodyOf(api.GET('/v1/me/wishlist-ids')), enabled: !!me });
+  const ids = useQuery({
+    queryKey: ['wishes', 'ids'],
+    queryFn: () => bodyOf(api.GET('/v1/me/wishlist-ids')),
+    enabled: !!me,
+  });
   const isWished = ids.data?.listing_ids.includes(listing.id) ?? false;
   const params = { path: { listing_id: listing.id } };
   const toggle = useWishChange(() =>
@@ -74,7 +79,9 @@ export function SaveSearch({ criteria }: { criteria: Criteria }) {
 export function Follow({ seller }: { seller: string }) {
   const t = useTexts();
   const me = useMe();
-  const saved = useQuery({ ...savedSearchesQuery, enabled: !!me }).data?.data.find((one) => one.followed?.id === seller);
+  const saved = useQuery({ ...savedSearchesQuery, enabled: !!me }).data?.data.find(
+    (one) => one.followed?.id === seller,
+  );
   const toggle = useWishChange(() => (saved ? removeSearch(saved.id) : saveSearch({ seller_id: seller })));
   if (me?.id === seller) return null;
   return (
@@ -86,11 +93,16 @@ export function Follow({ seller }: { seller: string }) {
 
 export function WishTabs({ current }: { current: 'things' | 'searches' }) {
   const t = useTexts();
-  const tabs = [['things', '/wishlist'], ['searches', '/wishlist/searches']] as const;
+  const tabs = [
+    ['things', '/wishlist'],
+    ['searches', '/wishlist/searches'],
+  ] as const;
   return (
     <nav className="tabs" aria-label={t.wishes.title}>
       {tabs.map(([id, to]) => (
-        <Link key={id} to={to} aria-current={id === current ? 'page' : undefined}>{t.wishes[id]}</Link>
+        <Link key={id} to={to} aria-current={id === current ? 'page' : undefined}>
+          {t.wishes[id]}
+        </Link>
       ))}
     </nav>
   );
