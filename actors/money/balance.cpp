@@ -204,7 +204,10 @@ result<decision<event>> start_payouts(const state& s, std::int64_t amount_min, c
 result<decision<event>> handle(const state& s, const pay_out&, const context& ctx) {
   return start_payouts(s, s.destination.schedule.amount_min, ctx);
 }
-result<decision<event>> handle(const state& s, const erase_person&, const context& ctx) {
+result<decision<event>> handle(const state& s, const erase_person& c, const context& ctx) {
+  if (ctx.caller != ctx.self) return entity_not_found();
+  if (ctx.now < s.held_until)
+    return decision<event>{.reply = empty_reply(), .effects = {set_timer_at<command>("remainder", s.held_until, c)}};
   return start_payouts(s, 0, ctx);
 }
 

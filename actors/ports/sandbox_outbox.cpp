@@ -15,6 +15,10 @@ constexpr auto table = make_state_machine<phase>({
 
 constexpr std::uint32_t slots_per_outbox = slots_max / 64;
 
+erase_row erase_row_of(const stored& message) {
+  return {.index = messages_index(message.channel), .key = row_key::newest_first(message.at, message.id)};
+}
+
 }  // namespace
 
 entity_id derive_id(std::string_view key) {
@@ -26,7 +30,9 @@ std::string messages_index(messaging::channel channel) {
   return "sandbox/" + std::string{name_of(channel)};
 }
 
-result<decision<event>> decide(const state& s, const command& c, const context&) {
+result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
+  if (const auto* due = std::get_if<discard>(&c))
+    return decision<event>{.events = {discarded{}}, .reply = empty_reply(), .effects = {erase_row_of(due->message)}};
   const auto& message = std::get<messaging::outgoing_message>(c);
   const messaging::receipt accepted{.outcome = messaging::outcome::accepted};
   decision<event> d{.reply = {.content = reply_bytes{packed(accepted)}}};
@@ -38,18 +44,17 @@ result<decision<event>> decide(const state& s, const command& c, const context&)
   d.effects.push_back(store_row{.index = messages_index(message.channel),
                                 .key = row_key::newest_first(message.at, message.id),
                                 .value = packed(message)});
-  if (s.messages.size() == messages_max) {
-    const auto& oldest = s.messages.front();
-    d.effects.push_back(erase_row{.index = messages_index(oldest.channel),
-                                  .key = row_key::newest_first(oldest.at, oldest.id)});
-  }
+  if (s.messages.size() == messages_max) d.effects.push_back(erase_row_of(s.messages.front()));
+  if (message.recipient.is_none())
+    d.effects.push_back(set_timer_at<command>(to_text(message.id), ctx.now + unowned_lifetime, discard{std::get<stored>(d.events.front())}));
   return d;
 }
 
 void apply(state& s, const event& e) {
+  ++s.version;
+  if (std::holds_alternative<discarded>(e)) return;
   if (s.messages.size() == messages_max) s.messages.erase(s.messages.begin());
   s.messages.push_back(std::get<stored>(e));
-  ++s.version;
 }
 
 result<answer> ask(const state&, const query&, const context&) { return entity_not_found(); }

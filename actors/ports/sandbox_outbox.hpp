@@ -34,8 +34,17 @@ struct state {
 };
 RESALEHUB_DESCRIBE(state, messages, version)
 
-using command = messaging::request;
-using event = std::variant<stored>;
+/// Sent by a timer. No deletion would erase a message to somebody without an account.
+struct discard {
+  stored message;
+};
+RESALEHUB_DESCRIBE(discard, message)
+inline constexpr milliseconds unowned_lifetime = std::chrono::hours{1};
+
+using command = std::variant<messaging::outgoing_message, discard>;
+struct discarded {};
+RESALEHUB_DESCRIBE(discarded)
+using event = std::variant<stored, discarded>;
 struct read {};  ///< Always refused: readers scan the index.
 using query = std::variant<read>;
 

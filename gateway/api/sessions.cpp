@@ -16,6 +16,7 @@
 #include "gateway/routing/authentication.hpp"
 #include "gateway/routing/route_templates.hpp"
 #include "gateway/routing/screening.hpp"
+#include "actors/accounts/email_claim.hpp"
 
 namespace resalehub {
 namespace {
@@ -288,6 +289,11 @@ handler_result start_first_session(const request_context& context, const user_id
                                              command.profile.display_name.value);
   if (!screened) co_return screened.problem();
   command.name_screening = *screened;
+  // A refused registration would store the profile in an account that nobody can delete.
+  auto lookup = context.internal_query<email_claim::query>(email_claim::derive_id(command.profile.email.value), email_claim::read_owner{});
+  const auto owner = unpack_answer<email_claim::owner>(co_await context.send(std::move(lookup)));
+  if (owner && owner->user_id != account)
+    co_return problem{code::already_exists, "An account with this e-mail address exists already."};
   command.client = client_info_of_request(context);
   command.merge = merge_at_sign_in(context, choices.guest_token);
   auto request = context.command<user::command>(account, command);

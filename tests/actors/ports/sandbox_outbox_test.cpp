@@ -23,9 +23,18 @@ TEST_CASE("the sandbox outbox stores a message once and keeps only the latest", 
   CHECK(overflow.effects<erase_row>().at(0).key == first.key);
 }
 
+TEST_CASE("the sandbox outbox discards a message to somebody without an account", "[erasure]") {
+  const messaging::outgoing_message message{.id = nth<messaging::outgoing_id>(1), .at = noon};
+  const given<state, command, event, query> box{derive_id(to_text(message.id))};
+  const auto sent = box.when({}, message);
+  command due;
+  REQUIRE(unpack(sent.effects<set_timer>().at(0).command, due));
+  CHECK(box.when({}, due).effects<erase_row>().at(0).key == sent.effects<store_row>().at(0).key);
+}
+
 TEST_CASE("golden bytes of sandbox outbox events decode", "[notifications]") {
   check_golden<event>("sandbox_outbox",
-                      {stored{nth<messaging::outgoing_id>(1), messaging::channel::email, noon}});
+                      {stored{nth<messaging::outgoing_id>(1), messaging::channel::email, noon}, discarded{}});
 }
 
 }  // namespace resalehub::sandbox_outbox
