@@ -8,6 +8,7 @@
 #include "actors/entity_kinds.hpp"
 #include "base/log.hpp"
 #include "cluster/node/leader_directory.hpp"
+#include "gateway/routing/picture_files.hpp"
 
 namespace resalehub {
 namespace {
@@ -66,6 +67,8 @@ class export_archive final : public body_stream {
       result<done> added = done{};
       if (partition_ < loop_.shared.ports.partitions) {
         added = co_await add_page();
+      } else if (!pictures_.empty()) {
+        added = co_await add_picture();
       } else {
         zip_.finish();
         has_ended_ = true;
@@ -97,6 +100,20 @@ class export_archive final : public body_stream {
     co_return done{};
   }
 
+  task<result<done>> add_picture() {
+    const auto id = pictures_.front();
+    pictures_.pop_front();
+    const auto stored = co_await load_picture(loop_, id);
+    if (!stored && stored.problem().code != code::not_found) co_return stored.problem();
+    if (!stored || stored->phase != picture::phase::ready) co_return done{};
+    const auto largest = co_await read_picture_file(loop_, *stored, stored->manifest.files.size() - 1);
+    if (!largest) co_return largest.problem();
+    const auto& type = stored->manifest.content_type;
+    zip_.start_file("picture/" + to_text(id) + '.' + type.substr(type.find('/') + 1), loop_.shared.now());
+    zip_.write(*largest);
+    co_return done{};
+  }
+
   void start_file(const entity_id& holder) {
     end_file();
     const auto* kind = find_entity_kind(holder.kind);
@@ -104,6 +121,7 @@ class export_archive final : public body_stream {
     zip_.start_file(folder + '/' + to_text(holder) + ".json", loop_.shared.now());
     zip_.write("[\n");
     open_file_ = holder;
+    if (picture_id::has_same_kind(holder)) pictures_.emplace_back(holder);
   }
   void end_file() {
     if (!std::exchange(open_file_, {}).is_none()) zip_.write("\n]\n");
@@ -113,6 +131,7 @@ class export_archive final : public body_stream {
   personal_data_scan scan_;
   keys::partition_number partition_ = 0;
   entity_id open_file_;
+  std::deque<picture_id> pictures_;  ///< their files follow the last partition
   zip_writer zip_;
   bool has_ended_ = false;
 };
