@@ -50,6 +50,7 @@ PAGES = {
     "terms": ("mara", "/legal/terms"),
     "legal_editor": ("admin", "/staff/legal"),
     "coupons": ("aino", "/sell/coupons"),
+    "your_data": ("aino", "/account/privacy"),
     "vacation": ("aino", "/sell/vacation"),
     "checkout": ("mara", "/checkouts/{checkout}"),
     "bought": ("mara", "/checkouts/{bought}"),

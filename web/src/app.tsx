@@ -39,6 +39,7 @@ const router = createBrowserRouter([
             children: [
               { path: '/account', ...page(() => import('./pages/account')) },
               { path: '/account/security', ...page(() => import('./pages/security')) },
+              { path: '/account/privacy', ...page(() => import('./pages/account_privacy')) },
               { path: '/account/events', ...page(() => import('./pages/events')) },
               { path: '/account/api-keys', ...page(() => import('./pages/api_keys')) },
               { path: '/wishlist', ...page(() => import('./pages/wishlist')) },

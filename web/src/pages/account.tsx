@@ -54,6 +54,9 @@ export default function Account() {
         <Link className="button secondary" to="/account/events">
           {t.events.title}
         </Link>
+        <Link className="button secondary" to="/account/privacy">
+          {t.yourData.title}
+        </Link>
       </div>
       <Name name={me.display_name} />
       <ModerationNote status={me.display_name_status} />
