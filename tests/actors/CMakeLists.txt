@@ -1,4 +1,5 @@
 resalehub_test(actors
+  accounts/deletion_test.cpp
   accounts/email_claim_test.cpp
   accounts/picture_test.cpp
   accounts/user_test.cpp
@@ -54,6 +55,7 @@ resalehub_test(runtime
   runtime/chain_test.cpp
   runtime/disk_space_test.cpp
   runtime/entity_host_test.cpp
+  runtime/erasure_test.cpp
   runtime/eviction_test.cpp
   runtime/idempotency_test.cpp
   runtime/inspection_test.cpp

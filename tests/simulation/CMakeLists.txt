@@ -57,6 +57,7 @@ add_library(resalehub_simulated_cluster STATIC
   client_workload.cpp
   cluster_scenario.cpp
   email_workload.cpp
+  erasure_workload.cpp
   feed_workload.cpp
   flaky_payment_port.cpp
   history_workload.cpp

@@ -26,6 +26,7 @@ std::unique_ptr<workload> make_bargain_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_purchase_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_money_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_history_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_erasure_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_feed_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_notification_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_question_workload(simulated_cluster& cluster);
@@ -59,6 +60,7 @@ inline constexpr std::array workload_rows{
     workload_row{"takeovers", make_takeover_workload},
     workload_row{"webhooks", make_webhook_workload},
     // These come last, because their checks advance the clocks.
+    workload_row{"erasures", make_erasure_workload},
     workload_row{"bargains", make_bargain_workload},
     workload_row{"histories", make_history_workload},
     workload_row{"pictures", make_picture_workload},

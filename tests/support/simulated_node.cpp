@@ -236,6 +236,8 @@ std::optional<result<answer>> simulated_node::response_to(request_envelope reque
   return std::move(sink->responses.front().outcome);
 }
 
+const state_store& simulated_node::state() const { return *node_->state; }
+
 std::size_t simulated_node::rows_stored(family column_family) const {
   std::size_t rows = 0;
   node_->state->scan({column_family, "", ""},

@@ -67,6 +67,7 @@ class simulated_node : public entity_router {
                                   const std::string& from = {}, std::uint32_t limit = 10000);
   /// Returns the number of rows in a column family.
   std::size_t rows_stored(family column_family) const;
+  const state_store& state() const;
 
   void start();     ///< opens the stores and starts the actors
   void crash();     ///< ends the node; unsynced writes may be lost

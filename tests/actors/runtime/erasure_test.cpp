@@ -1,0 +1,131 @@
+#include "actors/ports/erasure.hpp"
+
+#include <catch2/catch.hpp>
+
+#include "actors/accounts/deletion.hpp"
+#include "actors/money/balance.hpp"
+#include "actors/trade/order.hpp"
+#include "tests/support/marketplace_fixture.hpp"
+#include "tests/support/stored_text.hpp"
+
+namespace resalehub::testing {
+namespace {
+
+struct erasure_fixture : marketplace_fixture {
+  user_id seller = sign_up_seller("leaving");
+  user_id buyer = sign_up("staying");
+  listing_id bicycle = publish(seller, "Bicycle", 5);
+  room_id chat = room::derive_id(buyer, bicycle);
+
+  /// The events and rows of the room are too large for one step.
+  void chat_at_length() {
+    send<room::command>(chat, buyer, room::open{{.listing = bicycle, .buyer = buyer, .seller = seller}});
+    for (int n = 0; n < 60; ++n) {
+      const auto key = std::to_string(n);
+      send<room::command>(chat, buyer, room::post{key, "staying " + key}, key);
+      send<room::command>(chat, seller, room::post{key, "leaving" + std::string(3000, '!')}, key);
+    }
+    node.advance(milliseconds{1000});
+  }
+  bool has_status(const user_id& person, const std::string& status) {
+    const auto shown = read<deletion::query>(deletion::derive_id(person), {}, deletion::read{});
+    return (*shown)->bytes.find('"' + status + '"') != std::string::npos;
+  }
+  void erase(const user_id& person) { send<deletion::command>(deletion::derive_id(person), {}, deletion::erase_now{}); }
+  void skip(milliseconds time) {
+    node.clock.at = node.clock.at + time;
+    node.advance(milliseconds{3000});
+  }
+  std::size_t rows_with(std::string_view text) const { return count_rows_with(node.state(), text); }
+  bool is_sound() { return verify::check_invariants(collect_facts()).violations.empty(); }
+};
+
+}  // namespace
+
+TEST_CASE_METHOD(erasure_fixture, "an erasure survives crashes and keeps the data of others", "[erasure]") {
+  chat_at_length();
+  REQUIRE(rows_with("leaving") > 120);
+  const auto kept = rows_with("staying");
+  erase(seller);
+  node.reads_stalled = true;  // so that the erasure starts below, and not in `advance`
+  node.advance(milliseconds{100});
+  node.reads_stalled = false;
+  for (int crashes = 0; crashes < 8; ++crashes) {
+    for (int step = 0; step < 150; ++step) node.step();
+    node.crash();
+    node.reads_stalled = true;
+    node.start();
+    node.reads_stalled = false;
+  }
+  skip({});
+  CHECK(has_status(seller, "erased"));
+  CHECK(rows_with("leaving") == 0);
+  CHECK(rows_with(holders_index(seller)) + rows_with("erasing/") == 0);
+  CHECK(rows_with("staying") == kept);
+  CHECK(is_sound());
+  CHECK(send<room::command>(chat, buyer, room::post{"new", "Hello?"})->problem().code == code::gone);
+  CHECK(send<listing::command>(bicycle, seller, listing::publish{}, "create")->problem().code == code::gone);
+}
+
+TEST_CASE_METHOD(erasure_fixture, "each step of an erasure is bounded and leaves verify clean", "[erasure]") {
+  chat_at_length();
+  erasure::step step{.person = seller, .stage = erasure::stage::rewrite_holder, .slot = chat.slot, .holder = chat};
+  do {
+    const auto before = rows_with("leaving!");
+    request_envelope request;
+    request.to = chat;
+    request.mode = request_mode::erase;
+    request.body = packed(step);
+    REQUIRE(unpack((*node.response_to(request))->bytes, step));
+    node.run();
+    CHECK(before - rows_with("leaving!") < 50);
+    CHECK(is_sound());
+    CHECK((*read<room::query>(chat, buyer, room::read{}))->bytes.find("leaving") == std::string::npos);
+  } while (!step.from.empty());
+  CHECK(rows_with("leaving!") == 0);
+}
+
+TEST_CASE_METHOD(erasure_fixture, "an export has each of the person's messages once, and no others", "[erasure]") {
+  chat_at_length();
+  std::size_t messages = 0;
+  std::size_t pages = 0;
+  for (std::string from; pages++ == 0 || !from.empty();) {
+    const auto row = node.rows_of(std::string{erasure::export_prefix} + to_text(buyer), buyer.slot, from).at(0);
+    from = row.key;
+    CHECK(row.value.find("leaving") == std::string::npos);
+    std::vector<erasure::finding> found;
+    REQUIRE(unpack(row.value, found));
+    for (const auto& one : found)
+      if (one.holder == chat && one.json.starts_with(R"({"item")")) ++messages;
+  }
+  CHECK(pages > 3);
+  CHECK(messages == 60);
+}
+
+TEST_CASE_METHOD(erasure_fixture, "a purchase in the grace period postpones the deletion", "[erasure]") {
+  send<deletion::command>(deletion::derive_id(buyer), buyer, deletion::request{milliseconds{1000}, {}});
+  const auto bought = buy(buyer, bicycle);
+  skip({});
+  CHECK(has_status(buyer, "scheduled"));
+  REQUIRE(send<order::command>(bought, buyer, order::cancel{})->ok());
+  skip(deletion::postponement);
+  CHECK(has_status(buyer, "erased"));
+  CHECK(rows_with("staying") == 0);
+  CHECK(is_sound());
+}
+
+TEST_CASE_METHOD(erasure_fixture, "an erasure waits for a sale and pays its earning out", "[erasure]") {
+  onboard(seller, std::chrono::days{365});
+  const auto bought = buy(buyer, bicycle);
+  erase(seller);
+  skip({});
+  CHECK(has_status(seller, "erasing"));
+  receive(buyer, seller, bought);
+  for (int hours = 0; hours < 3; ++hours) skip(std::chrono::hours{1});
+  CHECK(has_status(seller, "erased"));
+  const auto left = read<balance::query>(balance::derive_id(seller), seller, balance::read{});
+  CHECK_THAT((*left)->bytes, Catch::Contains(R"("available":{"amount":0,)"));
+  CHECK(is_sound());
+}
+
+}  // namespace resalehub::testing
