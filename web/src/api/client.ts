@@ -1,6 +1,7 @@
 /** The typed client of our API, its problems, and requests that take effect once although they are repeated. */
 import createClient from 'openapi-fetch';
 
+import { currentTexts } from '../texts/language';
 import { askForProof } from './proof';
 import type { paths } from './schema';
 import { fetchWithSession, hasProblem } from './session';
@@ -108,9 +109,17 @@ let refusal: string | undefined;
 /** Describes the latest request that failed, for a message to support. */
 export const lastRefusal = () => refusal;
 
+/** A person whose account is deleted has an empty name in all responses. */
+function nameDeletedPeople(value: unknown) {
+  if (typeof value !== 'object' || value === null) return;
+  if ('display_name' in value && value.display_name === '') value.display_name = currentTexts().yourData.anonymous;
+  Object.values(value).forEach(nameDeletedPeople);
+}
+
 /** Returns the body of a successful response. Throws a `Problem` for all others. */
 export async function bodyOf<T>(call: Promise<{ data?: T; error?: unknown; response: Response }>): Promise<T> {
   const { data, error, response } = await call;
+  nameDeletedPeople(data);
   if (response.ok) return data as T;
   const body = (typeof error === 'object' && error !== null ? error : {}) as Partial<Problem>;
   refusal = `${new Date().toISOString()} ${new URL(response.url, location.origin).pathname}: ${body.code ?? response.status}`;

@@ -1,4 +1,6 @@
 /** The export of one's data and the deletion of one's account. */
+import './account.css';
+
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 
 import { api, bodyOf, Problem } from '../api/client';
@@ -11,6 +13,7 @@ import { Form } from '../ui/form';
 import { notify } from '../ui/notices';
 import { BackLink, Load, Page } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
+import { saveFile } from '../ui/save_file';
 
 export default function AccountPrivacy() {
   const t = useTexts();
@@ -30,9 +33,7 @@ function Export() {
   const download = useAction(async () => {
     const archive = await bodyOf(api.GET('/v1/me/export', { parseAs: 'blob' }));
     if (!(await isComplete(archive))) throw new Problem(500, 'internal');
-    const href = URL.createObjectURL(archive);
-    Object.assign(document.createElement('a'), { href, download: 'my-data.zip' }).click();
-    setTimeout(() => URL.revokeObjectURL(href), 60_000);
+    saveFile('my-data.zip', archive);
   });
   return (
     <section aria-labelledby="export">

@@ -179,7 +179,8 @@ interface BubbleProps {
 function Bubble({ message, before, isOwn, isAmongLast, onChanged }: BubbleProps) {
   const t = useTexts();
   const [isEditing, setEditing] = useState(false);
-  const isShown = !message.deleted && !message.case_id;
+  const isErased = !message.client_msg_id && !message.case_id; // with the sender's account
+  const isShown = !message.deleted && !isErased && !message.case_id;
   const isRecent = isAmongLast && Date.now() - Date.parse(message.created_at) < changePeriodMs;
   const path = '/v1/rooms/{id}/messages/{message_id}';
   const params = { path: { id: message.room_id, message_id: message.id } };
@@ -223,7 +224,7 @@ function Bubble({ message, before, isOwn, isAmongLast, onChanged }: BubbleProps)
             </p>
           )
         ) : (
-          <p>{message.deleted ? <i>{t.messages.deleted}</i> : message.text}</p>
+          <p>{message.deleted || isErased ? <i>{t.messages.deleted}</i> : message.text}</p>
         )}
         <div className="bubble-foot">
           <time dateTime={message.created_at}>{formatDate(message.created_at, { timeStyle: 'short' })}</time>

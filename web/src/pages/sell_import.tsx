@@ -17,6 +17,7 @@ import { Form } from '../ui/form';
 import { BackLink, Page } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
 import { Rows, usePages } from '../ui/rows';
+import { saveFile } from '../ui/save_file';
 
 const formats = ['csv', 'csv_semicolon', 'ndjson'] as const;
 const fileBytesMax = 1 << 20;
@@ -28,11 +29,7 @@ async function download(format: (typeof formats)[number], cursor?: string, part 
     format === 'ndjson'
       ? api.GET('/v1/exports/ndjson', { params: { query: { cursor } }, parseAs: 'blob' })
       : api.GET('/v1/exports/csv', { params: { query: { separator, cursor } }, parseAs: 'blob' });
-  const link = document.createElement('a');
-  link.href = URL.createObjectURL(await bodyOf(call));
-  link.download = `listings${part > 1 ? `-${part}` : ''}.${format === 'ndjson' ? format : 'csv'}`;
-  link.click();
-  URL.revokeObjectURL(link.href);
+  saveFile(`listings${part > 1 ? `-${part}` : ''}.${format === 'ndjson' ? format : 'csv'}`, await bodyOf(call));
   const next = (await call).response.headers.get('Link')?.match(/cursor=([\w-]+)/)?.[1];
   if (next) await download(format, next, part + 1);
 }

@@ -33,4 +33,5 @@ function listen(listener: () => void) {
   return () => listeners.delete(listener);
 }
 export const useTexts = () => useSyncExternalStore(listen, () => texts);
+export const currentTexts = () => texts;
 export const currentLanguage = () => language;
