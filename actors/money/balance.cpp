@@ -207,7 +207,8 @@ result<decision<event>> handle(const state& s, const pay_out&, const context& ct
 result<decision<event>> handle(const state& s, const erase_person& c, const context& ctx) {
   if (ctx.caller != ctx.self) return entity_not_found();
   if (ctx.now < s.held_until)
-    return decision<event>{.reply = empty_reply(), .effects = {set_timer_at<command>("remainder", s.held_until, c)}};
+    return decision<event>{.reply = empty_reply(),
+                           .effects = {set_timer_at<command>("remainder", s.held_until, c)}};
   return start_payouts(s, 0, ctx);
 }
 

@@ -16,7 +16,8 @@ constexpr auto table = make_state_machine<phase>({
 constexpr std::uint32_t slots_per_outbox = slots_max / 64;
 
 erase_row erase_row_of(const stored& message) {
-  return {.index = messages_index(message.channel), .key = row_key::newest_first(message.at, message.id)};
+  return {.index = messages_index(message.channel),
+          .key = row_key::newest_first(message.at, message.id)};
 }
 
 }  // namespace
@@ -32,7 +33,9 @@ std::string messages_index(messaging::channel channel) {
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   if (const auto* due = std::get_if<discard>(&c))
-    return decision<event>{.events = {discarded{}}, .reply = empty_reply(), .effects = {erase_row_of(due->message)}};
+    return decision<event>{.events = {discarded{}},
+                           .reply = empty_reply(),
+                           .effects = {erase_row_of(due->message)}};
   const auto& message = std::get<messaging::outgoing_message>(c);
   const messaging::receipt accepted{.outcome = messaging::outcome::accepted};
   decision<event> d{.reply = {.content = reply_bytes{packed(accepted)}}};
@@ -46,7 +49,8 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
                                 .value = packed(message)});
   if (s.messages.size() == messages_max) d.effects.push_back(erase_row_of(s.messages.front()));
   if (message.recipient.is_none())
-    d.effects.push_back(set_timer_at<command>(to_text(message.id), ctx.now + unowned_lifetime, discard{std::get<stored>(d.events.front())}));
+    d.effects.push_back(set_timer_at<command>(to_text(message.id), ctx.now + unowned_lifetime,
+                                              discard{std::get<stored>(d.events.front())}));
   return d;
 }
 

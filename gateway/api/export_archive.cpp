@@ -106,10 +106,12 @@ class export_archive final : public body_stream {
     const auto stored = co_await load_picture(loop_, id);
     if (!stored && stored.problem().code != code::not_found) co_return stored.problem();
     if (!stored || stored->phase != picture::phase::ready) co_return done{};
-    const auto largest = co_await read_picture_file(loop_, *stored, stored->manifest.files.size() - 1);
+    const auto largest =
+        co_await read_picture_file(loop_, *stored, stored->manifest.files.size() - 1);
     if (!largest) co_return largest.problem();
     const auto& type = stored->manifest.content_type;
-    zip_.start_file("picture/" + to_text(id) + '.' + type.substr(type.find('/') + 1), loop_.shared.now());
+    zip_.start_file("picture/" + to_text(id) + '.' + type.substr(type.find('/') + 1),
+                    loop_.shared.now());
     zip_.write(*largest);
     co_return done{};
   }

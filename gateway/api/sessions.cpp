@@ -7,6 +7,7 @@
 #include <array>
 #include <charconv>
 
+#include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/user.hpp"
 #include "actors/trade/cart.hpp"
 #include "gateway/api/sign_in.hpp"
@@ -16,7 +17,6 @@
 #include "gateway/routing/authentication.hpp"
 #include "gateway/routing/route_templates.hpp"
 #include "gateway/routing/screening.hpp"
-#include "actors/accounts/email_claim.hpp"
 
 namespace resalehub {
 namespace {
@@ -290,7 +290,8 @@ handler_result start_first_session(const request_context& context, const user_id
   if (!screened) co_return screened.problem();
   command.name_screening = *screened;
   // A refused registration would store the profile in an account that nobody can delete.
-  auto lookup = context.internal_query<email_claim::query>(email_claim::derive_id(command.profile.email.value), email_claim::read_owner{});
+  auto lookup = context.internal_query<email_claim::query>(
+      email_claim::derive_id(command.profile.email.value), email_claim::read_owner{});
   const auto owner = unpack_answer<email_claim::owner>(co_await context.send(std::move(lookup)));
   if (owner && owner->user_id != account)
     co_return problem{code::already_exists, "An account with this e-mail address exists already."};

@@ -34,12 +34,13 @@ void finish_purge(file_purge purge) {
 }  // namespace
 
 TEST_CASE("a purge removes an erased key from all files, once no snapshot needs it", "[erasure]") {
-  crash_test_env disk{1};
-  const auto store = open_state(disk);
+  const auto disk = crash_test_env::make();
+  const auto store = open_state(*disk);
   apply(*store, committed(1, 1, put(family::rows, purged_text, "value")));
   apply(*store, committed(1, 2, put(family::rows, "kept", "value")));
   finish_purge(store->try_start_purge().value());
-  CHECK_THAT(files_with_purged_text(disk, "/state"), Catch::Contains("MANIFEST") && Catch::Contains(".sst"));
+  CHECK_THAT(files_with_purged_text(*disk, "/state"),
+             Catch::Contains("MANIFEST") && Catch::Contains(".sst"));
 
   auto snapshot = store->open_snapshot(1);
   write_list erasure;
@@ -49,13 +50,13 @@ TEST_CASE("a purge removes an erased key from all files, once no snapshot needs 
   for (int step = 0; step < 1000; ++step) REQUIRE(purge.step() == purge_progress::waiting);
   snapshot.reset();
   finish_purge(purge);
-  CHECK(files_with_purged_text(disk, "/state") == std::string{});
+  CHECK(files_with_purged_text(*disk, "/state") == std::string{});
   CHECK(store->get(family::rows, "kept") == "value");
 }
 
 TEST_CASE("a purge removes compacted entries from recycled write-ahead files", "[erasure]") {
-  crash_test_env disk{1};
-  auto log = open_log(disk);
+  const auto disk = crash_test_env::make();
+  auto log = open_log(*disk);
   const auto append = [&](const log_append& one) { log->append({&one, 1}); };
   for (std::uint64_t index = 1; index <= 100; ++index)
     append(entries(1, 0, {entry(index, 1, std::string(9000, 'v') + purged_text)}));
@@ -63,12 +64,12 @@ TEST_CASE("a purge removes compacted entries from recycled write-ahead files", "
   CHECK(log->has_entries_up_to(1, 100));
   append(compaction(1, 100, 1));
   CHECK_FALSE(log->has_entries_up_to(1, 100));
-  CHECK_THAT(files_with_purged_text(disk, "/log"), Catch::Contains(".log"));
+  CHECK_THAT(files_with_purged_text(*disk, "/log"), Catch::Contains(".log"));
 
   auto purge = log->start_purge();
   append(entries(1, 0, {entry(102, 1, "during the purge")}));
   finish_purge(purge);
-  CHECK(files_with_purged_text(disk, "/log") == std::string{});
+  CHECK(files_with_purged_text(*disk, "/log") == std::string{});
   log.reset();
-  CHECK(open_log(disk)->load(1).entries.size() == 2);
+  CHECK(open_log(*disk)->load(1).entries.size() == 2);
 }

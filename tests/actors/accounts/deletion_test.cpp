@@ -18,7 +18,9 @@ constexpr milliseconds grace{1'000'000};
 constexpr milliseconds quiet{5'000};
 
 receive_answer last_step(const state& s, bool has_found_work) {
-  const erasure::step step{.person = ann, .stage = erasure::stage::ended, .has_found_work = has_found_work};
+  const erasure::step step{.person = ann,
+                           .stage = erasure::stage::ended,
+                           .has_found_work = has_found_work};
   return {.tag = std::to_string(s.version), .value = packed(step)};
 }
 
@@ -57,12 +59,14 @@ TEST_CASE("a deletion takes every transition of its table and no other", "[erasu
             {role::system, self, last_step(s, false)},
             {role::system, self, last_step(s, true)}};
   };
-  const given_deletion clean{self, {started{ann, noon, quiet}, round_ended{true}, round_ended{true}}};
+  const given_deletion clean{self,
+                             {started{ann, noon, quiet}, round_ended{true}, round_ended{true}}};
   check_transitions<given_deletion>({given_deletion{self}, clean}, commands);
 }
 
 TEST_CASE("golden bytes of deletion events decode", "[erasure]") {
-  check_golden<event>("deletion", {requested{ann, noon, quiet}, cancelled{}, postponed{noon}, started{ann, noon, quiet}, round_ended{true}, finished{}});
+  check_golden<event>("deletion", {requested{ann, noon, quiet}, cancelled{}, postponed{noon},
+                                   started{ann, noon, quiet}, round_ended{true}, finished{}});
 }
 
 }  // namespace resalehub::deletion

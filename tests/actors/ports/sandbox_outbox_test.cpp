@@ -33,8 +33,9 @@ TEST_CASE("the sandbox outbox discards a message to somebody without an account"
 }
 
 TEST_CASE("golden bytes of sandbox outbox events decode", "[notifications]") {
-  check_golden<event>("sandbox_outbox",
-                      {stored{nth<messaging::outgoing_id>(1), messaging::channel::email, noon}, discarded{}});
+  check_golden<event>(
+      "sandbox_outbox",
+      {stored{nth<messaging::outgoing_id>(1), messaging::channel::email, noon}, discarded{}});
 }
 
 }  // namespace resalehub::sandbox_outbox

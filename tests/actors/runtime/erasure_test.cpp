@@ -19,7 +19,8 @@ struct erasure_fixture : marketplace_fixture {
 
   /// The events and rows of the room are too large for one step.
   void chat_at_length() {
-    send<room::command>(chat, buyer, room::open{{.listing = bicycle, .buyer = buyer, .seller = seller}});
+    send<room::command>(chat, buyer,
+                        room::open{{.listing = bicycle, .buyer = buyer, .seller = seller}});
     for (int n = 0; n < 60; ++n) {
       const auto key = std::to_string(n);
       send<room::command>(chat, buyer, room::post{key, "staying " + key}, key);
@@ -31,7 +32,9 @@ struct erasure_fixture : marketplace_fixture {
     const auto shown = read<deletion::query>(deletion::derive_id(person), {}, deletion::read{});
     return (*shown)->bytes.find('"' + status + '"') != std::string::npos;
   }
-  void erase(const user_id& person) { send<deletion::command>(deletion::derive_id(person), {}, deletion::erase_now{}); }
+  void erase(const user_id& person) {
+    send<deletion::command>(deletion::derive_id(person), {}, deletion::erase_now{});
+  }
   void skip(milliseconds time) {
     node.clock.at = node.clock.at + time;
     node.advance(milliseconds{3000});
@@ -42,7 +45,8 @@ struct erasure_fixture : marketplace_fixture {
 
 }  // namespace
 
-TEST_CASE_METHOD(erasure_fixture, "an erasure survives crashes and keeps the data of others", "[erasure]") {
+TEST_CASE_METHOD(erasure_fixture, "an erasure survives crashes and keeps the data of others",
+                 "[erasure]") {
   chat_at_length();
   REQUIRE(rows_with("leaving") > 120);
   const auto kept = rows_with("staying");
@@ -63,13 +67,19 @@ TEST_CASE_METHOD(erasure_fixture, "an erasure survives crashes and keeps the dat
   CHECK(rows_with(holders_index(seller)) + rows_with("erasing/") == 0);
   CHECK(rows_with("staying") == kept);
   CHECK(is_sound());
-  CHECK(send<room::command>(chat, buyer, room::post{"new", "Hello?"})->problem().code == code::gone);
-  CHECK(send<listing::command>(bicycle, seller, listing::publish{}, "create")->problem().code == code::gone);
+  CHECK(send<room::command>(chat, buyer, room::post{"new", "Hello?"})->problem().code ==
+        code::gone);
+  CHECK(send<listing::command>(bicycle, seller, listing::publish{}, "create")->problem().code ==
+        code::gone);
 }
 
-TEST_CASE_METHOD(erasure_fixture, "each step of an erasure is bounded and leaves verify clean", "[erasure]") {
+TEST_CASE_METHOD(erasure_fixture, "each step of an erasure is bounded and leaves verify clean",
+                 "[erasure]") {
   chat_at_length();
-  erasure::step step{.person = seller, .stage = erasure::stage::rewrite_holder, .slot = chat.slot, .holder = chat};
+  erasure::step step{.person = seller,
+                     .stage = erasure::stage::rewrite_holder,
+                     .slot = chat.slot,
+                     .holder = chat};
   do {
     const auto before = rows_with("leaving!");
     request_envelope request;
@@ -80,17 +90,20 @@ TEST_CASE_METHOD(erasure_fixture, "each step of an erasure is bounded and leaves
     node.run();
     CHECK(before - rows_with("leaving!") < 50);
     CHECK(is_sound());
-    CHECK((*read<room::query>(chat, buyer, room::read{}))->bytes.find("leaving") == std::string::npos);
+    CHECK((*read<room::query>(chat, buyer, room::read{}))->bytes.find("leaving") ==
+          std::string::npos);
   } while (!step.from.empty());
   CHECK(rows_with("leaving!") == 0);
 }
 
-TEST_CASE_METHOD(erasure_fixture, "an export has each of the person's messages once, and no others", "[erasure]") {
+TEST_CASE_METHOD(erasure_fixture, "an export has each of the person's messages once, and no others",
+                 "[erasure]") {
   chat_at_length();
   std::size_t messages = 0;
   std::size_t pages = 0;
   for (std::string from; pages++ == 0 || !from.empty();) {
-    const auto row = node.rows_of(std::string{erasure::export_prefix} + to_text(buyer), buyer.slot, from).at(0);
+    const auto row =
+        node.rows_of(std::string{erasure::export_prefix} + to_text(buyer), buyer.slot, from).at(0);
     from = row.key;
     CHECK(row.value.find("leaving") == std::string::npos);
     std::vector<erasure::finding> found;
@@ -102,8 +115,10 @@ TEST_CASE_METHOD(erasure_fixture, "an export has each of the person's messages o
   CHECK(messages == 60);
 }
 
-TEST_CASE_METHOD(erasure_fixture, "a purchase in the grace period postpones the deletion", "[erasure]") {
-  send<deletion::command>(deletion::derive_id(buyer), buyer, deletion::request{milliseconds{1000}, {}});
+TEST_CASE_METHOD(erasure_fixture, "a purchase in the grace period postpones the deletion",
+                 "[erasure]") {
+  send<deletion::command>(deletion::derive_id(buyer), buyer,
+                          deletion::request{milliseconds{1000}, {}});
   const auto bought = buy(buyer, bicycle);
   skip({});
   CHECK(has_status(buyer, "scheduled"));
@@ -114,7 +129,8 @@ TEST_CASE_METHOD(erasure_fixture, "a purchase in the grace period postpones the 
   CHECK(is_sound());
 }
 
-TEST_CASE_METHOD(erasure_fixture, "an erasure waits for a sale and pays its earning out", "[erasure]") {
+TEST_CASE_METHOD(erasure_fixture, "an erasure waits for a sale and pays its earning out",
+                 "[erasure]") {
   onboard(seller, std::chrono::days{365});
   const auto bought = buy(buyer, bicycle);
   erase(seller);

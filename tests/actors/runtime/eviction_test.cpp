@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "actors/accounts/consents.hpp"
+#include "actors/accounts/deletion.hpp"
 #include "actors/catalog/import_job.hpp"
 #include "actors/catalog/question.hpp"
 #include "actors/catalog/saved_searches.hpp"
@@ -121,6 +122,9 @@ class random_marketplace {
       accept_new_terms(who);
       wish_and_review(who);
       bargain(who);
+      send<deletion::command>(deletion::derive_id(who), who,
+                              deletion::request{std::chrono::days{14}, {}});
+      send<deletion::command>(deletion::derive_id(who), who, deletion::cancel{});
       run_consumer(to_text(who));
     }
   }

@@ -1162,7 +1162,8 @@ const de: Texts = {
     title: 'Deine Daten',
     anonymous: 'Anonym',
     exportTitle: 'Eine Kopie mitnehmen',
-    exportText: 'Ein ZIP-Archiv mit Profil, Anzeigen, Bildern, Bestellungen, Nachrichten und allem, was du uns gegeben hast.',
+    exportText:
+      'Ein ZIP-Archiv mit Profil, Anzeigen, Bildern, Bestellungen, Nachrichten und allem, was du uns gegeben hast.',
     download: 'Meine Daten herunterladen',
     deleteTitle: 'Dein Konto löschen',
     erased: 'Wir löschen deinen Namen, deine Adressen, Nachrichten, Beschreibungen und Bilder endgültig.',

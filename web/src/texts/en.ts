@@ -1134,7 +1134,8 @@ const en = {
     title: 'Your data',
     anonymous: 'Anonymous',
     exportTitle: 'Take a copy',
-    exportText: 'One ZIP archive with your profile, listings, pictures, orders, messages and everything else you gave us.',
+    exportText:
+      'One ZIP archive with your profile, listings, pictures, orders, messages and everything else you gave us.',
     download: 'Download my data',
     deleteTitle: 'Delete your account',
     erased: 'We erase your name, addresses, messages, descriptions and pictures for good.',

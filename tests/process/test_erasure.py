@@ -1,0 +1,175 @@
+"""The export of an account, and its deletion down to the last byte on the disk."""
+
+import json
+import shutil
+
+from harness import books, pictures
+from harness.advertising import send_file
+from harness.cluster import Cluster
+from harness.erasure import PROMPT_DELETION, Canaries, export, wait_until_erased
+from harness.node import run_program
+from harness.story import PASSWORD, Market, Person, euros
+from harness.waiting import wait_until
+
+
+def join(market):
+    canary = Canaries()
+    person = Person(market, canary("first name"), canary("e-mail") + "@example.org")
+    person.canary = canary
+    person.open_seller_account()
+    return person
+
+
+def address_of(person):
+    return {field: person.canary(field) for field in ("name", "line1", "city", "phone")} | {
+        "postal_code": "20095", "country": "DE"}
+
+
+def use_account(person):
+    api, canary = person.api, person.canary
+    api.patch("/v1/me", {"display_name": canary("second name")}).expect(200)
+    api.put(f"/v1/me/addresses/{canary('address id')}", address_of(person)).expect(201)
+    api.post("/v1/auth/login", {"email": person.email, "password": PASSWORD},
+             headers={"User-Agent": canary("browser")}).expect(200)
+    api.post_with_key("/v1/auth/signup", {"email": person.email, "password": PASSWORD,
+                                          "display_name": person.name}).expect(409)
+    api.post("/v1/devices", {"endpoint": f"https://127.0.0.1/{canary('device')}",
+                             "keys": {"p256dh": "B" * 87, "auth": "A" * 22}}).expect(201)
+    api.post("/v1/me/saved-searches", {"q": canary("search")}).expect(201)
+    for path, body in {
+        "api-keys": {"name": canary("key"), "scopes": ["orders:read"]},
+        "webhook-endpoints": {"url": f"http://localhost/{canary('webhook')}", "types": ["user.*"]},
+        "support-tickets": {"subject": canary("subject"), "text": canary("ticket")},
+    }.items():
+        api.post_with_key(f"/v1/{path}", body).expect(201)
+    send_file(person, "title,description,category,condition,price,quantity\n"
+                      f"Lamp,{canary('import')},bikes,good,5,1").expect(201)
+
+
+def sell_with_picture(seller):
+    photograph = pictures.photograph(seller.id, size=(160, 120), grain=4)
+    picture = pictures.upload(seller, pictures.encode(photograph))
+    seller.canary["picture"] = pictures.download(seller.api, picture)[2000:2030]
+    return seller.sell(description=seller.canary("description"), images=[picture["id"]], quantity=5,
+                       location={"place": seller.canary("place")},
+                       shipping_options=[{"method": "standard", "price": euros(500)}])
+
+
+def talk(buyer, seller, listing):
+    question = buyer.api.post_with_key(f"/v1/listings/{listing['id']}/questions",
+                                       {"text": buyer.canary("question")}).expect(201)
+    seller.api.post(f"/v1/questions/{question['id']}/answer",
+                    {"text": seller.canary("answer")}).expect(200)
+    room = buyer.open_room(listing)
+    buyer.send_message(room, buyer.canary("message as buyer"))
+    message = seller.send_message(room, seller.canary("message as seller"))
+    buyer.api.post("/v1/reports", {"target_id": room["id"], "item": message["seq"],
+                                   "reason": "fraud", "note": buyer.canary("report")}).expect(204)
+    return room
+
+
+def trade_and_quarrel(buyer, seller, listing):
+    """Returns the path of an order that ends with a full refund."""
+    checkout = buyer.check_out(listing)
+    buyer.api.patch(f"/v1/checkouts/{checkout['id']}", {"address": address_of(buyer)}).expect(200)
+    order = f"/v1/orders/{seller.ship(buyer.pay(checkout))['id']}"
+    buyer.api.post(f"{order}/confirm-receipt").expect(200)
+    for one, side in ((buyer, "buyer"), (seller, "seller")):
+        one.api.post_with_key(f"{order}/reviews",
+                              {"rating": 2, "text": one.canary(f"review as {side}")}).expect(201)
+    buyer.api.post(f"{order}/request-return", {"reason": buyer.canary("return")}).expect(200)
+    seller.api.post(f"{order}/reject-return", {"reason": seller.canary("rejection")}).expect(200)
+    dispute = buyer.api.post_with_key(f"{order}/disputes", {
+        "reason": "damaged", "description": buyer.canary("claim")}).expect(201)["id"]
+    seller.api.post(f"/v1/disputes/{dispute}/messages",
+                    {"text": seller.canary("statement")}).expect(200)
+    buyer.market.operator().post_with_key(f"/admin/disputes/{dispute}/resolve",
+                                          {"outcome": "refund_full", "final": True}).expect(200)
+    return order
+
+
+def purge(cluster):
+    status, printed, errors = run_program("ctl", "purge", "--dir", cluster.dir, seconds=60)
+    assert (status, printed.count("is purged")) == (0, 3), errors
+
+
+def test_no_file_of_any_node_has_a_canary_after_a_deletion_and_a_purge(figure):
+    small_buffers = {"storage.log_write_buffer_bytes": 65_536}  # so that files are recycled
+    with Cluster(3, PROMPT_DELETION | small_buffers, partitions=4) as cluster:
+        cluster.wait_until_fully_replicated()
+        leaving, staying = join(cluster[0].market()), join(cluster[1].market())
+        for buyer, seller in ((staying, leaving), (leaving, staying)):
+            use_account(seller)
+            listing = sell_with_picture(seller)
+            room = talk(buyer, seller, listing)
+            order = trade_and_quarrel(buyer, seller, listing)
+        books.verify(cluster[0].admin)
+        canary = leaving.canary
+
+        files = export(leaving)
+        assert all(json.loads(content) for name, content in files.items() if name.endswith(".json"))
+        assert canary.found_in(files.values()) == set(canary)
+        assert staying.canary.found_in(files.values()) == set()
+        assert not any(b"argon2" in content for content in files.values())
+
+        # The search sees every canary in compressed log entries and in compressed table files.
+        for member in cluster.members:
+            assert canary.found_in_files(member.data, "log/*") == set(canary)
+        purge(cluster)
+        for member in cluster.members:
+            assert canary.found_in_files(member.data, "state/*.sst") == set(canary)
+        for _ in range(50):
+            leaving.send_message(room, canary("late message") + Canaries()("filler") * 100)
+
+        leaving.api.delete("/v1/me").expect(202)
+        wait_until(lambda: leaving.api.get("/v1/me").status == 401, "the account is closed")
+        cluster[2].kill()
+        wait_until_erased(staying.market, leaving.id)
+        cluster[2].start()
+        cluster.wait_until_fully_replicated()
+        books.verify(cluster[2].admin)
+        assert canary.found_in_files(cluster[2].data) == set(canary)
+        purge(cluster)
+        assert canary.found_in_files(cluster.folder) == set()
+        figure(f"{len(canary)} canaries on each of 3 nodes before the deletion, 0 after the purge")
+
+        assert staying.canary.found_in(export(staying).values()) == set(staying.canary)
+        assert staying.api.get(order).expect(200)["buyer"] == {"id": leaving.id, "display_name": ""}
+        assert {one["text"] for one in staying.messages(room)} == {
+            "", staying.canary("message as seller")}
+        assert Person(staying.market, "Again", leaving.email).id != leaving.id
+
+
+def test_a_deletion_is_refused_while_money_is_open_and_can_be_cancelled(seller, buyer):
+    listing = seller.sell(quantity=2)
+    [order] = buyer.buy(listing)["order_ids"]
+    assert buyer.api.delete("/v1/me").expect_problem(409, "money_open")["meta"]["ids"] == [order]
+    wait_until(lambda: seller.orders("seller"), "the seller has the sale")
+    seller.api.delete("/v1/me").expect_problem(409, "money_open")
+    buyer.api.post(f"/v1/orders/{order}/cancel").expect(200)
+    wait_until(lambda: seller.api.delete("/v1/me").status == 202, "the earning is reversed")
+    assert seller.api.get("/v1/me/deletion").expect(200)["status"] == "scheduled"
+    wait_until(lambda: buyer.get_listing(listing)["status"] == "paused", "the listing is paused")
+    assert seller.api.post("/v1/me/deletion/cancel").expect(200)["status"] == "none"
+    wait_until(lambda: buyer.get_listing(listing)["status"] == "published", "it is on sale again")
+
+
+def test_erasures_are_applied_again_after_a_restore_and_purged_unasked(start_node, tmp_path):
+    node = start_node(PROMPT_DELETION | {"cluster.partitions": 4, "storage.purge_interval_ms": 500})
+    market = Market(node.http, node.admin)
+    person = join(market)
+    node.stop()
+    shutil.copytree(node.data, tmp_path / "backup")
+    node.restart()
+    person.log_in()[1].delete("/v1/me").expect(202)
+    erasures = wait_until(lambda: market.operator().get_all("/admin/erasures"), "it is listed")
+
+    node.stop()
+    shutil.rmtree(node.data)
+    shutil.copytree(tmp_path / "backup", node.data)
+    assert person.canary.found_in_files(node.data) == set(person.canary)
+    node.restart()
+    for one in erasures:
+        market.operator().post("/admin/erasures", {"user_id": one["user_id"]}).expect(202)
+    wait_until_erased(market, person.id)
+    wait_until(lambda: not person.canary.found_in_files(node.data), "the files are purged", 20, 0.3)
