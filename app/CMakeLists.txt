@@ -13,7 +13,8 @@ target_compile_definitions(resalehub_commands PRIVATE RESALEHUB_VERSION="${PROJE
 target_link_libraries(resalehub_commands
   PUBLIC resalehub_config resalehub_network resalehub_providers PRIVATE resalehub_gateway)
 
-add_executable(resalehub external_services.cpp main.cpp serve.cpp up_command.cpp)
+add_executable(resalehub
+  backup_command.cpp backup_store.cpp external_services.cpp main.cpp serve.cpp up_command.cpp)
 set_target_properties(resalehub PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 target_link_libraries(resalehub PRIVATE resalehub_commands resalehub_drivers resalehub_gateway)
 if(NOT RESALEHUB_SANITIZE)  # sanitizers have an allocator of their own

@@ -89,6 +89,15 @@ result<parsed_json<entity_location>> admin_client::locate_entity(const std::stri
   return fetch<entity_location>({"GET", "/admin/where/" + id, ""});
 }
 
+result<parsed_json<encrypted_backup_part>> admin_client::start_backup() {
+  return fetch<encrypted_backup_part>({"POST", "/admin/backups", "{}"});
+}
+
+result<parsed_json<encrypted_backup_part>> admin_client::read_backup(
+    const backup_read_body& wanted) {
+  return fetch<encrypted_backup_part>({"POST", "/admin/backups/read", to_json(wanted)});
+}
+
 result<parsed_json<purge_status>> admin_client::start_purge() {
   return fetch<purge_status>({"POST", "/admin/purge", "{}"});
 }

@@ -12,6 +12,7 @@
 #include "actors/runtime/audit_log.hpp"
 #include "actors/runtime/inspection.hpp"
 #include "actors/verify/report.hpp"
+#include "gateway/api/backups.hpp"
 #include "gateway/api/cluster_admin_views.hpp"
 #include "gateway/providers/http_client.hpp"
 #include "search/client.hpp"
@@ -60,6 +61,8 @@ class admin_client {
   /// Starts to make `node` the leader of the partition. Returns before it leads.
   result<parsed_json<partition_summary>> start_leader_transfer(std::uint32_t partition,
                                                                const std::string& node);
+  result<parsed_json<encrypted_backup_part>> start_backup();
+  result<parsed_json<encrypted_backup_part>> read_backup(const backup_read_body& wanted);
   /// These two concern only the node that answers.
   result<parsed_json<purge_status>> start_purge();
   result<parsed_json<purge_status>> read_purge();

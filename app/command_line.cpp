@@ -91,6 +91,32 @@ void add_serve_config_and_cluster_commands(CLI::App& app, const options& default
     add_node_flags(*command, defaults, into.node_flags);
 }
 
+void add_backup_commands(CLI::App& app, const options& defaults, command_line& into) {
+  auto* backup = app.add_subcommand("backup", "Create and restore backups.");
+  backup->callback(make_setter(into.chosen, subcommand::backup));
+  backup->require_subcommand(1);
+  const auto add = [&](const char* name, const char* help, backup_subcommand chosen) {
+    auto* command = backup->add_subcommand(name, help);
+    command->callback(make_setter(into.backup.chosen, chosen));
+    add_node_flags(*command, defaults, into.node_flags);
+    return command;
+  };
+  add("create", "Back up a running cluster.", backup_subcommand::create);
+  add("list", "List the backups.", backup_subcommand::list);
+  auto* verify = add("verify", "Check every file of a backup.", backup_subcommand::verify);
+  auto* restore = add("restore", "Create the first node of a new cluster from a backup.",
+                      backup_subcommand::restore);
+  const auto set_time = [&into](const std::string& text) {
+    into.backup.at = from_rfc3339(text);
+    if (!into.backup.at) throw CLI::ValidationError("--at", "write it like 2026-01-31T12:00:00Z");
+  };
+  for (auto* command : {verify, restore})
+    command
+        ->add_option_function<std::string>("--at", set_time,
+                                           "Use the newest backup that is not after this time.")
+        ->type_name("TIME");
+}
+
 // -- up -------------------------------------------------------------------------------------------
 
 constexpr const char* token_variable = "RESALEHUB_ADMIN_TOKEN";
@@ -263,6 +289,7 @@ std::optional<int> parse_command_line(int count, const char* const* words, comma
   app.require_subcommand(1);
   const options defaults;
   add_serve_config_and_cluster_commands(app, defaults, into);
+  add_backup_commands(app, defaults, into);
   add_up_command(app, into);
   add_cert_commands(app, into);
   add_ctl_command(app, defaults, into);

@@ -5,6 +5,7 @@
 
 #include <optional>
 
+#include "app/backup_command.hpp"
 #include "app/cert_command.hpp"
 #include "app/ctl_command.hpp"
 #include "app/up_command.hpp"
@@ -17,6 +18,7 @@ enum class subcommand {
   config_explain,
   cluster_init,
   doctor,
+  backup,
   up,
   cert_init,
   cert_node,
@@ -26,8 +28,9 @@ enum class subcommand {
 /// The parsed command line. Only the options of the chosen subcommand are set.
 struct command_line {
   subcommand chosen = subcommand::serve;
-  flags node_flags;  ///< for `serve`, `config explain`, `doctor` and `cluster init`
+  flags node_flags;  ///< for `serve`, `config explain`, `doctor`, `backup` and `cluster init`
   bool explain_as_json = false;
+  backup_options backup;
   up_options up;
   cert_options cert;
   ctl_options ctl;

@@ -44,6 +44,7 @@ int run(int count, char** words) {
     case subcommand::ctl: return run_ctl(line.ctl, clock, signals);
     case subcommand::serve:
     case subcommand::doctor:
+    case subcommand::backup:
     case subcommand::config_explain:
     // These subcommands run below, after the node's options are loaded.
     case subcommand::cluster_init: break;
@@ -56,6 +57,8 @@ int run(int count, char** words) {
     return print(line.explain_as_json ? options_as_json(set) : options_as_table(set));
   if (line.chosen == subcommand::cluster_init) return init_cluster(set, entropy);
   if (line.chosen == subcommand::doctor) return run_doctor(set, clock);
+  if (line.chosen == subcommand::backup)
+    return run_backup(line.backup, set, {.clock = clock, .entropy = entropy, .signals = signals});
   return serve(set, signals);
 }
 

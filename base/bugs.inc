@@ -40,6 +40,7 @@ RESALEHUB_BUG(delivered_with_fresh_ids, "a repeated delivery has another request
 RESALEHUB_BUG(outbox_not_loaded, "a new leader does not load the outbox")
 RESALEHUB_BUG(outbox_numbers_reused, "the outbox rows of an entity are numbered from 0 each time")
 RESALEHUB_BUG(cut_chain_forgotten, "a batch is closed without storing the unfinished steps of its chains")
+RESALEHUB_BUG(backup_unpaused, "a partition keeps committing while a backup takes the snapshots of others")
 RESALEHUB_BUG(fan_out_not_retried, "events that an account's event log has not accepted are skipped")
 RESALEHUB_BUG(feed_duplicates_appended, "an account's event log appends repeated events again")
 RESALEHUB_BUG(erased_entity_stays_loaded, "an entity keeps its state in memory when personal data is erased")

@@ -43,6 +43,7 @@ add_library(resalehub_cluster STATIC
   node/node_purge.cpp
   node/node_settings.cpp
   node/partition_actor.cpp
+  node/partition_backup.cpp
   node/peer_router_actor.cpp
   node/request_forwarder.cpp
   node/ticker_actor.cpp

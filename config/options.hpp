@@ -970,6 +970,22 @@ struct options {
       "Changes of the state, in bytes, after which it is synced to disk so that log entries can "
       "be removed."};
 
+  // -- backups ------------------------------------------------------------------------------------
+  option<std::string> backup_location{
+      all, "backup.location", "",
+      "Where `resalehub backup` keeps backups: a folder, or s3:PREFIX in the bucket of s3.url."};
+  option<std::string> backup_secret{
+      all, "backup.secret", "",
+      "At least 32 random characters with which backups are encrypted. Empty: this node refuses "
+      "backups. Keep a copy elsewhere: no backup can be restored without it."};
+  option<milliseconds> backup_pause_ms{
+      all,
+      "backup.pause_ms",
+      1000,
+      {10, 60'000},
+      "How long changes may wait while a backup takes its snapshots. Afterwards they continue and "
+      "the backup starts again."};
+
   // -- log ----------------------------------------------------------------------------------------
   option<std::string> log_level{all,
                                 "log.level",

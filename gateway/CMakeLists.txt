@@ -45,6 +45,7 @@ extern const std::string_view built_in_mail_layout = R"file(@layout.html@)file";
 # Routes, authentication, JSON, live channels, and the shop.
 add_library(resalehub_gateway STATIC
   api/api_keys.cpp
+  api/backups.cpp
   api/approvals.cpp
   api/audit_log.cpp
   api/blocks.cpp
@@ -109,6 +110,7 @@ add_library(resalehub_gateway STATIC
   api/wishlists.cpp
   auth/access_token.cpp
   auth/ad_token.cpp
+  auth/backup_cipher.cpp
   auth/base64url.cpp
   auth/digest.cpp
   auth/guest_token.cpp

@@ -48,15 +48,6 @@ problem errno_problem(const std::string& sentence) {
 
 problem internal_problem(std::string sentence) { return {code::internal, std::move(sentence)}; }
 
-// -- whole files ----------------------------------------------------------------------------------
-
-std::optional<problem> sync_directory(const std::string& path) {
-  const file_descriptor directory(::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-  if (!directory.is_open() || ::fsync(directory.number()) != 0)
-    return errno_problem("The directory " + path + " cannot be synced");
-  return std::nullopt;
-}
-
 bool write_all(const file_descriptor& file, std::string_view bytes) {
   while (!bytes.empty()) {
     const auto written = ::write(file.number(), bytes.data(), bytes.size());
@@ -67,8 +58,17 @@ bool write_all(const file_descriptor& file, std::string_view bytes) {
   return true;
 }
 
-/// Writes a temporary file and renames it, so that a crash leaves either the old file or the new
-/// one.
+}  // namespace
+
+// -- whole files ----------------------------------------------------------------------------------
+
+std::optional<problem> sync_directory(const std::string& path) {
+  const file_descriptor directory(::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+  if (!directory.is_open() || ::fsync(directory.number()) != 0)
+    return errno_problem("The directory " + path + " cannot be synced");
+  return std::nullopt;
+}
+
 std::optional<problem> write_file_atomically(const std::string& directory, const std::string& name,
                                              std::string_view bytes) {
   const auto path = directory + "/" + name;
@@ -84,8 +84,7 @@ std::optional<problem> write_file_atomically(const std::string& directory, const
   return sync_directory(directory);
 }
 
-/// Returns the contents of a file, or an empty optional if the file does not exist.
-result<std::optional<std::string>> read_file(const std::string& path) {
+result<std::optional<std::string>> read_whole_file(const std::string& path) {
   const file_descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
   if (!file.is_open()) {
     if (errno == ENOENT) return std::optional<std::string>();
@@ -101,6 +100,8 @@ result<std::optional<std::string>> read_file(const std::string& path) {
     bytes.append(part, static_cast<std::size_t>(size));
   }
 }
+
+namespace {
 
 // -- identity -------------------------------------------------------------------------------------
 
@@ -182,7 +183,7 @@ result<std::string> locked_directory::load_or_create_secret(const std::string& n
   check(!name.empty() && name.find('/') == std::string::npos, "a secret's name is a file's name");
   const auto keys = path_ + "/keys";
   const auto path = keys + "/" + name;
-  auto found = read_file(path);
+  auto found = read_whole_file(path);
   if (!found) return std::move(found).problem();
   if (!found->has_value()) {
     if (auto refused = write_file_atomically(keys, name, fresh)) return *std::move(refused);
@@ -195,7 +196,7 @@ result<std::string> locked_directory::load_or_create_secret(const std::string& n
 }
 
 result<std::uint64_t> locked_directory::increment_start_count() {
-  auto found = read_file(path_ + "/starts");
+  auto found = read_whole_file(path_ + "/starts");
   if (!found) return std::move(found).problem();
   std::uint64_t count = 0;
   if (found->has_value()) {
@@ -216,7 +217,7 @@ result<done> locked_directory::save(const std::string& name, const std::string& 
 }
 
 result<std::string> locked_directory::load(const std::string& name) const {
-  auto found = read_file(path_ + "/" + name);
+  auto found = read_whole_file(path_ + "/" + name);
   if (!found) return std::move(found).problem();
   return found->value_or("");
 }
@@ -273,7 +274,7 @@ std::optional<problem> make_subdirectories(const std::string& path) {
 
 result<directory_identity> read_or_write_identity(const std::string& path,
                                                   const directory_identity& fresh) {
-  auto stored = read_file(path + "/identity");
+  auto stored = read_whole_file(path + "/identity");
   if (!stored) return std::move(stored).problem();
   if (stored->has_value()) return parse_identity(path + "/identity", **stored);
   if (auto refused = refuse_foreign_files(path)) return *std::move(refused);

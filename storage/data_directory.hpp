@@ -15,7 +15,9 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
+#include <string_view>
 
 #include "base/result.hpp"
 
@@ -23,8 +25,8 @@ namespace resalehub {
 
 /// The format that this version writes, and the only one that it reads. Format 1 erased rows with
 /// range tombstones, which reads now ignore (see reading_options() in rocks_options.hpp).
-/// Format 2 stored indexes and the state of checkouts differently.
-inline constexpr std::uint32_t data_format = 4;
+/// Formats 2 to 4 stored other indexes and states.
+inline constexpr std::uint32_t data_format = 5;
 
 struct directory_identity {
   std::string cluster;  ///< cluster id: 32 random hex digits
@@ -64,5 +66,13 @@ class data_directory {
   /// Returns the free bytes of the file system, or UINT64_MAX if they cannot be determined.
   virtual std::uint64_t free_bytes() const = 0;
 };
+
+std::optional<problem> sync_directory(const std::string& path);
+/// Writes a temporary file and renames it, so that a crash leaves either the old file or the new
+/// one.
+std::optional<problem> write_file_atomically(const std::string& directory, const std::string& name,
+                                             std::string_view bytes);
+/// Returns the contents of a file, or an empty optional if the file does not exist.
+result<std::optional<std::string>> read_whole_file(const std::string& path);
 
 }  // namespace resalehub

@@ -91,6 +91,7 @@ class rocks_state_store final : public state_store {
     return make_snapshot_reader(*database_, database_.families(), error_monitor_, partition);
   }
   void install_chunk(const snapshot_chunk& chunk) override;
+  void import_rows(std::string_view list) override;
   void drop_partition(partition_number partition) override;
 
  private:
@@ -229,6 +230,12 @@ void rocks_state_store::apply(std::span<const committed_entries> round) {
     incoming_snapshots_.abort(partition);
   }
   for (auto& [partition, members] : changed_members) set_members(partition, std::move(members));
+}
+
+void rocks_state_store::import_rows(std::string_view list) {
+  batch_.clear();
+  check(visit(list, batch_), "imported rows can be read");
+  write_batch();
 }
 
 void rocks_state_store::install_chunk(const snapshot_chunk& chunk) {

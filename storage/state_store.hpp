@@ -142,6 +142,9 @@ class state_store {
   /// chunk. Fails a check() if a chunk is out of order or the snapshot is not newer than the
   /// applied index.
   virtual void install_chunk(const snapshot_chunk& chunk) = 0;
+  /// Writes an encoded write_list without changing a position. Only for restoring a backup into a
+  /// new store: each partition's log then starts on top of these rows.
+  virtual void import_rows(std::string_view list) = 0;
   /// Deletes all rows, the position and the members of the partition.
   virtual void drop_partition(keys::partition_number partition) = 0;
 };

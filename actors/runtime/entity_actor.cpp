@@ -50,6 +50,7 @@ entity_response entity_actor::process(const entity_request& request) {
     case request_mode::query: answer_query(request, response); break;
     case request_mode::inspect: inspect(response); break;
     case request_mode::erase: fail("the entity host carries out erasures itself");
+    case request_mode::backup: fail("the partition actor carries out backups itself");
   }
   response.version = setup_.version;
   return response;

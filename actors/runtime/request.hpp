@@ -57,6 +57,7 @@ enum class request_mode : std::uint8_t {
   query,    ///< a linearizable read
   inspect,  ///< an operator's view of the entity (inspection.hpp)
   erase,    ///< one step of the erasure of a person (erasure_step.hpp)
+  backup,   ///< one step of a backup of the partition (cluster/node/partition_backup.hpp)
 };
 
 /// A request to one entity. Exactly one response arrives at `sink`: the entity's reply, its

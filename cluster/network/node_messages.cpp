@@ -4,7 +4,7 @@
 
 namespace resalehub {
 
-BOOST_DESCRIBE_ENUM(request_mode, command, keyed, query, inspect, erase)
+BOOST_DESCRIBE_ENUM(request_mode, command, keyed, query, inspect, erase, backup)
 BOOST_DESCRIBE_ENUM(replica_command_kind, change, lead)
 BOOST_DESCRIBE_ENUM(family, records, events, rows, requests, queue)
 BOOST_DESCRIBE_STRUCT(listed_row, (), (partition, key, value))

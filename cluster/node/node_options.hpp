@@ -43,6 +43,7 @@ struct node_actors_options {
   /// Limit on the log entries in memory, all partitions together.
   std::uint64_t log_tail_bytes_max;
   std::size_t sync_every_bytes;  ///< bytes applied between two syncs of the state
+  milliseconds backup_pause;
 };
 
 struct node_options {

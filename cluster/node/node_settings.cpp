@@ -27,7 +27,8 @@ node_actors_options actors_options_of(const options& set) {
           .limits = host_limits_of(set),
           .entities_memory_bytes = set.entities_memory_bytes,
           .log_tail_bytes_max = set.storage_log_kept_bytes,
-          .sync_every_bytes = set.storage_sync_every_bytes};
+          .sync_every_bytes = set.storage_sync_every_bytes,
+          .backup_pause = *set.backup_pause_ms};
 }
 
 }  // namespace

@@ -52,6 +52,7 @@ partition_actor::partition_actor(caf::actor_config& config, node_context& node,
       stored_(node.ports.log->load(number)),
       replica_(replica_options_of(node.options, number), replica_ports_of(node, number), *this),
       host_(*this, number, node.host, node.limits, read_ports_of(node, number)),
+      backup_(number, *node.ports.state, read_ports_of(node, number), node.options.backup_pause),
       next_read_context_(has_bug(bug::tickets_reused) ? 0 : node.ports.entropy->next()) {
   constructed_.store(true, std::memory_order_release);
 }
@@ -144,6 +145,7 @@ caf::message_handler partition_actor::raft_behavior() {
 }
 
 void partition_actor::on_exit() {
+  backup_.cancel();
   host_.stop_leading({code::shard_unavailable, "this node is stopping"});
   host_.deliver_responses();
 }
@@ -156,7 +158,8 @@ void partition_actor::on_exit() {
 void partition_actor::accept(request_envelope request) {
   ++requests_since_report_;
   if (accepts_requests()) {
-    host_.accept_request(std::move(request));
+    if (request.mode != request_mode::backup) host_.accept_request(std::move(request));
+    else backup_.accept(std::move(request), node_.ports.clock->steady_now());
   } else if (!replica_.is_leader()) {
     ++node_.peer_router_queue;  // skip the queue limit: the request has passed one already
     caf::anon_send(node_.peer_router, std::move(request));
@@ -192,6 +195,7 @@ void partition_actor::process_queued_requests() {
 void partition_actor::tick() {
   replica_.tick();
   host_.tick();
+  backup_.tick(node_.ports.clock->steady_now());
   if (handover_ && ++handover_->ticks > 2 * node_.options.raft.election_ticks) cancel_handover();
   if (replica_.has_lost_leader() && ++leaderless_ticks_ % membership_query_ticks == 0)
     caf::anon_send(
@@ -225,6 +229,10 @@ void partition_actor::flush() {
 /// The replica syncs and replicates the entry (replica::persist_log_changes). After the commit,
 /// entity_host::on_committed answers requests and starts deliveries.
 void partition_actor::propose() {
+  if (backup_.is_paused() && !has_bug(bug::backup_unpaused)) {
+    if (host_.batch_bytes() < node_.limits.batch_bytes_max) return;
+    backup_.cancel();  // the batch must stay small enough for one log entry
+  }
   const bool must_wait = (replica_.has_pending_appends() || host_.has_running_chain()) &&
                          host_.batch_bytes() < node_.limits.batch_bytes_max;
   if (unproposed_.empty()) {
@@ -233,6 +241,7 @@ void partition_actor::propose() {
   }
   if (const auto index = replica_.propose(unproposed_)) {
     unproposed_.clear();
+    backup_.on_proposed(*index);
     host_.on_proposed(*index);
   }  // if the group refused the entry, the next flush tries again
 }
@@ -246,6 +255,8 @@ void partition_actor::propose_batch_if_full() {
 /// Asks the Raft group to confirm that this node still leads, once for all reads that wait for
 /// that. The group reports the confirmation to this actor later.
 void partition_actor::confirm_leadership() {
+  if (backup_.needs_leadership_proof() && replica_.read_index(next_read_context_))
+    backup_.on_proof_requested(next_read_context_++);
   if (!host_.needs_leadership_proof()) return;
   auto requests = host_.take_requests_awaiting_proof();
   if (has_bug(bug::reads_unconfirmed)) return host_.on_leadership_proved(requests);
@@ -257,6 +268,7 @@ void partition_actor::confirm_leadership() {
 // -- replica_owner --------------------------------------------------------------------------------
 
 void partition_actor::on_read_confirmed(std::uint64_t context) {
+  backup_.on_read_confirmed(context);
   auto reads = unconfirmed_reads_.extract(context);
   if (!reads.empty()) host_.on_leadership_proved(reads.mapped());
 }
@@ -270,6 +282,7 @@ void partition_actor::on_stopped_leading(const problem& why) {
   unconfirmed_reads_.clear();
   unproposed_.clear();
   handover_.reset();
+  backup_.on_stopped_leading();
   host_.stop_leading(why);
   node_.readable[number_] = false;
   node_.leads[number_].store(false, std::memory_order_relaxed);

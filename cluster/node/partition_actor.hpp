@@ -20,6 +20,7 @@
 
 #include "actors/runtime/entity_host.hpp"
 #include "cluster/node/node_context.hpp"
+#include "cluster/node/partition_backup.hpp"
 #include "cluster/raft/replica.hpp"
 
 namespace resalehub {
@@ -100,7 +101,10 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
 
   // -- replica_owner ------------------------------------------------------------------------------
   void on_committed(std::uint64_t index) override { host_.on_committed(index); }
-  void on_applied(std::uint64_t index) override { host_.on_applied(index); }
+  void on_applied(std::uint64_t index) override {
+    host_.on_applied(index);
+    backup_.on_applied(index);
+  }
   void on_read_confirmed(std::uint64_t context) override;
   void on_started_leading() override;
   void on_stopped_leading(const problem& why) override;
@@ -119,6 +123,7 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   stored_log stored_;
   replica replica_;
   entity_host host_;
+  partition_backup backup_;
   bool flush_requested_ = false;
   std::string unproposed_;  ///< a batch that the group did not accept yet
   /// The id of the next Raft ReadIndex request. It starts at a random number, so that ids do not

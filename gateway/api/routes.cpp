@@ -16,6 +16,7 @@ api_resource live_channel_routes();
 api_resource documentation_routes();
 api_resource monitoring_routes();
 api_resource cluster_admin_routes();
+api_resource backup_routes();
 api_resource sandbox_payment_routes();
 
 /// entity_kinds.inc names this function for entity kinds that clients cannot reach.
@@ -42,7 +43,7 @@ const std::vector<api_resource>& api_resources() {
 #include "actors/entity_kinds.inc"
 #undef ENTITY_KIND
           search_routes, live_channel_routes, documentation_routes, monitoring_routes,
-          cluster_admin_routes, book_routes, sandbox_payment_routes})
+          cluster_admin_routes, backup_routes, book_routes, sandbox_payment_routes})
       if (auto one = function(); !one.routes.empty()) out.push_back(std::move(one));
     for (auto& group : out) assign_scopes(group);
     return out;

@@ -24,7 +24,8 @@ secret_key derive_key(const secret_key& from, std::uint64_t number) {
 
 secrets derive_secrets(const secret_key& cluster_secret) {
   check(sodium_init() >= 0, "libsodium starts");
-  return {.signing_seed = derive_key(cluster_secret, 1),
+  return {.cluster = cluster_secret,
+          .signing_seed = derive_key(cluster_secret, 1),
           .refresh = derive_key(cluster_secret, 2),
           .api_key = derive_key(cluster_secret, 40),
           .cursor = derive_key(cluster_secret, 3),

@@ -13,6 +13,7 @@ namespace resalehub {
 using secret_key = std::array<std::uint8_t, 32>;
 
 struct secrets {
+  secret_key cluster;       ///< the source of the others; only backups use it
   secret_key signing_seed;  ///< seed of the Ed25519 key that signs access tokens
   secret_key refresh;       ///< key for the MAC of refresh tokens
   secret_key api_key;       ///< key for the MAC of API keys

@@ -79,6 +79,7 @@ struct gateway_options {
   bool log_requests;
   /// Bearer token that the admin listener requires. If it is empty, no token is required.
   std::string admin_token;
+  std::string backup_secret;
   bool admin_moves_money;
   std::int64_t live_errors_max;  ///< invalid messages after which a live connection is closed
   std::string stripe_publishable_key = {};  ///< empty if the shop has no card form

@@ -121,6 +121,7 @@ gateway_options gateway_options_of(const options& set) {
       .heartbeat_ms = set.limits_websocket_heartbeat_ms->count(),
       .log_requests = *set.log_requests,
       .admin_token = *set.admin_token,
+      .backup_secret = *set.backup_secret,
       .admin_moves_money = *set.admin_moves_money,
       .live_errors_max = *set.limits_websocket_errors,
       .stripe_publishable_key = *set.stripe_publishable_key};

@@ -50,6 +50,7 @@ target_link_libraries(simulation_toy PRIVATE resalehub_simulation_main)
 add_library(resalehub_simulated_cluster STATIC
   account_entity.cpp
   alarm_entity.cpp
+  backup_workload.cpp
   ban_workload.cpp
   bargain_workload.cpp
   bicycle_workload.cpp

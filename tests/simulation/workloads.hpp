@@ -18,6 +18,7 @@ std::unique_ptr<workload> make_cart_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_picture_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_room_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_ban_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_backup_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_seller_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_list_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_search_workload(simulated_cluster& cluster);
@@ -55,6 +56,7 @@ inline constexpr std::array workload_rows{
     workload_row{"questions", make_question_workload},
     workload_row{"notifications", make_notification_workload},
     workload_row{"bans", make_ban_workload},
+    workload_row{"backups", make_backup_workload},
     workload_row{"sellers", make_seller_workload},
     workload_row{"wishes", make_wish_workload},
     workload_row{"takeovers", make_takeover_workload},

@@ -62,8 +62,8 @@ unsigned mode_of(const std::string& path) {
 TEST_CASE("a newer format is refused whatever else the directory contains", "[data_directory]") {
   const temporary_directory temporary;
   REQUIRE(open(temporary.path).ok());
-  write(temporary.in("identity"), R"({"format": 5, "cluster": {"new": "shape"}})");
-  CHECK(refusal(temporary.path).find("has format 5, which only a newer version") !=
+  write(temporary.in("identity"), R"({"format": 6, "cluster": {"new": "shape"}})");
+  CHECK(refusal(temporary.path).find("has format 6, which only a newer version") !=
         std::string::npos);
 }
 
@@ -80,9 +80,9 @@ TEST_CASE("an older format is refused and left unchanged", "[data_directory]") {
 TEST_CASE("a corrupt identity is refused and left unchanged", "[data_directory]") {
   for (const char* damaged :
        {"", "{", "[]", "{}", R"({"format": "1"})", R"({"format": 0, "cluster": "a"})",
-        R"({"format": 4, "cluster": 7, "node": 1, "partitions": 1})",
-        R"({"format": 4, "cluster": "a", "node": -1, "partitions": 1})",
-        R"({"format": 4, "cluster": "a", "node": 1, "partitions": 4294967296})"}) {
+        R"({"format": 5, "cluster": 7, "node": 1, "partitions": 1})",
+        R"({"format": 5, "cluster": "a", "node": -1, "partitions": 1})",
+        R"({"format": 5, "cluster": "a", "node": 1, "partitions": 4294967296})"}) {
     const temporary_directory temporary;
     write(temporary.in("identity"), damaged);
     CHECK(refusal(temporary.path) == "The file " + temporary.in("identity") + " is damaged.");

@@ -1,0 +1,30 @@
+#pragma once
+/// `resalehub backup`: creates, lists, verifies and restores backups (docs/operations/backup.md).
+/// Runs on the main thread, with the options of a node.
+
+#include <optional>
+
+#include "base/ports.hpp"
+#include "config/options.hpp"
+
+namespace resalehub {
+
+class stop_signals;
+
+enum class backup_subcommand { create, list, verify, restore };
+
+struct backup_options {
+  backup_subcommand chosen = backup_subcommand::list;
+  std::optional<instant> at;  ///< use the newest backup that is not after this time
+};
+
+struct backup_ports {
+  clock_port& clock;
+  entropy_port& entropy;
+  stop_signals& signals;
+};
+
+/// Returns the exit code.
+int run_backup(const backup_options& wanted, const options& set, const backup_ports& ports);
+
+}  // namespace resalehub

@@ -1,0 +1,84 @@
+#pragma once
+/// A partition leader's part of a backup; only its partition actor calls it. The coordinator
+/// (gateway/api/backups.cpp) sends `pause` to all partitions, and `resume` when all have responded.
+/// If every `resume` succeeds, then between the two rounds each snapshot held exactly the committed
+/// entries of its partition. The snapshots are thus the state that a power failure of all nodes
+/// would have left at that moment, from which outboxes and timers continue.
+///
+/// Nothing here is stored. Any failure cancels the backup, and its client starts again.
+
+#include <memory>
+#include <optional>
+
+#include "actors/runtime/request.hpp"
+#include "storage/background_reads.hpp"
+
+namespace resalehub {
+
+enum class backup_action {
+  pause,   ///< stops proposing and opens a snapshot; the response's version is its log index
+  resume,  ///< proposes again, and succeeds if the pause was not interrupted
+  read,    ///< returns the next `backup_rows` of the snapshot
+};
+BOOST_DESCRIBE_ENUM(backup_action, pause, resume, read)
+
+/// The body of a request with `request_mode::backup`.
+struct backup_step {
+  backup_action action;
+  std::uint64_t backup;    ///< a random number that identifies the backup
+  std::uint64_t position;  ///< resume: the log index from `pause`; read: number of earlier reads
+};
+RESALEHUB_DESCRIBE(backup_step, action, backup, position)
+
+struct backup_rows {
+  std::string rows;  ///< an encoded write_list of puts, sorted by family and key
+  bool is_last;
+};
+RESALEHUB_DESCRIBE(backup_rows, rows, is_last)
+
+class partition_backup {
+ public:
+  partition_backup(keys::partition_number partition, const state_store& store, read_ports reader,
+                   milliseconds pause_max)
+      : partition_(partition), store_(store), reads_(std::move(reader)), pause_max_(pause_max) {}
+
+  void accept(request_envelope request, steady_instant now);
+  /// Returns true while the leader must not propose, unless it calls `cancel` first.
+  bool is_paused() const { return phase_ == phase::applying || phase_ == phase::paused; }
+  void on_proposed(std::uint64_t index) { proposed_ = index; }
+  void on_applied(std::uint64_t index);
+
+  /// A leader that was deposed without noticing may lack entries, so `resume` needs a ReadIndex.
+  bool needs_leadership_proof() const { return phase_ == phase::confirming && !proof_context_; }
+  void on_proof_requested(std::uint64_t context) { proof_context_ = context; }
+  void on_read_confirmed(std::uint64_t context);
+
+  /// Cancels a backup whose next step is overdue.
+  void tick(steady_instant now);
+  void on_stopped_leading();
+  void cancel();
+
+ private:
+  enum class phase { idle, applying, paused, confirming, reading };
+
+  void open_snapshot_if_applied();
+  void read_rows();
+  void respond(result<answer> outcome);
+
+  const keys::partition_number partition_;
+  const state_store& store_;
+  background_reads reads_;
+  const milliseconds pause_max_;
+  std::uint64_t proposed_ = 0;
+  std::uint64_t applied_ = 0;
+
+  phase phase_ = phase::idle;
+  std::uint64_t backup_ = 0;
+  std::uint64_t next_position_ = 0;
+  steady_instant expires_at_;
+  std::optional<request_envelope> waiting_;
+  std::optional<std::uint64_t> proof_context_;
+  std::shared_ptr<snapshot_reader> snapshot_;
+};
+
+}  // namespace resalehub

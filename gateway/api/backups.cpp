@@ -1,0 +1,100 @@
+// Routes that take snapshots of all partitions at one moment and read them.
+// cluster/node/partition_backup.hpp explains why the snapshots are consistent.
+
+#include "gateway/api/backups.hpp"
+
+#include "cluster/node/leader_directory.hpp"
+#include "cluster/node/partition_backup.hpp"
+#include "cluster/placement/controller.hpp"
+#include "gateway/auth/backup_cipher.hpp"
+#include "gateway/auth/base64url.hpp"
+#include "gateway/routing/route_templates.hpp"
+#include "storage/data_directory.hpp"
+
+namespace resalehub {
+namespace {
+
+request_envelope make_backup_request(const request_context& context, std::size_t partition,
+                                     const backup_step& step) {
+  auto to = controller_id();  // only the slot matters: no entity receives the request
+  to.slot = first_slot_of(static_cast<keys::partition_number>(partition),
+                          context.services().ports.partitions);
+  return context.make_request(to, request_mode::backup, packed(step));
+}
+
+auto encrypted_response(const backup_cipher& cipher, std::string_view bytes) {
+  return json_response(200, to_json(encrypted_backup_part{to_base64url(cipher.encrypt(bytes))}));
+}
+
+handler_result start_backup(request_context& context) {
+  const auto& services = context.services();
+  const auto cipher = backup_cipher::make(services.options.backup_secret);
+  if (!cipher) co_return cipher.problem();
+  const auto backup = services.ports.entropy.next() % backup_number::high;
+
+  std::vector<request_envelope> pauses, resumes;
+  for (std::size_t i = 0; i < services.ports.partitions; ++i)
+    pauses.push_back(make_backup_request(context, i, {backup_action::pause, backup, 0}));
+  const auto paused = co_await context.loop.entities->send_all(std::move(pauses));
+  const started_backup started{
+      .backup = static_cast<std::int64_t>(backup),
+      .moment = services.ports.clock.now(),
+      .format = data_format,
+      .partitions = services.ports.partitions,
+      .cluster_secret = {services.keys.cluster.begin(), services.keys.cluster.end()}};
+  for (std::size_t i = 0; i < paused.size(); ++i)
+    if (paused[i])
+      resumes.push_back(
+          make_backup_request(context, i, {backup_action::resume, backup, paused[i]->version}));
+  const auto resumed = co_await context.loop.entities->send_all(std::move(resumes));
+
+  for (const auto& one : paused)
+    if (!one) co_return one.problem();
+  for (const auto& one : resumed)
+    if (!one) co_return one.problem();
+  co_return encrypted_response(*cipher, packed(started));
+}
+
+handler_result read_backup(request_context& context) {
+  const auto cipher = backup_cipher::make(context.services().options.backup_secret);
+  if (!cipher) co_return cipher.problem();
+  const auto& body = context.body<backup_read_body>();
+  if (body.partition.value >= context.services().ports.partitions)
+    co_return invalid_field("/partition", code::out_of_range, "the cluster has fewer partitions");
+  auto request = make_backup_request(context, body.partition.value,
+                                     {.action = backup_action::read,
+                                      .backup = static_cast<std::uint64_t>(body.backup.value),
+                                      .position = static_cast<std::uint64_t>(body.position.value)});
+  const auto rows = co_await context.send(std::move(request));
+  if (!rows) co_return rows.problem();
+  co_return encrypted_response(*cipher, rows->bytes);
+}
+
+}  // namespace
+
+api_resource backup_routes() {
+  using enum http_method;
+  return {
+      .name = "Backups",
+      .description = "For `resalehub backup create`. Responses are encrypted with backup.secret.",
+      .example_values = R"({"backup": 4711, "partition": 0, "position": 0, "encrypted": "q83v"})",
+      .routes = {
+          admin_route({.method = post,
+                       .pattern = "/admin/backups",
+                       .summary = "Takes a snapshot of all partitions at one moment.",
+                       .description = "Changes wait meanwhile, at most for backup.pause_ms.",
+                       .body = &json_body<empty_body>,
+                       .handler = start_backup,
+                       .responses = {json_response_spec<encrypted_backup_part>()},
+                       .problems = {code::invalid_transition, code::gone}}),
+          admin_route({.method = post,
+                       .pattern = "/admin/backups/read",
+                       .summary = "Returns the next rows of a partition's snapshot.",
+                       .body = &json_body<backup_read_body>,
+                       .handler = read_backup,
+                       .responses = {json_response_spec<encrypted_backup_part>()},
+                       .problems = {code::invalid_transition, code::gone}}),
+      }};
+}
+
+}  // namespace resalehub

@@ -1,0 +1,140 @@
+"""`resalehub backup`: backups of a working cluster, and new clusters that start from them."""
+
+import concurrent.futures
+import datetime
+import threading
+import time
+
+import pytest
+
+from harness import books
+from harness.client import Client
+from harness.cluster import Cluster
+from harness.node import Node, free_port, run_program
+from harness.s3 import Bucket
+from harness.story import Market
+from harness.waiting import TIMEOUT_FACTOR, wait_until
+
+SECRET = "a secret of more than 32 characters"
+OPTIONS = {"backup.secret": SECRET, "backup.pause_ms": int(3000 * TIMEOUT_FACTOR),
+           "cluster.partitions": 4}
+
+
+class Backups:
+    def __init__(self, location):
+        self.options = {"backup.secret": SECRET, "backup.location": str(location)}
+
+    def run(self, *words, status=0):
+        variables = {"RESALEHUB_" + name.upper().replace(".", "_"): value
+                     for name, value in self.options.items()}
+        ended, printed, error = run_program("backup", *words, seconds=120, environment=variables)
+        assert ended == status, error
+        return error if status else printed
+
+    def create(self, node):
+        """Returns the moment, the size and the newly stored bytes."""
+        moment, size, added = self.run("create", "--admin", node.admin).split()[-3:]
+        return moment, int(size), int(added)
+
+    def restore(self, *words):
+        node = Node({"links.port": free_port()})
+        self.run("restore", "--data-dir", node.data, *words)
+        return node
+
+
+@pytest.fixture
+def backups(tmp_path):
+    return Backups(tmp_path)
+
+
+def test_a_backup_under_load_restores_its_moment_into_a_smaller_cluster(backups, start_node):
+    purchases, stopped = [], threading.Event()
+
+    def keep_buying(market):
+        buyer, listing = market.person(), market.seller().sell(quantity=9999)
+        while not stopped.is_set():
+            begun = time.time()
+            [order] = buyer.buy(listing)["order_ids"]
+            purchases.append((begun, time.time(), order, buyer.api.token))
+
+    def wait_for_purchases():
+        wanted = len(purchases) + 12
+        wait_until(lambda: len(purchases) >= wanted, "people buy", 60)
+
+    with Cluster(3, OPTIONS) as cluster, concurrent.futures.ThreadPoolExecutor(6) as threads:
+        buyers = [threads.submit(keep_buying, one.market()) for one in cluster.members * 2]
+        try:
+            wait_for_purchases()
+            moment, _, _ = backups.create(cluster[1])
+            wait_for_purchases()
+            backups.create(cluster[2])
+        finally:
+            stopped.set()
+            for one in buyers:
+                one.result()
+
+    cut = datetime.datetime.fromisoformat(moment).timestamp()
+    with backups.restore("--at", moment) as first:
+        second = start_node({"node.name": "n2", "join": f"127.0.0.1:{first.options['links.port']}"})
+        books.verify(second.admin)
+        assert len(Client(second.admin).get("/admin/nodes").json) == 2
+        for begun, ended, order, token in purchases:
+            response = Client(second.http, token).get(f"/v1/orders/{order}")
+            if ended < cut:
+                response.expect(200)
+            elif begun > cut:
+                response.expect(401, 404)  # 401: the buyer signed up later, too
+        market = Market(second.http, second.admin)
+        market.person().buy(market.seller().sell())
+
+
+def test_a_backup_is_encrypted_and_stores_only_what_changed(backups, node, seller, tmp_path):
+    listing = seller.sell(title="Xylophone")
+    _, size, added = backups.create(node)
+    assert added == size > 0
+    wait_until(lambda: backups.create(node)[2] == 0, "a backup of a quiet node adds nothing", 30)
+    assert not any(b"Xylophone" in file.read_bytes() for file in tmp_path.iterdir())
+    with backups.restore() as restored:
+        wait_until(lambda: listing["id"].encode()
+                   in Client(restored.http).get("/v1/search?q=xylophone").body, "it is found")
+
+
+def test_a_restore_erases_people_again(backups, node, market, buyer):
+    def wait_until_erased(admin):
+        wait_until(lambda: [one["status"] for one in Client(admin).get_all("/admin/erasures")]
+                   == ["erased"], "the account is erased", 60, 0.2)
+
+    moment, _, _ = backups.create(node)
+    market.operator().post("/admin/erasures", {"user_id": buyer.id}).expect(202)
+    backups.create(node)
+    with backups.restore("--at", moment, "--limits.request_deadline_ms=100") as restored:
+        wait_until_erased(restored.admin)
+        stored = Client(restored.admin).get(f"/admin/entities/{buyer.id}?history=1")
+        assert buyer.email not in str(stored.expect(200))
+
+
+def test_damage_and_mistakes_are_reported(backups, node, seller, tmp_path):
+    assert "missing" in backups.run("list", status=1)
+    moment, _, _ = backups.create(node)
+    assert moment in backups.run("list") and moment in backups.run("verify")
+    assert "not empty" in backups.run("restore", "--data-dir", node.data, status=1)
+    assert "that old" in backups.run("verify", "--at", "2020-01-01T00:00:00Z", status=1)
+    for file in list(tmp_path.iterdir()):
+        intact = file.read_bytes()
+        file.write_bytes(intact[:-1] + bytes([intact[-1] ^ 1]))
+        assert file.name in backups.run("verify", status=1)
+        backups.run("restore", "--data-dir", tmp_path / "new", status=1)
+        assert not list(tmp_path.glob("new*"))
+        file.write_bytes(intact)
+    backups.options["backup.secret"] += "?"
+    assert "backup.secret is wrong" in backups.run("create", "--admin", node.admin, status=1)
+
+
+def test_a_bucket_stores_backups(node, buyer):
+    bucket, backups = Bucket("backups"), Backups("s3:shop")
+    backups.options |= bucket.options
+    backups.create(node)
+    assert "shop/catalog" in bucket.sizes()
+    with backups.restore() as restored:
+        assert Client(restored.http, buyer.api.token).get("/v1/me").expect(200)["id"] == buyer.id
+    bucket.close()

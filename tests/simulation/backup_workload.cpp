@@ -1,0 +1,117 @@
+// The workload "backups": clients create entities in random partitions while one of them takes
+// backups. Checks that a backup which succeeds has every entity that was acknowledged before its
+// moment, and none that was requested after it.
+
+#include "actors/catalog/vacation.hpp"
+#include "cluster/node/leader_directory.hpp"
+#include "cluster/node/partition_backup.hpp"
+#include "cluster/placement/controller.hpp"
+#include "tests/simulation/client_workload.hpp"
+#include "tests/simulation/workloads.hpp"
+
+namespace resalehub::simulation {
+namespace {
+
+class backup_workload final : public client_workload {
+ public:
+  explicit backup_workload(simulated_cluster& cluster)
+      : client_workload(cluster, {.name = "backups", .pause_ms = 200, .actions_max = 40}),
+        partitions_(cluster.options().partitions) {}
+
+  void check() override {}  // each backup is checked when it ends
+
+ private:
+  struct running_backup {
+    std::uint32_t client;
+    std::uint64_t number;
+    std::vector<std::uint64_t> log_indexes = {};
+    std::size_t requested_before = 0;
+    std::size_t acknowledged_before = 0;
+    std::string rows = {};
+  };
+
+  void act(std::uint32_t client) override {
+    if (!backup_ && random_.chance(100'000)) {
+      backup_ = running_backup{.client = client, .number = ++backups_started_};
+      return pause(0);
+    }
+    const auto key = fresh_key();
+    const user_id person{static_cast<slot_number>(random_.below(slots_max)),
+                         derive_ulid("person in a backup", key)};
+    const auto id = vacation::derive_id(person);
+    const auto row = keys::entity_record_key(partition_of(id.slot, partitions_), id);
+    requested_.push_back(row);
+    send(command_of<vacation::command>(id, person, vacation::start{}, key),
+         [this, client, row](const client_response& response) {
+           if (response && *response) acknowledged_.push_back(row);
+           schedule_next(client);
+         });
+  }
+
+  void pause(keys::partition_number partition) {
+    if (partition == partitions_) {  // this is the backup's moment
+      backup_->requested_before = requested_.size();
+      backup_->acknowledged_before = acknowledged_.size();
+      return resume(0);
+    }
+    send_step(partition, backup_action::pause, 0, [this, partition](const answer& paused) {
+      backup_->log_indexes.push_back(paused.version);
+      pause(partition + 1);
+    });
+  }
+
+  void resume(keys::partition_number partition) {
+    if (partition == partitions_) return read(0, 0);
+    send_step(partition, backup_action::resume, backup_->log_indexes[partition],
+              [this, partition](const answer&) { resume(partition + 1); });
+  }
+
+  void read(keys::partition_number partition, std::uint64_t position) {
+    if (partition == partitions_) return check_backup();
+    send_step(partition, backup_action::read, position, [=, this](const answer& given) {
+      backup_rows part{};
+      resalehub::check(unpack(given.bytes, part), "the rows of a backup can be decoded");
+      backup_->rows += part.rows;
+      if (part.is_last) read(partition + 1, 0);
+      else read(partition, position + 1);
+    });
+  }
+
+  void check_backup() {
+    for (std::size_t i = 0; i < backup_->acknowledged_before; ++i)
+      if (backup_->rows.find(acknowledged_[i]) == std::string::npos)
+        report_violation("backups", "a backup lacks a change from before its moment");
+    for (auto i = backup_->requested_before; i < requested_.size(); ++i)
+      if (backup_->rows.find(requested_[i]) != std::string::npos)
+        report_violation("backups", "a backup has a change from after its moment");
+    end_backup();
+  }
+
+  void end_backup() { schedule_next(std::exchange(backup_, std::nullopt)->client); }
+
+  void send_step(keys::partition_number partition, backup_action action, std::uint64_t position,
+                 const std::function<void(const answer&)>& on_success) {
+    request_envelope request;
+    request.to = controller_id();
+    request.to.slot = first_slot_of(partition, partitions_);
+    request.mode = request_mode::backup;
+    request.body = packed(backup_step{action, backup_->number, position});
+    send(request, [this, on_success](const client_response& response) {
+      if (response && *response) on_success(**response);
+      else end_backup();
+    });
+  }
+
+  const std::uint32_t partitions_;
+  std::vector<std::string> requested_, acknowledged_;  ///< keys of the entities' rows
+  std::optional<running_backup> backup_;
+  std::uint64_t backups_started_ = 0;
+};
+
+}  // namespace
+
+std::unique_ptr<workload> make_backup_workload(simulated_cluster& cluster) {
+  return std::make_unique<backup_workload>(cluster);
+}
+
+}  // namespace resalehub::simulation
