@@ -25,6 +25,9 @@ HERE = pathlib.Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent / "tests" / "process"))
 
 from harness.client import Client  # noqa: E402
+from harness.codes import Mailbox  # noqa: E402
+from harness.story import Market  # noqa: E402
+from harness.waiting import wait_until  # noqa: E402
 
 PASSWORD = "a bicycle for two"
 CONNECTIONS = 8
@@ -121,6 +124,14 @@ class Shop:
                    "display_name": display_name}
         self.post(None, "/v1/auth/signup", account, key=name, statuses=(201, 409))
         self.sign_in(name)  # a repeated sign-up returns its first token, which may have expired
+
+    def verify_email(self, admin, name):
+        """Enters the code from the sandbox. A node with a real mail server has none."""
+        mailbox = Mailbox(Market(self.address, admin), f"{name}@demo.example")
+        if mailbox.seen:
+            sent = self.post(name, "/v1/auth/otp", {"purpose": "verify_email"}, statuses=(202,))
+            self.post(name, "/v1/auth/otp/verify",
+                      {"otp_id": sent["otp_id"], "code": mailbox.code()})
 
     def hire(self, admin, name, display_name, role):
         """Returns false if the admin listener wants a token. Such a node is no playground, and
@@ -285,6 +296,8 @@ def fill(address, admin=None):
         shop.advertise("Blue city bike, 7 gears")
         if admin and all(shop.hire(admin, *person) for person in STAFF):
             shop.publish_legal_pages()
+            for name in "bao", "chidi", "greta", "jonas", "katrin", "mei":
+                shop.verify_email(admin, name)
             shop.request_refund("mara")
             shop.fill_desks()
         shop.sign_up("visitor", "Visitor")

@@ -146,6 +146,7 @@ void apply_sign_in(state& s, const password_reset& e) {
   s.password_hash = e.password_hash;
   s.sessions.clear();
   s.devices.clear();
+  s.access.api_keys.clear();
   s.sign_in.passkeys.clear();
   s.sign_in.phone.reset();
   s.sign_in.provider.reset();

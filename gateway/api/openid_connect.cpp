@@ -17,6 +17,7 @@ struct oidc_flow {
   std::uint64_t nonce;
   std::string token_url;
   std::string keys_url;
+  std::string userinfo_url;
   instant expires_at;
 };
 struct oidc_start_view {
@@ -36,7 +37,7 @@ struct oidc_login_body {
   std::optional<signed_value_text> invitation;
   std::optional<user::language_tag> locale;
 };
-BOOST_DESCRIBE_STRUCT(oidc_flow, (), (nonce, token_url, keys_url, expires_at))
+BOOST_DESCRIBE_STRUCT(oidc_flow, (), (nonce, token_url, keys_url, userinfo_url, expires_at))
 BOOST_DESCRIBE_STRUCT(oidc_start_view, (), (url, flow))
 BOOST_DESCRIBE_STRUCT(oidc_login_body, (), (callback, choices, invitation, locale))
 
@@ -61,7 +62,7 @@ problem oidc_refused_problem() {
 
 /// Gets a document, or posts a `form` with the client's credentials.
 task<result<json_members>> call_oidc_provider(request_context& context, std::string url,
-                                              std::string form) {
+                                              std::string form, std::string_view access_token = {}) {
   const auto& provider = *context.services().options.sign_in.oidc;
   client_request request{.method = form.empty() ? "GET" : "POST",
                          .url = url,
@@ -70,6 +71,7 @@ task<result<json_members>> call_oidc_provider(request_context& context, std::str
                          .timeout = std::chrono::seconds{5},
                          .response_bytes_max = 64 * 1024};
   if (!form.empty()) request.fields.emplace_back("Content-Type: application/x-www-form-urlencoded");
+  if (!access_token.empty()) request.fields.push_back("Authorization: Bearer " + std::string{access_token});
   if (!form.empty() && !provider.client_secret.empty()) {
     request.user = percent_encode(provider.client_id);
     request.password = percent_encode(provider.client_secret);
@@ -93,7 +95,7 @@ handler_result start_oidc_flow(request_context& context) {
   if (!document) co_return document.problem();
   const oidc_flow flow{.nonce = shared.ports.entropy.next(),
                        .token_url = document->get("token_endpoint"),
-                       .keys_url = document->get("jwks_uri"),
+                       .keys_url = document->get("jwks_uri"), .userinfo_url = document->get("userinfo_endpoint"),
                        .expires_at = shared.now() + std::chrono::minutes{10}};
   oidc_start_view view{.url = document->get("authorization_endpoint"),
                        .flow = sign_value(shared.keys, flow)};
@@ -110,7 +112,7 @@ handler_result start_oidc_flow(request_context& context) {
   co_return json_response(200, to_json(view));
 }
 
-/// Exchanges the authorisation code, which the provider accepts once, for the ID token's claims.
+/// Exchanges the authorisation code, which the provider accepts once, for the person's claims.
 task<result<json_members>> finish_oidc_flow(request_context& context,
                                             const oidc_callback& callback) {
   const auto& shared = context.services();
@@ -134,18 +136,23 @@ task<result<json_members>> finish_oidc_flow(request_context& context,
                              .keys = key_set->get<std::vector<raw_json>>("keys")};
   auto claims = read_id_token(tokens->get("id_token"), rules, shared.now());
   if (!claims) co_return report_oidc_failure("the ID token is not valid");
-  co_return *std::move(claims);
+  if (!claims->get("email").empty() || !is_confidential_url(flow->userinfo_url)) co_return *std::move(claims);
+  const auto token = tokens->get<text<1, 8000, text_form::printable_ascii>>("access_token");
+  auto details = co_await call_oidc_provider(context, flow->userinfo_url, "", token.value);
+  if (details && details->get("sub") != claims->get("sub")) co_return report_oidc_failure("the user information has another subject");
+  co_return details;
 }
 
-std::string provider_identity_of(const json_members& claims) {
-  return to_base64url(sha256_digest(claims.get("iss") + ' ' + claims.get("sub")));
+std::string provider_identity_of(const request_context& context, const json_members& claims) {
+  const auto& issuer = context.services().options.sign_in.oidc->issuer;
+  return to_base64url(sha256_digest(issuer + ' ' + claims.get("sub")));
 }
 
 handler_result login_with_provider(request_context& context) {
   const auto& body = context.body<oidc_login_body>();
   const auto claims = co_await finish_oidc_flow(context, body.callback);
   if (!claims) co_return claims.problem();
-  const auto identity = provider_identity_of(*claims);
+  const auto identity = provider_identity_of(context, *claims);
   const auto known = co_await find_account(context, identity);
   if (!known) co_return known.problem();
   if (known->sign_in.has_two_steps)
@@ -178,7 +185,7 @@ handler_result link_provider(request_context& context) {
   auto command =
       packed_as<user::command>(user::set_identifier{.session = context.caller->session,
                                                     .which = user::identifier::provider,
-                                                    .value = provider_identity_of(*claims)});
+                                                    .value = provider_identity_of(context, *claims)});
   co_return co_await change_own_account(context, std::move(command));
 }
 

@@ -11,7 +11,7 @@ export type SentCode = Schemas['code_sent_view'];
 export type CodeEntry = Schemas['code_entry_request'];
 
 export const settingsQuery = { queryKey: ['sign-in'], queryFn: () => bodyOf(api.GET('/v1/me/sign-in')) };
-const methodsQuery = { queryKey: ['methods'], queryFn: () => bodyOf(api.GET('/v1/auth/methods')) };
+export const methodsQuery = { queryKey: ['methods'], queryFn: () => bodyOf(api.GET('/v1/auth/methods')) };
 export function useMethods() {
   const { data } = useQuery(methodsQuery);
   return { ...data, hasPasskeys: 'PublicKeyCredential' in window && data?.passkey_origin === location.origin };

@@ -2,9 +2,11 @@ import { useState } from 'react';
 import { Link, useNavigate, useSearchParams } from 'react-router-dom';
 
 import { api, bodyOf, keyed } from '../api/client';
+import { queryClient } from '../api/queries';
 import {
   type CodeEntry,
   enterSession,
+  methodsQuery,
   renameProblem,
   requestCode,
   type SentCode,
@@ -39,7 +41,8 @@ export default function SignUp() {
     await giveConsent(toAccept).catch(() => undefined); // if this fails, the next page asks again
     navigate(next, { replace: true });
   }
-  async function sendCode(values: Record<string, string>) {
+  async function submit(values: Record<string, string>) {
+    if (!(await queryClient.ensureQueryData(methodsQuery)).signup_needs_code) return signUp(values);
     setStep({ values, sent: await requestCode({ purpose: 'sign_up', email: values.email, locale }) });
   }
   return (
@@ -48,7 +51,7 @@ export default function SignUp() {
         <CodeForm sent={step.sent} onSubmit={(entry) => signUp(step.values, entry)} onBack={() => setStep(undefined)} />
       )}
       <div hidden={!!step}>
-        <Form submit={t.signUp.submit} onSubmit={methods.signup_needs_code ? sendCode : signUp}>
+        <Form submit={t.signUp.submit} onSubmit={submit}>
           {methods.signup_needs_invitation && !invitation && <ProblemNote>{t.security.denied.invitation}</ProblemNote>}
           <Field
             name="display_name"
