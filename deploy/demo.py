@@ -27,7 +27,6 @@ sys.path.insert(0, str(HERE.parent / "tests" / "process"))
 from harness.client import Client  # noqa: E402
 from harness.codes import Mailbox  # noqa: E402
 from harness.story import Market  # noqa: E402
-from harness.waiting import wait_until  # noqa: E402
 
 PASSWORD = "a bicycle for two"
 CONNECTIONS = 8

@@ -41,8 +41,7 @@ result<decision<event>> handle(const state& s, const verify& c, const context& c
   const auto sent = std::ranges::find(s.codes, c.id, &sent_code::id);
   if (sent == s.codes.end()) return invalid_code_problem();
   if (sent->phase == phase::burned) return problem{code::otp_locked, "this code has no tries left"};
-  if (!table.next(sent->phase, c, role::anyone))
-    return invalid_code_problem();
+  if (!table.next(sent->phase, c, role::anyone)) return invalid_code_problem();
   if (sent->hash == c.hash && ctx.now < sent->issued_at + lifetime)
     return decision<event>{.events = {verified{c.id}}, .reply = empty_reply()};
   // A returned problem would store no event, so the refusal is a deferred reply.

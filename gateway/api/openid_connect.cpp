@@ -62,7 +62,8 @@ problem oidc_refused_problem() {
 
 /// Gets a document, or posts a `form` with the client's credentials.
 task<result<json_members>> call_oidc_provider(request_context& context, std::string url,
-                                              std::string form, std::string_view access_token = {}) {
+                                              std::string form,
+                                              std::string_view access_token = {}) {
   const auto& provider = *context.services().options.sign_in.oidc;
   client_request request{.method = form.empty() ? "GET" : "POST",
                          .url = url,
@@ -71,7 +72,8 @@ task<result<json_members>> call_oidc_provider(request_context& context, std::str
                          .timeout = std::chrono::seconds{5},
                          .response_bytes_max = 64 * 1024};
   if (!form.empty()) request.fields.emplace_back("Content-Type: application/x-www-form-urlencoded");
-  if (!access_token.empty()) request.fields.push_back("Authorization: Bearer " + std::string{access_token});
+  if (!access_token.empty())
+    request.fields.push_back("Authorization: Bearer " + std::string{access_token});
   if (!form.empty() && !provider.client_secret.empty()) {
     request.user = percent_encode(provider.client_id);
     request.password = percent_encode(provider.client_secret);
@@ -95,7 +97,8 @@ handler_result start_oidc_flow(request_context& context) {
   if (!document) co_return document.problem();
   const oidc_flow flow{.nonce = shared.ports.entropy.next(),
                        .token_url = document->get("token_endpoint"),
-                       .keys_url = document->get("jwks_uri"), .userinfo_url = document->get("userinfo_endpoint"),
+                       .keys_url = document->get("jwks_uri"),
+                       .userinfo_url = document->get("userinfo_endpoint"),
                        .expires_at = shared.now() + std::chrono::minutes{10}};
   oidc_start_view view{.url = document->get("authorization_endpoint"),
                        .flow = sign_value(shared.keys, flow)};
@@ -136,10 +139,12 @@ task<result<json_members>> finish_oidc_flow(request_context& context,
                              .keys = key_set->get<std::vector<raw_json>>("keys")};
   auto claims = read_id_token(tokens->get("id_token"), rules, shared.now());
   if (!claims) co_return report_oidc_failure("the ID token is not valid");
-  if (!claims->get("email").empty() || !is_confidential_url(flow->userinfo_url)) co_return *std::move(claims);
+  if (!claims->get("email").empty() || !is_confidential_url(flow->userinfo_url))
+    co_return *std::move(claims);
   const auto token = tokens->get<text<1, 8000, text_form::printable_ascii>>("access_token");
   auto details = co_await call_oidc_provider(context, flow->userinfo_url, "", token.value);
-  if (details && details->get("sub") != claims->get("sub")) co_return report_oidc_failure("the user information has another subject");
+  if (details && details->get("sub") != claims->get("sub"))
+    co_return report_oidc_failure("the user information has another subject");
   co_return details;
 }
 
@@ -182,10 +187,10 @@ handler_result login_with_provider(request_context& context) {
 handler_result link_provider(request_context& context) {
   const auto claims = co_await finish_oidc_flow(context, context.body<oidc_callback>());
   if (!claims) co_return claims.problem();
-  auto command =
-      packed_as<user::command>(user::set_identifier{.session = context.caller->session,
-                                                    .which = user::identifier::provider,
-                                                    .value = provider_identity_of(context, *claims)});
+  auto command = packed_as<user::command>(
+      user::set_identifier{.session = context.caller->session,
+                           .which = user::identifier::provider,
+                           .value = provider_identity_of(context, *claims)});
   co_return co_await change_own_account(context, std::move(command));
 }
 

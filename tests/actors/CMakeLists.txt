@@ -2,6 +2,7 @@ resalehub_test(actors
   accounts/deletion_test.cpp
   accounts/email_claim_test.cpp
   accounts/picture_test.cpp
+  accounts/one_time_code_test.cpp
   accounts/user_test.cpp
   catalog/category_tree_test.cpp
   accounts/consents_test.cpp

@@ -2,6 +2,7 @@
 
 import json
 
+from harness.codes import confirm
 from harness.waiting import wait_until
 from playwright.sync_api import expect
 
@@ -35,6 +36,7 @@ def test_preferences_are_saved_and_changed_by_an_unsubscribe_link(browse, market
     market.person().buy(seller.sell())
     outbox = f"/sandbox/outbox/mail?to={seller.email}"
     [mail] = wait_until(lambda: market.operator().get_all(outbox), "the e-mail is sent")
+    confirm(seller, "change_phone", phone="+4915112345678")
     page = browse(seller, timezone_id="Asia/Tokyo")
     page.set_content(mail["html"])
     page.get_by_role("link", name="Unsubscribe").click()
@@ -42,7 +44,7 @@ def test_preferences_are_saved_and_changed_by_an_unsubscribe_link(browse, market
     expect(page.get_by_text("You have unsubscribed")).to_be_visible()
     page.get_by_role("link", name="Notification settings").click()
     page.get_by_role("checkbox", name="Orders and returns: SMS").check()
-    page.get_by_label("Mobile number").fill("+49 151 12345678")
+    page.get_by_label("Send SMS to +4915112345678").check()
     page.get_by_role("checkbox", name="Quiet hours").check()
     with page.expect_response(lambda response: response.request.method == "PUT") as response:
         page.get_by_role("button", name="Save").click()

@@ -27,6 +27,8 @@ PAGES = {
     "person": (None, "/people/{aino}"),
     "sign_in": (None, "/sign-in"),
     "sign_up": (None, "/sign-up"),
+    "password_reset": (None, "/sign-in/reset"),
+    "security": ("mara", "/account/security"),
     "not_found": (None, "/nothing/here"),
     "account": ("mara", "/account"),
     "api_keys": ("aino", "/account/api-keys"),

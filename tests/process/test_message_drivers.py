@@ -13,7 +13,7 @@ import ssl
 import subprocess
 import threading
 import time
-from urllib.parse import parse_qs
+from urllib.parse import parse_qs, unquote
 
 import pytest
 from aiosmtpd.controller import Controller
@@ -35,7 +35,7 @@ WAIT_S = 15 * TIMEOUT_FACTOR
 def seller_of(node, channel, **preferences):
     """Returns a seller who gets news about orders on this channel only."""
     seller = Market(node.http, node.admin).seller()
-    preferences["channels"] = {"orders": [channel]}
+    preferences["channels"] = {"orders": [channel], "account": []}
     seller.api.put("/v1/me/notification-preferences", preferences).expect(200)
     return seller
 
@@ -170,22 +170,33 @@ def provider():
         server.shutdown()
 
 
+def seller_with_phone(node, provider, phone="+4915112345678"):
+    seller = seller_of(node, "sms", phone=phone)
+    sent = seller.api.post("/v1/auth/otp", {"purpose": "change_phone", "phone": phone}).expect(202)
+    code = re.search(r"(\d{6}) is", unquote(provider.requests.get(timeout=WAIT_S)[1]))[1]
+    seller.api.post("/v1/auth/otp/verify", {"otp_id": sent["otp_id"], "code": code}).expect(200)
+    return seller
+
+
 def test_an_sms_is_a_form_and_goes_only_to_allowed_numbers(start_node, provider):
     node = start_node({"sms.url": provider.url, "sms.prefixes": "+49", "sms.user": "AC1",
                        "sms.token": "sesame"})
-    sell_one(node, seller_of(node, "sms", phone="+881612345678"))
-    wait_until(lambda: "does not allow the number" in node.log_text(), "the number is refused")
-    sell_one(node, seller_of(node, "sms", phone="+4915112345678"))
+    seller = seller_with_phone(node, provider)
+    sell_one(node, seller)
     headers, body = provider.requests.get(timeout=WAIT_S)
     assert headers["Authorization"] == "Basic " + base64.b64encode(b"AC1:sesame").decode()
     form = parse_qs(body.decode())
     assert form["To"] == ["+4915112345678"] and TITLE in form["Body"][0]
+    node.stop()
+    node.restart({"sms.prefixes": "+43"})
+    sell_one(node, seller)
+    wait_until(lambda: "does not allow the number" in node.log_text(), "the number is refused")
 
 
 def test_the_template_of_an_sms_may_be_json(start_node, provider):
     node = start_node({"sms.url": provider.url, "sms.prefixes": "+49", "sms.token": "sesame",
                        "sms.body": '{"to": [{to}], "text": {text}}'})
-    sell_one(node, seller_of(node, "sms", phone="+4915112345678"))
+    sell_one(node, seller_with_phone(node, provider))
     headers, body = provider.requests.get(timeout=WAIT_S)
     assert headers["Authorization"] == "Bearer sesame"
     assert TITLE in json.loads(body)["text"]

@@ -3,6 +3,7 @@
 import json
 from urllib.parse import urlsplit
 
+from harness.codes import Mailbox, confirm
 from harness.node import run_program
 from harness.shims import ShiftedClock
 from harness.story import Market
@@ -87,17 +88,20 @@ def test_a_digest_that_was_due_during_downtime_is_sent(start_node):
         node = start_node(environment=clock.environment)
         market = Market(node.http, node.admin)
         seller, buyer = market.seller(), market.person()
+        mailbox = Mailbox(market, seller.email)
+        confirm(seller, "change_phone", phone="+4915112345678")
+        mailbox.take("user.sign_in_changed")
         seller.api.put(PREFERENCES, {
             "digest_at": seller.me()["created_at"][11:16], "phone": "+4915112345678",
             "channels": {"orders": ["email", "sms"]}}).expect(200)
         for title in "Tent", "Lamp":
             buyer.buy(seller.sell(title=title))
-        wait_for_items(market.operator(), "/sandbox/outbox/sms", 2)
-        mails(seller, 0)
+        wait_for_items(market.operator(), "/sandbox/outbox/sms", 3)
+        mails(seller, 1)
         node.kill()
         clock.advance(24 * 3600)
         node.restart()
-        text = mails(seller, 1)[0]["text"]
+        text = mailbox.take("digest")["text"]
         assert "Sold: Tent" in text and "Sold: Lamp" in text
 
 

@@ -71,6 +71,7 @@ add_library(resalehub_simulated_cluster STATIC
   purchase_workload.cpp
   picture_workload.cpp
   question_workload.cpp
+  sign_in_workload.cpp
   register_entity.cpp
   register_workload.cpp
   room_workload.cpp

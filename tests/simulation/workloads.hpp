@@ -30,6 +30,7 @@ std::unique_ptr<workload> make_history_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_erasure_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_feed_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_notification_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_sign_in_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_question_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_wish_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_takeover_workload(simulated_cluster& cluster);
@@ -53,6 +54,7 @@ inline constexpr std::array workload_rows{
     workload_row{"purchases", make_purchase_workload},
     workload_row{"money", make_money_workload},
     workload_row{"feed", make_feed_workload},
+    workload_row{"sign_in", make_sign_in_workload},
     workload_row{"questions", make_question_workload},
     workload_row{"notifications", make_notification_workload},
     workload_row{"bans", make_ban_workload},

@@ -32,6 +32,8 @@ registration_started registration(const std::string& tag) {
 }
 const auto begun = registration("claim/0");
 
+const set_identifier new_phone{.session = 1, .which = identifier::phone, .value = "+4915112345678"};
+const auto phone_claim = email_claim::derive_id(new_phone.value);
 const receive_answer accepted{.tag = "claim/0", .value = {}};
 const receive_answer refused{
     .tag = "claim/0", .value = {}, .refused = problem{code::already_exists, "no"}};
@@ -69,6 +71,17 @@ TEST_CASE("sign-up with a taken e-mail address is refused and can be retried") {
 
 TEST_CASE("the response to an earlier e-mail claim is ignored") {
   with({begun, registration_refused{}, registration("claim/2")}).when(ann, refused).then();
+}
+
+TEST_CASE("a password reset defeats the requests that are running", "[sign_in]") {
+  auto reset = active().after(ann, new_phone).after({}, reset_password{mail, "new"});
+  reset.when({}, open_session{}).refused(code::unauthenticated);
+  reset.when({}, rehash_password{0, "old"}).then();
+  reset.when(ann, add_passkey{.session = 1}).refused(code::session_revoked);
+  const auto answered = reset.when(ann, receive_answer{.tag = to_text(phone_claim)});
+  answered.then(claim_answered{}).completes_deferred(nth_request(1), code::session_revoked);
+  CHECK(answered.effects<send>().at(0).command ==
+        packed_as<email_claim::command>(email_claim::release{reset.state().version}));
 }
 
 TEST_CASE("an unknown or ended session is refused") {
@@ -303,29 +316,41 @@ TEST_CASE("any accepted sequence keeps sessions bounded and the seller account o
 }
 
 TEST_CASE("golden bytes of user events decode") {
-  check_golden<event>("user", {anonymized{},
-                               roles_set{{staff_role::support}},
-                               standing_set{account_standing::banned, restriction_reason::spam},
-                               key_saved{2, {std::string{"Sync"}, {"orders:read"}, noon}, true},
-                               key_revoked{2},
-                               key_used{2, noon},
-                               begun,
-                               registered{noon},
-                               registration_refused{},
-                               session_opened{1, noon},
-                               session_refreshed{1, noon},
-                               session_ended{1},
-                               session_revoked{1},
-                               avatar_set{nth<picture_id>(1)},
-                               seller_opened{},
-                               name_moderated{},
-                               cart_opened{ann_cart},
-                               cart_closed{},
-                               review_counted{{trade_side::seller, 5, 1}},
-                               edited{{.display_name = "Anna", .locale = "de"}},
-                               password_changed{"new", 1},
-                               address_saved{"home", home},
-                               address_removed{"home"}});
+  check_golden<event>("user",
+                      {anonymized{},
+                       roles_set{{staff_role::support}},
+                       standing_set{account_standing::banned, restriction_reason::spam},
+                       key_saved{2, {std::string{"Sync"}, {"orders:read"}, noon}, true},
+                       key_revoked{2},
+                       key_used{2, noon},
+                       begun,
+                       claim_started{new_phone, phone_claim, nth_request(1)},
+                       claim_answered{},
+                       identifier_changed{identifier::phone, "+491"},
+                       email_verified{},
+                       identity_proved{1, noon},
+                       two_steps_set{true},
+                       passkey_added{{{nth<passkey_id>(1), "Laptop", noon}, "id", "key", 1}},
+                       passkey_used{nth<passkey_id>(1), noon, 2},
+                       passkey_removed{nth<passkey_id>(1)},
+                       password_rehashed{"new"},
+                       password_reset{"new"},
+                       registered{noon},
+                       registration_refused{},
+                       session_opened{1, noon},
+                       session_refreshed{1, noon},
+                       session_ended{1},
+                       session_revoked{1},
+                       avatar_set{nth<picture_id>(1)},
+                       seller_opened{},
+                       name_moderated{},
+                       cart_opened{ann_cart},
+                       cart_closed{},
+                       review_counted{{trade_side::seller, 5, 1}},
+                       edited{{.display_name = "Anna", .locale = "de"}},
+                       password_changed{"new", 1},
+                       address_saved{"home", home},
+                       address_removed{"home"}});
 }
 
 }  // namespace resalehub::user

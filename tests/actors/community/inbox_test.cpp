@@ -17,7 +17,8 @@ const auto ann = nth<user_id>(1);
 const auto bob = nth<user_id>(2);
 const auto self = messaging::inbox_of(ann);
 const auto log = event_log_of(ann);
-const update_contact contact{.email = "ann@example.org", .locale = "de", .user_version = 2};
+const update_contact contact{
+    .email = "ann@example.org", .locale = "de", .user_version = 2, .phone = "+4915112345678"};
 const push_subscription browser{.endpoint = "https://push.example/1", .keys = {"key", "secret"}};
 
 given_inbox with(const preferences& chosen = {}) {
@@ -49,6 +50,10 @@ receive_answer receipt_for(const outgoing_message& message, messaging::outcome o
 }
 
 }  // namespace
+
+TEST_CASE("a number that is not verified gets no SMS", "[notifications]") {
+  CHECK(sent(with({.phone = "+881612345678"}).when(log, news("dispute.opened"))).size() == 1);
+}
 
 TEST_CASE("an event is one message on each wanted channel with an address", "[notifications]") {
   CHECK(sent(with().when(log, news("dispute.opened"))).size() == 1);

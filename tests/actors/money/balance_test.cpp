@@ -50,6 +50,13 @@ TEST_CASE("the clicks until a payout are one of its items", "[ledger]") {
   CHECK(next_item() == -20);
 }
 
+TEST_CASE("a hold delays payouts, also those of an operator", "[ledger]") {
+  const auto end = noon + std::chrono::days{2};
+  auto waiting = onboarded().after(earned, available(500)).after(ann, hold{end});
+  waiting.after(ann, hold{noon}).when({}, pay_out{}).then(unscheduled{}, scheduled{end});
+  waiting.at(end).when(self, pay_out{}).then_a<claimed, unscheduled>();
+}
+
 TEST_CASE("negative and small balances are carried and netted", "[ledger]") {
   auto owing = onboarded().after(earned, available(-500));
   owing.when({}, pay_out{}).then();
@@ -89,10 +96,11 @@ TEST_CASE("a balance takes every transition of its table", "[ledger]") {
 }
 
 TEST_CASE("golden bytes of balance events and payout items decode", "[ledger]") {
-  check_golden<event>("balance",
-                      {standing_notice{nth<user_id>(1), 4, true}, booked{eur, {1, 2, -3}},
-                       advertising_charged{{5, eur}}, claimed{nth<payout_id>(1), {900, eur}},
-                       destination_set{self, {2, "acct", daily}}, scheduled{noon}, unscheduled{}});
+  check_golden<event>(
+      "balance",
+      {standing_notice{nth<user_id>(1), 4, true}, booked{eur, {1, 2, -3}},
+       advertising_charged{{5, eur}}, claimed{nth<payout_id>(1), {900, eur}},
+       destination_set{self, {2, "acct", daily}}, scheduled{noon}, held{noon}, unscheduled{}});
   check_golden<std::variant<payout_item>>(
       "payout_item", {payout_item{nth<payout_id>(1), nth<order_id>(1), {900, eur}, noon}});
 }

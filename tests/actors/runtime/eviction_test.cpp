@@ -4,6 +4,8 @@
 
 #include "actors/accounts/consents.hpp"
 #include "actors/accounts/deletion.hpp"
+#include "actors/accounts/one_time_code.hpp"
+#include "actors/accounts/quota.hpp"
 #include "actors/catalog/import_job.hpp"
 #include "actors/catalog/question.hpp"
 #include "actors/catalog/saved_searches.hpp"
@@ -121,6 +123,7 @@ class random_marketplace {
       import_and_advertise(who);
       accept_new_terms(who);
       wish_and_review(who);
+      guess_code(who);
       bargain(who);
       send<deletion::command>(deletion::derive_id(who), who,
                               deletion::request{std::chrono::days{14}, {}});
@@ -232,6 +235,14 @@ class random_marketplace {
                                   erase_person{buyer});  // this node cannot search
     const auto one = sample_review({buyer.slot, seller.unique}, buyer, seller, trade_side::seller);
     send<review::command>(one.details.id, buyer, one);
+  }
+
+  void guess_code(const user_id& who) {
+    const one_time_code::recipient_id recipient{who.slot, who.unique};
+    const one_time_code::code_id id{who.slot, who.unique};
+    send<quota::command>(quota::derive_id("codes"), {}, quota::take{9, hold_for});
+    send<one_time_code::command>(recipient, {}, one_time_code::issue{id, 1});
+    send<one_time_code::command>(recipient, {}, one_time_code::verify{id, 2});
   }
   void fill_cart(const user_id& who) {
     if (const auto facts = market_.quote(any(listings_)))

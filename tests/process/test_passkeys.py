@@ -1,0 +1,73 @@
+"""Passkeys of an authenticator that can lie. tests/browser/test_sign_in.py uses Chromium's."""
+
+import base64
+import hashlib
+import json
+import os
+
+import pytest
+from cryptography.hazmat.primitives.asymmetric import ec, ed25519, padding, rsa
+from cryptography.hazmat.primitives.hashes import SHA256
+from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
+
+from harness.client import Client
+from harness.codes import confirm
+
+LOGIN = "/v1/auth/login/passkey"
+# Each has a private key and the further arguments of its function `sign`.
+KEYS = {"ES256": (ec.generate_private_key(ec.SECP256R1()), ec.ECDSA(SHA256())),
+        "EdDSA": (ed25519.Ed25519PrivateKey.generate(),),
+        "RS256": (rsa.generate_private_key(65537, 2048), padding.PKCS1v15(), SHA256())}
+
+
+def encoded(**fields):
+    return {name: base64.urlsafe_b64encode(value).decode().rstrip("=")
+            for name, value in fields.items()}
+
+
+class Passkey:
+    def __init__(self, person, algorithm="ES256"):
+        self.person, self.credential_id = person, os.urandom(16)
+        self.key, *self.scheme = KEYS[algorithm]
+        public = self.key.public_key().public_bytes(Encoding.DER, PublicFormat.SubjectPublicKeyInfo)
+        body = encoded(**self.answer("me", type="webauthn.create"), public_key=public)
+        self.id = person.api.post("/v1/me/passkeys", body | {"name": "Key"}).expect(201)["id"]
+
+    def answer(self, source="auth", rp_id=b"localhost", flags=0b101, count=0, **other):
+        api = self.person.api
+        client = {"type": "webauthn.get",
+                  "origin": api.get("/v1/auth/methods").json["passkey_origin"],
+                  "challenge": api.post(f"/v1/{source}/passkey-challenge").json["challenge"]}
+        data = hashlib.sha256(rp_id).digest() + bytes([flags]) + count.to_bytes(4, "big")
+        return {"credential_id": self.credential_id, "authenticator_data": data,
+                "client_data": json.dumps(client | other).encode()}
+
+    def sign(self, **other):
+        parts = self.answer(**other)
+        signed = parts["authenticator_data"] + hashlib.sha256(parts["client_data"]).digest()
+        return encoded(**parts, signature=self.key.sign(signed, *self.scheme),
+                       user_handle=self.person.id.encode())
+
+
+@pytest.mark.parametrize("algorithm", KEYS)
+def test_a_signature_signs_in_once_and_is_a_fresh_proof(market, buyer, algorithm):
+    confirm(buyer, "verify_email")
+    buyer.api.put("/v1/me/two-steps", {"enabled": True}).expect(204)
+    passkey = Passkey(buyer, algorithm)
+    signed = passkey.sign()
+    api = Client(market.http, market.visitor().post(LOGIN, signed).expect(200)["access_token"])
+    api.post(LOGIN, signed).expect(401)
+    api.delete(f"/v1/me/passkeys/{passkey.id}").expect(204)
+    api.post(LOGIN, passkey.sign()).expect(401)
+
+
+def test_an_answer_with_any_flaw_is_refused(market, buyer, seller):
+    passkey, api = Passkey(buyer), market.visitor()
+    for flaw in ({"origin": "https://evil.example"}, {"rp_id": b"evil.example"}, {"flags": 1},
+                 {"flags": 4}, {"type": "webauthn.create"}, {"challenge": "AAAA"}, {"source": "me"},
+                 {"crossOrigin": True}):
+        assert api.post(LOGIN, passkey.sign(**flaw)).status == 401, flaw
+    for flaw in (encoded(user_handle=seller.id.encode()), encoded(authenticator_data=b"short"),
+                 {"signature": passkey.sign()["signature"]}, {"client_data": "!"}):
+        assert api.post(LOGIN, passkey.sign() | flaw).status == 401, flaw
+    assert [api.post(LOGIN, passkey.sign(count=n)).status for n in (7, 7, 8)] == [200, 401, 200]
