@@ -5,6 +5,7 @@
 #include "actors/entity/refusals.hpp"
 #include "gateway/api/routes.hpp"
 #include "gateway/auth/refresh_token.hpp"
+#include "gateway/routing/authentication.hpp"
 #include "gateway/routing/route_templates.hpp"
 
 namespace resalehub {
@@ -81,7 +82,11 @@ handler_result create_api_key(request_context& context) {
   if (!scopes) co_return scopes.problem();
   auto command =
       packed_as<user::command>(user::create_key{.name = body.name.value, .scopes = *scopes});
-  co_return co_await grant_api_key(context, context.user(), std::move(command));
+  auto response = co_await grant_api_key(context, context.user(), std::move(command));
+  // A password reset during this request may have missed the key, whose secret then stays unknown.
+  const auto session = co_await check_session(context.loop, *context.caller, context.deadline);
+  if (!session) co_return session.problem();
+  co_return response;
 }
 
 handler_result rotate_api_key(request_context& context) {

@@ -5,6 +5,7 @@
 #include "actors/feed/event_view.hpp"
 #include "actors/feed/webhook_endpoint.hpp"
 #include "gateway/auth/webhook_secret.hpp"
+#include "gateway/routing/authentication.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
 
@@ -43,9 +44,34 @@ handler_result respond_with_secret(request_context& context, result<endpoint_id>
   co_return to_http_response(std::move(response));
 }
 
+/// Runs a handler that activates an endpoint. A password reset during the request may have missed
+/// the endpoint, so it is disabled if the caller's session has ended by now.
+handler_result activate_within_session(request_context& context, result<endpoint_id> id,
+                                       handler_result activation) {
+  auto response = co_await std::move(activation);
+  if (!response) co_return response;
+  const auto session = co_await check_session(context.loop, *context.caller, context.deadline);
+  if (session) co_return response;
+  if (session.problem().code == code::session_revoked) {
+    auto request = context.make_request(*id, request_mode::command, packed_as<command>(disable{}));
+    request.expected_version.reset();
+    const auto undone = co_await context.send(std::move(request));
+    if (!undone) co_return undone.problem();
+  }
+  co_return session.problem();
+}
+
+handler_result enable_endpoint(request_context& context) {
+  return activate_within_session(context, context.path_id<endpoint_id>(),
+                                 send_to_entity(context, endpoint_id::kind, request_mode::command,
+                                                packed_as<command>(enable{})));
+}
+
 handler_result create_endpoint(request_context& context) {
   const endpoint_id id{context.user().slot, context.ulid_from_idempotency_key("webhook_endpoint")};
-  return respond_with_secret(context, id, packed_as<command>(create{context.body<settings>()}));
+  return activate_within_session(
+      context, id,
+      respond_with_secret(context, id, packed_as<command>(create{context.body<settings>()})));
 }
 
 constexpr body_type optional_rotation_body = [] {
@@ -173,10 +199,12 @@ std::vector<route> endpoint_routes() {
            .pattern = "/v1/webhook-endpoints/{id}/disable",
            .summary = "Stops sending to an endpoint. Its events wait until it is enabled.",
            .example_values = R"({"status": "disabled", "disabled_reason": "by_owner"})"}),
-      api::command<enable>(
-          {.method = post,
-           .pattern = "/v1/webhook-endpoints/{id}/enable",
-           .summary = "Enables an endpoint, and retries its waiting deliveries at once."}),
+      {.method = post,
+       .pattern = "/v1/webhook-endpoints/{id}/enable",
+       .summary = "Enables an endpoint, and retries its waiting deliveries at once.",
+       .body = &json_body<empty_body>,
+       .handler = enable_endpoint,
+       .responses = {json_response_spec<view>()}},
       {.method = get,
        .pattern = "/v1/webhook-endpoints/{id}/deliveries",
        .summary = "Lists the deliveries of an endpoint with their attempts, newest event first.",

@@ -156,6 +156,22 @@ def test_a_reset_removes_what_an_intruder_has_added(market, seller):
         "disabled_reason"], "password_reset")
 
 
+def test_an_endpoint_that_is_enabled_during_a_reset_ends_up_disabled(market, seller):
+    path, hook = "/v1/webhook-endpoints", {"url": "https://localhost/thief", "types": ["order.*"]}
+    path += "/" + seller.api.post_with_key(path, hook).expect(201)["id"]
+
+    def insist(api):
+        wait_until(lambda: api.post(f"{path}/enable").status == 401, "the session ends", pause=0)
+
+    entry = reset_entry(seller)
+    with ThreadPoolExecutor(8) as pool:
+        running = pool.map(insist, [Client(market.http, seller.api.token) for _ in range(8)])
+        market.visitor().post(RESET, entry).expect(204)
+        list(running)
+    owner = seller.log_in()[1]
+    payouts.wait_for(lambda: owner.get(path).json["status"], "disabled")
+
+
 def test_a_reset_does_not_reveal_whether_an_account_exists(market, figure):
     def probe(email):
         api, started = market.visitor(), time.monotonic()
