@@ -9,6 +9,7 @@ import { formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
+import { Checkbox } from '../ui/checkbox';
 import { Form } from '../ui/form';
 import { notify } from '../ui/notices';
 import { BackLink, Load, Page } from '../ui/page';
@@ -70,12 +71,7 @@ function Deletion() {
           <Form submit={due_at ? t.keep : t.delete} isSecondary={!due_at} onSubmit={toggle}>
             <p role="status">{due_at ? <strong>{t.scheduled(formatDate(due_at))}</strong> : t.erased}</p>
             <p className="quiet">{due_at ? t.meanwhile : `${t.kept} ${t.grace}`}</p>
-            {!due_at && (
-              <label className="row">
-                <input type="checkbox" required />
-                <span className="row-text">{t.understood}</span>
-              </label>
-            )}
+            {!due_at && <Checkbox required>{t.understood}</Checkbox>}
           </Form>
         )}
       </Load>
