@@ -5,6 +5,7 @@
 #include <span>
 
 #include "actors/entity/row_key.hpp"
+#include "actors/promotion/auction.hpp"
 #include "base/json.hpp"
 
 namespace resalehub::search {

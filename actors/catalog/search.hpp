@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "actors/catalog/listing.hpp"
-#include "actors/promotion/auction.hpp"
+#include "actors/catalog/bid.hpp"
 
 namespace resalehub::search {
 

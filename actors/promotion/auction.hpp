@@ -3,23 +3,11 @@
 /// for each seller. Each node collects the best bids for the listings that match a search, and
 /// the gateway merges them and sets the prices. Values and pure functions, any thread.
 
-#include <string_view>
 #include <vector>
 
-#include "actors/entity/ids.hpp"
+#include "actors/catalog/bid.hpp"
 
 namespace resalehub::auction {
-
-/// Each listing of an active campaign has a row in this index. Its value is a `bid`, and its key
-/// is row_key::of_id of the campaign and of the listing.
-inline constexpr std::string_view bids_index = "ad_bids";
-struct bid {
-  campaign_id campaign;
-  user_id seller;
-  listing_id listing;
-  std::int64_t amount;  ///< for a click, in minor units of the market's main currency
-};
-RESALEHUB_DESCRIBE(bid, campaign, seller, listing, amount)
 
 /// A page has at most one sponsored place for this many results.
 inline constexpr std::size_t results_per_place = 5;

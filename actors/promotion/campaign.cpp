@@ -8,7 +8,7 @@
 #include "actors/entity/typed_entity.hpp"
 #include "actors/money/balance.hpp"
 #include "actors/money/ledger.hpp"
-#include "actors/promotion/auction.hpp"
+#include "actors/catalog/bid.hpp"
 #include "base/json.hpp"
 
 namespace resalehub::campaign {

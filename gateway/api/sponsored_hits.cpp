@@ -1,5 +1,6 @@
 #include "gateway/api/sponsored_hits.hpp"
 
+#include "actors/promotion/auction.hpp"
 #include "base/json.hpp"
 #include "gateway/auth/ad_token.hpp"
 #include "gateway/server/client_address.hpp"
