@@ -35,6 +35,10 @@ result<decision<event>> handle(const state& s, const import_line& line, const co
     for (auto& one : made->effects) d.add_effect(std::move(one));
     d.ctx.version += made->events.size();
   }
+  // A file without the column for it would turn every price into the main currency.
+  if (const auto unit = s.details.price.value.currency;
+      line.mode == import_mode::update && d.s.details.price.value.currency != unit)
+    return invalid_field("/currency", code::currency_mismatch, "must stay " + unit.text());
   return std::move(d.made);
 }
 

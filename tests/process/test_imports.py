@@ -41,6 +41,7 @@ def test_files_of_spreadsheets_give_the_same_listing(seller, file):
 
 
 def test_errors_name_their_line_and_do_not_stop_the_others(market, seller):
+    in_yen = seller.draft(price={"amount": 1000, "currency": "JPY"})
     own = seller.sell(quantity=3)
     market.person().buy(own, 2)
     job, errors = run_import(seller, f"""title,category,condition,price,id,quantity,notes
@@ -55,15 +56,16 @@ Shifted,home,new,5,50,,,x
 ,,,1,{own['id']},1
 ,,,2,{own['id']}
 Negative,home,new,-5
+,,,900,{in_yen['id']}
 """, "?status=published")
     expected = {4: "ambiguous", 5: "price", 6: "category", 7: "more cells", 8: "id", 9: "fewer",
-                10: "earlier line", 11: "price"}
+                10: "earlier line", 11: "price", 12: "JPY"}
     assert errors.keys() == expected.keys()
     assert all(word in errors[line] for line, word in expected.items()), errors
-    assert job["progress"] == {"total": 9, "created": 1, "updated": 0, "failed": 8}
+    assert job["progress"] == {"total": 10, "created": 1, "updated": 0, "failed": 9}
     assert job["ignored_columns"] == ["notes"]
     assert [(one["price"], one["status"]) for one in listings(seller)] == [
-        (euros(500), "published"), (own["price"], "published")]
+        (euros(500), "published"), (own["price"], "published"), (in_yen["price"], "draft")]
 
 
 def test_an_unreadable_file_is_refused_as_a_whole(seller, buyer):
