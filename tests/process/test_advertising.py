@@ -93,7 +93,8 @@ def test_bids_survive_a_restart_and_tokens_expire(start_node):
         market = Market(node.http, node.admin)
         seller, visitor = market.seller(), market.visitor()
         advertise(seller, sell_five(seller, "Harp"))
-        node.restart()
+        node.kill()
+        node.start()
         hit = sponsored(visitor, "facets=false", 1)[0]
         report(visitor, hit, "impression").expect(200)
         report(visitor, {"ad_token": hit["ad_token"][:-8] + "A" * 8}).expect(422)
