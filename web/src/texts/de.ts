@@ -621,6 +621,7 @@ const de: Texts = {
     figures: { impressions: 'Ansichten', clicks: 'Klicks', spent: 'Kosten' },
     actions: { start: 'Kampagne starten', pause: 'Pausieren', resume: 'Fortsetzen', end: 'Endgültig beenden' },
     statuses: {
+      absent: 'Unbekannt',
       draft: 'Entwurf',
       scheduled: 'Geplant',
       active: 'Läuft',

@@ -612,6 +612,7 @@ const en = {
     figures: { impressions: 'Views', clicks: 'Clicks', spent: 'Cost' },
     actions: { start: 'Start campaign', pause: 'Pause', resume: 'Resume', end: 'End for good' },
     statuses: {
+      absent: 'Unknown',
       draft: 'Draft',
       scheduled: 'Scheduled',
       active: 'Running',

@@ -73,11 +73,9 @@ export function ConsentRequest() {
   );
 }
 
-export function LegalLinks() {
+export function LegalFooter() {
   const t = useTexts().legal;
-  return useQuery(legalQuery).data?.data.map(({ page }) => (
-    <Link key={page} to={`/legal/${page}`}>
-      {t.pages[page]}
-    </Link>
-  ));
+  const pages = useQuery(legalQuery).data?.data;
+  if (!pages?.length) return null;
+  return (<footer className="legal-footer">{pages.map(({ page }) => (<Link key={page} to={`/legal/${page}`}>{t.pages[page]}</Link>))}</footer>);
 }

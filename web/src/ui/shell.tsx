@@ -12,7 +12,7 @@ import { chooseLanguage, currentLanguage, languages, useTexts } from '../texts/l
 import { Bell } from './bell';
 import { Button } from './button';
 import { Icon, type IconName } from './icons';
-import { ConsentRequest } from './legal';
+import { ConsentRequest, LegalFooter } from './legal';
 import { Notices } from './notices';
 import { chooseNextScheme, useScheme } from './scheme';
 
@@ -56,6 +56,7 @@ export function Shell() {
       <AccountNote />
       <ConsentRequest />
       <Outlet />
+      <LegalFooter />
       <Notices />
       <Suspense>{needsProof && <ProofDialog />}</Suspense>
       <ScrollRestoration getKey={scrollKey} />
