@@ -1,5 +1,6 @@
 #pragma once
-/// A bid for a sponsored place, as a campaign stores it and a search returns it. Values, any thread.
+/// A bid for a sponsored place, as a campaign stores it and a search returns it. Values, any
+/// thread.
 
 #include <string_view>
 

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "actors/catalog/listing.hpp"
 #include "actors/catalog/bid.hpp"
+#include "actors/catalog/listing.hpp"
 
 namespace resalehub::search {
 

@@ -249,7 +249,9 @@ bool has_open_money(const state& s) {
   return std::ranges::any_of(s.currencies, [&](const currency_balance& one) {
     const bool is_remainder =
         is_payable(s, one, 0) && !is_payable(s, one, s.destination.schedule.amount_min);
-    return one.sums.available != 0 && !is_remainder;
+    // Only a sale can pay for advertising on credit, and a person who leaves need not make one.
+    const bool owes_only_clicks = one.sums.available < 0 && -one.sums.available <= one.advertising;
+    return one.sums.available != 0 && !is_remainder && !owes_only_clicks;
   });
 }
 

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <set>
 
+#include "actors/catalog/bid.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/money/balance.hpp"
 #include "actors/money/ledger.hpp"
-#include "actors/catalog/bid.hpp"
 #include "base/json.hpp"
 
 namespace resalehub::campaign {

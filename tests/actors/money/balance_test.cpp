@@ -57,6 +57,14 @@ TEST_CASE("a hold delays payouts, also those of an operator", "[ledger]") {
   waiting.at(end).when(self, pay_out{}).then_a<claimed, unscheduled>();
 }
 
+bool has_open_money(const state& s);
+
+TEST_CASE("a debt for clicks alone does not prevent a deletion", "[ledger]") {
+  auto owing = entity{self}.after(nth<campaign_id>(1), charge_advertising{{20, eur}});
+  CHECK_FALSE(has_open_money(owing.state()));
+  CHECK(has_open_money(owing.after(earned, available(-1)).state()));
+}
+
 TEST_CASE("negative and small balances are carried and netted", "[ledger]") {
   auto owing = onboarded().after(earned, available(-500));
   owing.when({}, pay_out{}).then();

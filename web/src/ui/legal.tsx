@@ -77,5 +77,13 @@ export function LegalFooter() {
   const t = useTexts().legal;
   const pages = useQuery(legalQuery).data?.data;
   if (!pages?.length) return null;
-  return (<footer className="legal-footer">{pages.map(({ page }) => (<Link key={page} to={`/legal/${page}`}>{t.pages[page]}</Link>))}</footer>);
+  return (
+    <footer className="legal-footer">
+      {pages.map(({ page }) => (
+        <Link key={page} to={`/legal/${page}`}>
+          {t.pages[page]}
+        </Link>
+      ))}
+    </footer>
+  );
 }
