@@ -21,12 +21,15 @@ import time
 import tomllib
 from urllib.parse import quote
 
+from PIL import Image
+
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent / "tests" / "process"))
 
 from harness.client import Client  # noqa: E402
 from harness.codes import Mailbox  # noqa: E402
 from harness.story import Market  # noqa: E402
+from harness.pictures import description, encode, send_file  # noqa: E402
 
 PASSWORD = "a bicycle for two"
 CONNECTIONS = 8
@@ -39,6 +42,9 @@ RULES = [
 COUPON = {"code": "SPRING10", "percent_off": 10}
 STAFF = [("admin", "Ada", "administrator"), ("moderator", "Milo", "moderator"),
          ("support", "Sunny", "support")]
+# The newest listings of these categories show their category's drawing and two details of it.
+PICTURED = ("bikes.city", "electronics.cameras", "garden.plants")
+VIEWS = ((255, 30, 945, 630), (520, 160, 865, 460), (350, 240, 695, 540))
 DONE = (200, 201, 409)  # 409: an interrupted run has taken this step
 # Options of the demo's own node: all its people come from one address.
 OPTIONS = {"log.requests": "false", "limits.signup_per_min": 1000, "limits.login_per_min": 1000,
@@ -154,11 +160,21 @@ class Shop:
         self.send(name, "PUT", "/v1/me/addresses/home", address)
         self.addresses[name] = address
 
+    def upload(self, person, category, view):
+        """Returns the id of a picture. It needs no fixed key: the same file gets the same id."""
+        drawing = HERE.parent / "web" / "public" / "pictures" / f"{category.split('.')[0]}.png"
+        file = encode(Image.open(drawing).convert("RGB").crop(view), quality=95)
+        started = self.post(person, "/v1/uploads", description(file), key=time.time_ns())
+        send_file(self.address, started, file)
+        return self.post(person, f"/v1/uploads/{started['upload_id']}/complete")["id"]
+
     def sell(self, row):
         body = {name: row[name] for name in ("title", "category", "condition")} | {
             "description": row["description"].replace("\\n", "\n"),
             "price": money(row["price"]), "quantity": int(row["quantity"]),
             "shipping_options": shipping_options(row), "location": location_of(row)}
+        if row["place"] == 0 and row["category"] in PICTURED:
+            body["images"] = [self.upload(row["seller"], row["category"], view) for view in VIEWS]
         listing = self.post(row["seller"], "/v1/listings", body, key=row["title"])
         self.listings[row["title"]] = listing["id"], row["seller"]
         self.post(row["seller"], f"/v1/listings/{listing['id']}/publish", statuses=DONE)
@@ -286,6 +302,7 @@ def fill(address, admin=None):
             for_all(shop.offer, people["offers"])
             for_all(shop.wish, people["wishes"])
         shop.post("aino", "/v1/me/seller/coupons", COUPON, statuses=DONE)
+        shop.send("aino", "PUT", "/v1/me/avatar", {"image": shop.upload("aino", "garden", VIEWS[0])})
         for order in people["orders"]:
             shop.buy(**order)
         for line in people["carts"]:

@@ -2,10 +2,12 @@
 
 import contextlib
 import hashlib
+import io
 import pathlib
 import re
 import socket
 import struct
+import zipfile
 import zlib
 
 import pytest
@@ -13,9 +15,10 @@ from PIL import Image, ImageChops, ImageOps, ImageStat
 
 from harness.pictures import (complete, decode, description, download, encode, photograph,
                               send_file, start_upload, upload)
-from harness.story import Market, bicycle
+from harness.story import PASSWORD, Market, bicycle
 from harness.waiting import TIMEOUT_FACTOR, wait_until
 
+OPTIONS = {"accounts.deletion_grace_ms": 0}
 JPEG, PNG, WEBP = (encode(photograph(), kind) for kind in ("JPEG", "PNG", "WEBP"))
 ORIENTATION, GPS, CAMERA = 0x0112, 0x8825, 0x010F
 
@@ -237,3 +240,33 @@ def test_addresses_expire_and_pictures_last_as_long_as_they_are_shown(start_node
     seller.api.put("/v1/me/avatar", {"image": None}).expect(200)
     seller.api.delete(f"/v1/rooms/{room['id']}/messages/{message['id']}").expect(200)
     wait_until(lambda: not served(), "all pictures are deleted", pause=0.2)
+
+
+def test_a_picture_is_taken_down_and_its_copies_are_recognised(market, seller, buyer):
+    image, moderator = photograph(7), market.staff("moderator").api
+    picture = upload(seller, encode(image))
+    report = {"target_id": picture["id"], "reason": "other"}
+    assert buyer.api.post_with_key("/v1/reports", report).status < 300
+    [case] = wait_until(lambda: moderator.get_all("/v1/admin/cases"), "the case is listed")
+    moderator.post(f"/v1/admin/cases/{case['id']}/claim").expect(200)
+    moderator.post(f"/v1/admin/cases/{case['id']}/decide",
+                   {"decision": "reject", "policy_ref": "other"}).expect(200)
+    wait_until(lambda: buyer.api.get(picture["url"]).status == 404, "the picture is hidden")
+    assert [one.get(case["evidence"]["picture_url"]).status
+            for one in (moderator, seller.api, buyer.api)] == [200, 200, 404]
+    assert upload(seller, encode(image))["status"] == "rejected"
+    moderator.post_with_key("/v1/admin/rules", {
+        "name": "Known", "type": "known_pictures", "applies_to": ["picture"], "action": "block",
+        "values": [case["evidence"]["picture_hash"]]}).expect(201)
+    assert upload(buyer, encode(image.resize((300, 225)), quality=40))["status"] == "rejected"
+    assert upload(buyer, JPEG)["status"] == "approved"
+
+
+def test_pictures_are_exported_and_deleted_with_their_account(seller, buyer):
+    own, same_file = upload(seller, JPEG), upload(buyer, JPEG)
+    post_picture(seller, buyer.open_room(seller.sell()), own["id"]).expect(201)
+    archive = zipfile.ZipFile(io.BytesIO(seller.api.get("/v1/me/export").body))
+    assert download(buyer.api, own) in map(archive.read, archive.namelist())
+    seller.api.delete("/v1/me", body={"password": PASSWORD}).expect(202)
+    wait_until(lambda: buyer.api.get(own["url"]).status == 404, "the picture is deleted", 30)
+    download(buyer.api, same_file)
