@@ -66,7 +66,7 @@ function ListingDetails({ listing }: { listing: Listing }) {
   useEffect(() => noteSeen(listing.id), [listing.id]);
   return (
     <article className="listing">
-      <Gallery key={listing.id} listing={listing} />
+      <Gallery key={listing.id} listing={listing} isOwn={isOwn} />
       <div className="listing-main">
         <nav className="crumbs" aria-label={t.browse.categories}>
           <Link to={`/?category=${encodeURIComponent(listing.category)}`}>{categoryName}</Link>

@@ -5,9 +5,10 @@ import { pictureUrl } from '../api/pictures';
 import type { Listing } from '../api/types';
 import { useTexts } from '../texts/language';
 import { Picture } from '../ui/listing';
+import { ReportButton } from '../ui/moderation';
 import { Photo } from '../ui/photo';
 
-export function Gallery({ listing: { id, category, title, images } }: { listing: Listing }) {
+export function Gallery({ listing: { id, category, title, images }, isOwn }: { listing: Listing; isOwn: boolean }) {
   const t = useTexts();
   const strip = useRef<HTMLDivElement>(null);
   const [shown, setShown] = useState(0);
@@ -39,6 +40,7 @@ export function Gallery({ listing: { id, category, title, images } }: { listing:
               <Picture category={category} id={id} images={[image]} />
             </button>
           ))}
+{!isOwn && <ReportButton target={images[shown] ?? images[0]!} label={t.moderation.reportPicture} />}
       </div>
     </section>
   );

@@ -542,7 +542,6 @@ const de: Texts = {
   pictures: {
     title: 'Bilder',
     one: 'Bild',
-    report: 'Bild melden',
     nth: (n) => `Bild ${n}`,
     add: 'Bilder hinzufügen',
     attach: 'Bild anhängen',

@@ -533,7 +533,6 @@ const en = {
   pictures: {
     title: 'Pictures',
     one: 'Picture',
-    report: 'Report picture',
     nth: (n: number) => `Picture ${n}`,
     add: 'Add pictures',
     attach: 'Attach a picture',
