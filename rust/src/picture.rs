@@ -1,9 +1,10 @@
 //! The C interface that picture.h documents. A panic of a decoder counts as a damaged file.
 
 mod container;
+mod memory;
 
 use std::ffi::{c_char, c_void, CStr};
-use std::io::Cursor;
+use std::io::{BufReader, Cursor, ErrorKind};
 
 use image::codecs::{jpeg::JpegEncoder, webp::WebPEncoder};
 use image::imageops::{resize, FilterType};
@@ -14,7 +15,8 @@ use crate::{borrowed, catch_panic};
 
 const SIDE_MAX: u32 = 12_000;
 /// Limit for the buffers that a decoder needs besides the pixels, such as unpacked metadata.
-const DECODER_BYTES_MAX: u64 = 16 << 20;
+const DECODER_BYTES_MAX: usize = 8 << 20;
+const BYTES_PER_PIXEL_MAX: usize = 12;
 const JPEG_QUALITY: u8 = 80;
 
 enum Refusal {
@@ -29,6 +31,7 @@ impl From<ImageError> for Refusal {
     fn from(error: ImageError) -> Refusal {
         match error {
             ImageError::Limits(_) => Refusal::TooLarge,
+            ImageError::IoError(why) if why.kind() == ErrorKind::OutOfMemory => Refusal::TooLarge,
             _ => Refusal::Damaged,
         }
     }
@@ -65,11 +68,15 @@ fn decode_upright(file: &[u8], media_type: &str, pixels_max: u64) -> Result<Rgba
     let format = ImageFormat::from_mime_type(media_type).ok_or(Refusal::WrongType)?;
     let orientation = container::inspect(file, format, pixels_max)?;
     let mut limits = Limits::default();
-    limits.max_alloc = Some(DECODER_BYTES_MAX);
-    let mut reader = ImageReader::with_format(Cursor::new(file), format);
+    limits.max_alloc = Some(DECODER_BYTES_MAX as u64);
+    memory::set_budget(DECODER_BYTES_MAX + 2 * file.len()); // decoders copy the file
+    let budgeted = BufReader::new(memory::BudgetedFile(Cursor::new(file)));
+    let mut reader = ImageReader::with_format(budgeted, format);
     reader.limits(limits);
     let decoder = reader.into_decoder()?;
-    check_size(decoder.dimensions(), pixels_max)?;
+    let (width, height) = decoder.dimensions();
+    check_size((width, height), pixels_max)?;
+    memory::raise_budget(BYTES_PER_PIXEL_MAX * (width * height) as usize);
     if decoder.total_bytes() > 4 * pixels_max {
         return Err(Refusal::TooLarge); // 16 bits for each channel
     }
