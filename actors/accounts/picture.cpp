@@ -187,8 +187,7 @@ decision_result handle(const state& s, const erase_person& c, const context&) {
 }  // namespace
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  const bool is_refused = s.phase == phase::absent || user_id::has_same_kind(ctx.caller);
-  if (is_refused && !std::holds_alternative<announce>(c)) return entity_not_found();
+  if (s.phase == phase::absent && !std::holds_alternative<announce>(c)) return entity_not_found();
   return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
 }
 

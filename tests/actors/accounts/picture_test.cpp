@@ -38,7 +38,6 @@ given_picture ready() { return fully_stored().after({}, finish{1}); }
 TEST_CASE("a picture is ready only with all of its chunks", "[picture]") {
   begun().when({}, store_chunk{1, 1, "b"}).refused(code::invalid_sequence);
   half_stored().when({}, finish{1}).refused(code::invalid_sequence);
-  fully_stored().when(ann, finish{1}).refused(code::not_found);
   fully_stored().when({}, finish{1}).then(upload_ended{}, completed{});
   ready().when({}, finish{1}).refused(code::upload_url_used);
 }
@@ -72,7 +71,7 @@ TEST_CASE("a sweep deletes only the objects of its own upload", "[picture]") {
 
 TEST_CASE("a picture is kept while it is used, in whatever order that is reported", "[picture]") {
   auto entity = ready();
-  for (const int change : {-1, +1, +1}) entity.after(bicycle, count_use{change});
+  for (const int change : {-1, +1, +1}) entity.after(ann, count_use{change});
   entity.at(noon + 9 * day).when(self, collect{}).then();
   entity.when(self, erase_person{ann}).then(deleted{});
   entity.after(bicycle, count_use{-1}).when(self, collect{}).then();
