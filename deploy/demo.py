@@ -28,8 +28,8 @@ sys.path.insert(0, str(HERE.parent / "tests" / "process"))
 
 from harness.client import Client  # noqa: E402
 from harness.codes import Mailbox  # noqa: E402
-from harness.story import Market  # noqa: E402
 from harness.pictures import description, encode, send_file  # noqa: E402
+from harness.story import Market  # noqa: E402
 
 PASSWORD = "a bicycle for two"
 CONNECTIONS = 8

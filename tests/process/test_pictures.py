@@ -15,7 +15,7 @@ from PIL import Image, ImageChops, ImageOps, ImageStat
 
 from harness.pictures import (complete, decode, description, download, encode, photograph,
                               send_file, start_upload, upload)
-from harness.story import PASSWORD, Market, bicycle
+from harness.story import Market, bicycle
 from harness.waiting import TIMEOUT_FACTOR, wait_until
 
 OPTIONS = {"accounts.deletion_grace_ms": 0}
@@ -70,6 +70,20 @@ def black_png(side, pixels, bits=8, colour=0):
     return PNG[:8] + chunk(b"IHDR", header) + chunk(b"IDAT", pixels) + chunk(b"IEND")
 
 
+def webp_with_many_tables():
+    """Returns a lossless WebP (RFC 9649) of one pixel with 81,920 Huffman codes."""
+    def bits(number, count):
+        return f"{number:0{count}b}"[::-1]
+
+    header = bits(0x2F, 8) + bits(0, 32) + "0010000"
+    last_group = "".join("101" + bits(channel, 8) for channel in (255, 63, 0, 0, 0))
+    lengths = "".join(bits(0 if place in (0, 1, 8) else 4, 3) for place in range(19))
+    code = f"01111{lengths}11001001" + "".join(f"{size:04b}" for size in (*range(1, 11), 10))
+    stream = header + last_group + code * 81_920
+    content = int(stream[::-1], 2).to_bytes(len(stream) // 16 * 2 + 8, "little")
+    return struct.pack("<4sI8sI", b"RIFF", len(content) + 12, b"WEBPVP8L", len(content)) + content
+
+
 def bad_files(zeros):
     """Returns the files and their types, by the status and code that refuse them."""
     size_at = JPEG.index(b"\xff\xc0") + 5
@@ -82,7 +96,7 @@ def bad_files(zeros):
             ("png", black_png(10_000, zeros)), ("png", black_png(65_535, zeros)),
             ("png", black_png(6_000, zeros, bits=16, colour=6)),
             ("jpeg", JPEG[:size_at] + b"\xff" * 4 + JPEG[size_at + 4:]),
-            ("webp", WEBP[:12] + frame),
+            ("webp", WEBP[:12] + frame), ("webp", webp_with_many_tables()),
             ("webp", b"RIFF" + struct.pack("<I", len(small_canvas)) + small_canvas)],
         (422, "image_damaged"): [
             ("jpeg", JPEG[:-500]), ("png", PNG[:-500]), ("webp", WEBP[:-500]), ("webp", WEBP[:19]),
@@ -233,7 +247,8 @@ def test_addresses_expire_and_pictures_last_as_long_as_they_are_shown(start_node
     room = market.person("Bea").open_room(edited)
     message = post_picture(seller, room, new_picture()).expect(201)
     new_picture()
-    wait_until(lambda: served() == ids[:4], "only the unused picture is deleted", pause=0.2)
+    wait_until(lambda: served() == ids[:4], "only the unused picture is deleted", pause=0.2,
+               show=lambda: f"{served()} of {ids}")
     send_file(node.http, late, JPEG).expect_problem(403, "forbidden")
     seller.edit(edited, images=[])
     seller.api.delete(f"/v1/listings/{removed['id']}").expect(200)
@@ -249,8 +264,8 @@ def test_a_picture_is_taken_down_and_its_copies_are_recognised(market, seller, b
     assert buyer.api.post_with_key("/v1/reports", report).status < 300
     [case] = wait_until(lambda: moderator.get_all("/v1/admin/cases"), "the case is listed")
     moderator.post(f"/v1/admin/cases/{case['id']}/claim").expect(200)
-    moderator.post(f"/v1/admin/cases/{case['id']}/decide",
-                   {"decision": "reject", "policy_ref": "other"}).expect(200)
+    moderator.post_with_key(f"/v1/admin/cases/{case['id']}/decide",
+                            {"decision": "remove", "policy_ref": "other"}).expect(200)
     wait_until(lambda: buyer.api.get(picture["url"]).status == 404, "the picture is hidden")
     assert [one.get(case["evidence"]["picture_url"]).status
             for one in (moderator, seller.api, buyer.api)] == [200, 200, 404]
@@ -267,6 +282,6 @@ def test_pictures_are_exported_and_deleted_with_their_account(seller, buyer):
     post_picture(seller, buyer.open_room(seller.sell()), own["id"]).expect(201)
     archive = zipfile.ZipFile(io.BytesIO(seller.api.get("/v1/me/export").body))
     assert download(buyer.api, own) in map(archive.read, archive.namelist())
-    seller.api.delete("/v1/me", body={"password": PASSWORD}).expect(202)
+    seller.api.delete("/v1/me").expect(202)
     wait_until(lambda: buyer.api.get(own["url"]).status == 404, "the picture is deleted", 30)
     download(buyer.api, same_file)

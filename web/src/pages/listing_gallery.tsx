@@ -40,7 +40,7 @@ export function Gallery({ listing: { id, category, title, images }, isOwn }: { l
               <Picture category={category} id={id} images={[image]} />
             </button>
           ))}
-{!isOwn && <ReportButton target={images[shown] ?? images[0]!} label={t.moderation.reportPicture} />}
+        {!isOwn && <ReportButton target={images[shown] ?? images[0]!} label={t.moderation.reportPicture} />}
       </div>
     </section>
   );
