@@ -114,6 +114,9 @@ class list_workload final : public client_workload {
       case listing::phase::absent:
       case listing::phase::sold_out:
       case listing::phase::closed:
+      case listing::phase::pending_review:
+      case listing::phase::changes_requested:
+      case listing::phase::rejected:
       case listing::phase::removed: break;
     }
     schedule_next(client);
