@@ -73,6 +73,7 @@ add_library(resalehub_actors STATIC
   catalog/import_job.cpp
   catalog/listing.cpp
   catalog/listing_batch.cpp
+  catalog/listing_events.cpp
   catalog/listing_import.cpp
   catalog/listing_watching.cpp
   catalog/listing_review.cpp
@@ -88,6 +89,7 @@ add_library(resalehub_actors STATIC
   community/notification_rules.cpp
   community/review.cpp
   community/room.cpp
+  community/room_events.cpp
   community/room_list.cpp
   community/support_ticket.cpp
   ${CMAKE_CURRENT_BINARY_DIR}/built_in_categories.cpp

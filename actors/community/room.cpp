@@ -4,6 +4,7 @@
 #include <numeric>
 
 #include "actors/accounts/picture_use.hpp"
+#include "actors/community/room_events.hpp"
 #include "actors/community/room_list.hpp"
 #include "actors/entity/channels.hpp"
 #include "actors/entity/refusals.hpp"
@@ -45,8 +46,6 @@ moderation::content content_of(message shown) {
           .origin = packed(shown)};
 }
 
-void apply(state& s, const event& e);
-
 // -- decide ---------------------------------------------------------------------------------------
 
 namespace {
@@ -66,14 +65,6 @@ using decision_result = result<decision<event>>;
 
 bool is_member(const state& s, const entity_id& who) {
   return s.phase != phase::absent && (who == s.subject.buyer || who == s.subject.seller);
-}
-
-const reading_position& reading_position_of(const state& s, const entity_id& member) {
-  return member == s.subject.buyer ? s.buyer_position : s.seller_position;
-}
-
-const user_id& partner_of(const state& s, const user_id& member) {
-  return member == s.subject.buyer ? s.subject.seller : s.subject.buyer;
 }
 
 bool is_blocked(const state& s) { return s.buyer_position.blocks || s.seller_position.blocks; }
@@ -156,12 +147,6 @@ decision_result handle(const state& s, const open& c, const context& ctx) {
   push_change_notice(members_of(after), {.room_id = after.id, .last_seq = 0}, d.effects);
   report_to_room_lists(members_of(after), after, d.effects);
   return d;
-}
-
-void hide_content(message& hidden) {
-  hidden.text.clear();
-  hidden.image.reset();
-  hidden.case_id = moderation::case_of(hidden.room_id, hidden.seq);
 }
 
 /// Stores the row of a new or changed message and shows it to the members.
@@ -341,109 +326,6 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
         return handle(s, one, ctx);
       },
       c);
-}
-
-// -- apply ----------------------------------------------------------------------------------------
-
-namespace {
-
-/// Maximum number of ranges of unread messages that are kept for a member who never marks messages
-/// as read. Beyond it, the oldest ones are joined, and marking a part of them as read may count
-/// some messages as read.
-constexpr std::size_t unread_runs_max = 64;
-
-reading_position& reading_position_of(state& s, const user_id& member) {
-  return member == s.subject.buyer ? s.buyer_position : s.seller_position;
-}
-
-void add_unread_message(std::vector<unread_run>& runs, std::uint64_t seq) {
-  if (!runs.empty() && runs.back().last + 1 == seq) {
-    runs.back() = {.last = seq, .count = runs.back().count + 1};
-    return;
-  }
-  runs.push_back({.last = seq, .count = 1});
-  if (runs.size() <= unread_runs_max) return;
-  runs[1].count += runs[0].count;
-  runs.erase(runs.begin());
-}
-
-void apply_event(state& s, const opened& e) {
-  s.id = e.id;
-  s.subject = e.subject;
-  s.opened_at = e.at;
-  s.phase = phase::open;
-}
-void apply_event(state& s, const posted& e) {
-  const auto& receiver = partner_of(s, e.sender);
-  auto& position = reading_position_of(s, receiver);
-  add_unread_message(position.unread, e.seq);
-  position.follows_pause = e.at - position.received_at >= notification_pause;
-  if (!e.held) position.received_at = e.at;
-  // The sender has read everything, unless there are unread messages before this one.
-  if (auto& sender = reading_position_of(s, e.sender); sender.unread.empty())
-    sender.read_seq = e.seq;
-  s.last_seq = e.seq;
-  s.last_message = message{.id = e.id,
-                           .room_id = s.id,
-                           .seq = e.seq,
-                           .sender_id = e.sender,
-                           .client_msg_id = e.client_msg_id,
-                           .text = {},
-                           .created_at = e.at,
-                           .image = e.image};
-  if (s.changeable.size() == changeable_messages_max) s.changeable.erase(s.changeable.begin());
-  std::erase_if(s.changeable,
-                [&](const message& one) { return e.at - one.created_at > change_period; });
-  if (e.held) hide_content(*s.last_message);
-  else s.changeable.push_back(*s.last_message);
-  s.last_message->text = e.text;
-  for (auto* member : {&s.buyer_position, &s.seller_position})
-    if (!member->muted) member->archived = false;
-}
-void apply_event(state& s, const message_changed& e) {
-  for (auto& one : s.changeable) {
-    if (one.id != e.message.id) continue;
-    one.version = e.message.version;
-    one.deleted = e.message.deleted;
-    one.image = e.message.image;
-  }
-  if (e.message.seq == s.last_seq) s.last_message = e.message;
-  s.last_changed_seq = std::max(s.last_changed_seq, e.message.seq);
-}
-void apply_event(state& s, const message_moderated& e) {
-  std::erase_if(s.changeable, [&](const message& one) { return one.id == e.message.id; });
-  apply_event(s, message_changed{e.message});
-}
-void apply_event(state& s, const block_set& e) {
-  reading_position_of(s, e.member).blocks = e.on;
-  reading_position_of(s, e.member).block_version = e.list_version;
-}
-void apply_event(state& s, const preferences_set& e) {
-  reading_position_of(s, e.member).muted = e.muted;
-  reading_position_of(s, e.member).archived = e.archived;
-}
-void apply_event(state& s, const standing_notice& e) {
-  reading_position_of(s, e.user).standing = e;
-}
-void apply_event(state& s, const read_marked& e) {
-  auto& position = reading_position_of(s, e.member);
-  position.read_seq = e.seq;
-  auto& unread = position.unread;
-  std::erase_if(unread, [&](const unread_run& run) { return run.last <= e.seq; });
-  if (!unread.empty()) unread[0].count = std::min(unread[0].count, unread[0].last - e.seq);
-}
-void apply_event(state& s, const reported& e) {
-  s.reported_at = e.at;
-  s.report_scheduled = false;
-}
-void apply_event(state& s, const closed&) { s.is_closed = true; }
-void apply_event(state& s, const report_scheduled&) { s.report_scheduled = true; }
-
-}  // namespace
-
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
 }
 
 // -- ask, show ------------------------------------------------------------------------------------

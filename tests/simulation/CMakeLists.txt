@@ -95,7 +95,7 @@ target_link_libraries(simulation PRIVATE resalehub_simulation_main resalehub_sim
 # contain variants are compiled again with RESALEHUB_BROKEN_VARIANTS. As their sources are part of
 # the program itself, the linker takes nothing from these libraries.
 set(breakable_rules
-  actors/catalog/listing.cpp
+  actors/catalog/listing_events.cpp
   actors/feed/event_log.cpp
   actors/money/balance.cpp
   actors/money/payment_flow.cpp

@@ -232,7 +232,7 @@ TEST_CASE("the view of a listing contains the actions allowed to its viewer") {
           R"(","display_name":"","rating":null},"title":"A bicycle","description":"Red","category":"bikes","condition":"good",)"
           R"("price":{"amount":1000,"currency":"EUR"},"shipping_options":null,)"
           R"("allow_offers":null,"language":null,"location":null,"images":null,)"
-R"("quantity":2,"available":2,)"
+          R"("quantity":2,"available":2,)"
           R"("status":"draft","version":1,"created_at":"2026-01-01T12:00:00.000Z",)"
           R"("updated_at":"2026-01-01T12:00:00.000Z","published_at":null,)"
           R"("allowed_actions":["edit","publish","adjust_stock","remove"],"case_id":null})");
@@ -432,7 +432,8 @@ TEST_CASE("a listing takes every transition and no other") {
     return all;
   };
   check_transitions<given_listing>(
-      {nothing(), given_listing{bike, {made(1), published{noon}, closed{noon}, rejected{noon}}}, given_listing{bike, {made(1), published{noon}, reserved(1, 1), submitted{1, noon}}}},
+      {nothing(), given_listing{bike, {made(1), published{noon}, closed{noon}, rejected{noon}}},
+       given_listing{bike, {made(1), published{noon}, reserved(1, 1), submitted{1, noon}}}},
       commands,
       {"sold_out publish", "sold_out resume", "paused pause",
        "pending_review publish"});  // repetitions

@@ -142,18 +142,19 @@ TEST_CASE("the read marker never moves back") {
 }
 
 TEST_CASE("the view of a room contains the last message and the viewer's unread count") {
-  CHECK(of_two().view_for(bob) ==
-        R"({"id":")" + to_text(self) + R"(","participants":[")" + to_text(bob) + R"(",")" +
-            to_text(ann) + R"("],"people":[{"id":")" + to_text(bob) +
-            R"(","display_name":""},{"id":")" + to_text(ann) +
-            R"(","display_name":""}],"context":{"listing_id":")" + to_text(bike) +
-            R"(","order_id":null},"last_message":{"id":")" + to_text(nth<message_id>(2)) +
-            R"(","room_id":")" + to_text(self) + R"(","seq":2,"sender_id":")" + to_text(ann) +
-            R"(","client_msg_id":"c","text":"Hello","created_at":"2026-01-01T12:00:00.000Z",)"
-            R"("version":1,"deleted":false,"image":null,"case_id":null},)"
-            R"("last_seq":2,"read_seq":1,"unread":1,"muted":false,"archived":false,"blocked":false,)"
-            R"("updated_at":"2026-01-01T12:00:00.000Z",)"
-            R"("version":4})");
+  CHECK(
+      of_two().view_for(bob) ==
+      R"({"id":")" + to_text(self) + R"(","participants":[")" + to_text(bob) + R"(",")" +
+          to_text(ann) + R"("],"people":[{"id":")" + to_text(bob) +
+          R"(","display_name":""},{"id":")" + to_text(ann) +
+          R"(","display_name":""}],"context":{"listing_id":")" + to_text(bike) +
+          R"(","order_id":null},"last_message":{"id":")" + to_text(nth<message_id>(2)) +
+          R"(","room_id":")" + to_text(self) + R"(","seq":2,"sender_id":")" + to_text(ann) +
+          R"(","client_msg_id":"c","text":"Hello","created_at":"2026-01-01T12:00:00.000Z",)"
+          R"("version":1,"deleted":false,"image":null,"case_id":null},)"
+          R"("last_seq":2,"read_seq":1,"unread":1,"muted":false,"archived":false,"blocked":false,)"
+          R"("updated_at":"2026-01-01T12:00:00.000Z",)"
+          R"("version":4})");
   CHECK(quiet().view_for(ann).find(R"("last_message":null,"last_seq":0)") != std::string::npos);
 }
 
@@ -189,11 +190,12 @@ TEST_CASE("a room reports at once after a quiet time, then once in an interval")
   question.then_a<posted, reported>();
   REQUIRE(reports_of(question).size() == 2);
   CHECK(question.effects<send>()[1].to == room_list::derive_id(ann));
-  CHECK((reports_of(question)[1] ==
-         room_list::update_room{{.updated_at = noon,
-                                 .unread = 1,
-                                 .room_version = 3,
-                                 .listing = bob_has_opened.subject.listing, .partner = bob}}));
+  CHECK(
+      (reports_of(question)[1] == room_list::update_room{{.updated_at = noon,
+                                                          .unread = 1,
+                                                          .room_version = 3,
+                                                          .listing = bob_has_opened.subject.listing,
+                                                          .partner = bob}}));
 
   room.after(bob, post{"c1", "Hello"}).at(noon + milliseconds{1'000});
   const auto more = room.when(bob, post{"c2", "Are you there?"});

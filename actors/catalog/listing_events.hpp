@@ -1,0 +1,20 @@
+#pragma once
+/// Everything that follows from the stored events of a listing: its state, its index rows and its
+/// public events. Pure functions for listing.cpp, which has the decisions.
+
+#include "actors/catalog/listing.hpp"
+#include "actors/entity/feed.hpp"
+
+namespace resalehub::listing {
+
+bool ends_offers(const event& e);
+/// Returns true for events that change nothing that clients see.
+bool is_internal(const event& e);
+
+void apply(state& s, const event& e);
+void rebuild_lookups(state& s);
+void add_index_rows(const state& s, std::vector<index_row>& rows);
+void add_feed_events(const state& s, const event& e, feed_writer& feed);
+std::vector<event_type> public_event_types();
+
+}  // namespace resalehub::listing

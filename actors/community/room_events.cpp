@@ -1,0 +1,122 @@
+#include "actors/community/room_events.hpp"
+
+#include <algorithm>
+
+namespace resalehub::room {
+
+const reading_position& reading_position_of(const state& s, const entity_id& member) {
+  return member == s.subject.buyer ? s.buyer_position : s.seller_position;
+}
+
+const user_id& partner_of(const state& s, const user_id& member) {
+  return member == s.subject.buyer ? s.subject.seller : s.subject.buyer;
+}
+
+void hide_content(message& hidden) {
+  hidden.text.clear();
+  hidden.image.reset();
+  hidden.case_id = moderation::case_of(hidden.room_id, hidden.seq);
+}
+
+// -- apply ----------------------------------------------------------------------------------------
+
+namespace {
+
+/// Maximum number of ranges of unread messages that are kept for a member who never marks messages
+/// as read. Beyond it, the oldest ones are joined, and marking a part of them as read may count
+/// some messages as read.
+constexpr std::size_t unread_runs_max = 64;
+
+reading_position& position_to_change(state& s, const user_id& member) {
+  return member == s.subject.buyer ? s.buyer_position : s.seller_position;
+}
+
+void add_unread_message(std::vector<unread_run>& runs, std::uint64_t seq) {
+  if (!runs.empty() && runs.back().last + 1 == seq) {
+    runs.back() = {.last = seq, .count = runs.back().count + 1};
+    return;
+  }
+  runs.push_back({.last = seq, .count = 1});
+  if (runs.size() <= unread_runs_max) return;
+  runs[1].count += runs[0].count;
+  runs.erase(runs.begin());
+}
+
+void apply_event(state& s, const opened& e) {
+  s.id = e.id;
+  s.subject = e.subject;
+  s.opened_at = e.at;
+  s.phase = phase::open;
+}
+void apply_event(state& s, const posted& e) {
+  const auto& receiver = partner_of(s, e.sender);
+  auto& position = position_to_change(s, receiver);
+  add_unread_message(position.unread, e.seq);
+  position.follows_pause = e.at - position.received_at >= notification_pause;
+  if (!e.held) position.received_at = e.at;
+  // The sender has read everything, unless there are unread messages before this one.
+  if (auto& sender = position_to_change(s, e.sender); sender.unread.empty())
+    sender.read_seq = e.seq;
+  s.last_seq = e.seq;
+  s.last_message = message{.id = e.id,
+                           .room_id = s.id,
+                           .seq = e.seq,
+                           .sender_id = e.sender,
+                           .client_msg_id = e.client_msg_id,
+                           .text = {},
+                           .created_at = e.at,
+                           .image = e.image};
+  if (s.changeable.size() == changeable_messages_max) s.changeable.erase(s.changeable.begin());
+  std::erase_if(s.changeable,
+                [&](const message& one) { return e.at - one.created_at > change_period; });
+  if (e.held) hide_content(*s.last_message);
+  else s.changeable.push_back(*s.last_message);
+  s.last_message->text = e.text;
+  for (auto* member : {&s.buyer_position, &s.seller_position})
+    if (!member->muted) member->archived = false;
+}
+void apply_event(state& s, const message_changed& e) {
+  for (auto& one : s.changeable) {
+    if (one.id != e.message.id) continue;
+    one.version = e.message.version;
+    one.deleted = e.message.deleted;
+    one.image = e.message.image;
+  }
+  if (e.message.seq == s.last_seq) s.last_message = e.message;
+  s.last_changed_seq = std::max(s.last_changed_seq, e.message.seq);
+}
+void apply_event(state& s, const message_moderated& e) {
+  std::erase_if(s.changeable, [&](const message& one) { return one.id == e.message.id; });
+  apply_event(s, message_changed{e.message});
+}
+void apply_event(state& s, const block_set& e) {
+  position_to_change(s, e.member).blocks = e.on;
+  position_to_change(s, e.member).block_version = e.list_version;
+}
+void apply_event(state& s, const preferences_set& e) {
+  position_to_change(s, e.member).muted = e.muted;
+  position_to_change(s, e.member).archived = e.archived;
+}
+void apply_event(state& s, const standing_notice& e) { position_to_change(s, e.user).standing = e; }
+void apply_event(state& s, const read_marked& e) {
+  auto& position = position_to_change(s, e.member);
+  position.read_seq = e.seq;
+  auto& unread = position.unread;
+  std::erase_if(unread, [&](const unread_run& run) { return run.last <= e.seq; });
+  if (!unread.empty()) unread[0].count = std::min(unread[0].count, unread[0].last - e.seq);
+}
+void apply_event(state& s, const reported& e) {
+  s.reported_at = e.at;
+  s.report_scheduled = false;
+}
+void apply_event(state& s, const closed&) { s.is_closed = true; }
+void apply_event(state& s, const report_scheduled&) { s.report_scheduled = true; }
+
+}  // namespace
+
+void apply(state& s, const event& e) {
+  std::visit([&](const auto& one) { apply_event(s, one); }, e);
+  ++s.version;
+}
+
+}  // namespace resalehub::room
