@@ -83,6 +83,7 @@ def trade_and_quarrel(buyer, seller, listing):
         "reason": "damaged", "description": buyer.canary("claim")}).expect(201)["id"]
     seller.api.post(f"/v1/disputes/{dispute}/messages",
                     {"text": seller.canary("statement")}).expect(200)
+    buyer.api.post(f"/v1/disputes/{dispute}/escalate").expect(200)
     buyer.market.operator().post_with_key(f"/admin/disputes/{dispute}/resolve",
                                           {"outcome": "refund_full", "final": True}).expect(200)
     return order
