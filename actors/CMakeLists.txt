@@ -59,7 +59,6 @@ const std::string_view built_in_categories = R"json(@BUILT_IN_CATEGORIES@)json";
 # The rules of the market.
 add_library(resalehub_actors STATIC
   accounts/consents.cpp
-  accounts/deletion.cpp
   accounts/email_claim.cpp
   accounts/one_time_code.cpp
   accounts/quota.cpp
@@ -83,6 +82,7 @@ add_library(resalehub_actors STATIC
   catalog/vacation.cpp
   catalog/watchers.cpp
   catalog/wishlist.cpp
+  community/deletion.cpp
   community/inbox.cpp
   community/moderation_case.cpp
   community/notification_preferences.cpp

@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <set>
 
-#include "actors/accounts/deletion.hpp"
+#include "actors/community/deletion.hpp"
 #include "actors/entity/row_key.hpp"
 #include "app/admin_client.hpp"
 #include "app/backup_store.hpp"

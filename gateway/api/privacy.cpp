@@ -1,4 +1,4 @@
-#include "actors/accounts/deletion.hpp"
+#include "actors/community/deletion.hpp"
 #include "gateway/api/export_archive.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"

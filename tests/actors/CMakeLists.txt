@@ -1,5 +1,4 @@
 resalehub_test(actors
-  accounts/deletion_test.cpp
   accounts/email_claim_test.cpp
   accounts/picture_test.cpp
   accounts/one_time_code_test.cpp
@@ -11,6 +10,7 @@ resalehub_test(actors
   catalog/question_test.cpp
   catalog/vacation_test.cpp
   catalog/wishlist_test.cpp
+  community/deletion_test.cpp
   community/inbox_test.cpp
   community/notified_transitions_test.cpp
   community/review_test.cpp

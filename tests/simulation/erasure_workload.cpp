@@ -5,7 +5,7 @@
 
 #include <map>
 
-#include "actors/accounts/deletion.hpp"
+#include "actors/community/deletion.hpp"
 #include "actors/accounts/user.hpp"
 #include "actors/community/room.hpp"
 #include "tests/simulation/client_workload.hpp"

@@ -2,7 +2,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "actors/accounts/deletion.hpp"
+#include "actors/community/deletion.hpp"
 #include "actors/money/balance.hpp"
 #include "actors/trade/order.hpp"
 #include "tests/support/marketplace_fixture.hpp"

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "actors/accounts/consents.hpp"
-#include "actors/accounts/deletion.hpp"
+#include "actors/community/deletion.hpp"
 #include "actors/accounts/one_time_code.hpp"
 #include "actors/accounts/quota.hpp"
 #include "actors/catalog/import_job.hpp"

@@ -1,4 +1,4 @@
-#include "actors/accounts/deletion.hpp"
+#include "actors/community/deletion.hpp"
 
 #include <algorithm>
 
