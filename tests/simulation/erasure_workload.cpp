@@ -5,8 +5,8 @@
 
 #include <map>
 
-#include "actors/community/deletion.hpp"
 #include "actors/accounts/user.hpp"
+#include "actors/community/deletion.hpp"
 #include "actors/community/room.hpp"
 #include "tests/simulation/client_workload.hpp"
 #include "tests/simulation/workloads.hpp"

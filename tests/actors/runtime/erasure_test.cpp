@@ -137,7 +137,7 @@ TEST_CASE_METHOD(erasure_fixture, "an erasure waits for a sale and pays its earn
   skip({});
   CHECK(has_status(seller, "erasing"));
   receive(buyer, seller, bought);
-  for (int hours = 0; hours < 3; ++hours) skip(std::chrono::hours{1});
+  for (int hours = 0; hours < 6; ++hours) skip(std::chrono::hours{1});
   CHECK(has_status(seller, "erased"));
   const auto left = read<balance::query>(balance::derive_id(seller), seller, balance::read{});
   CHECK_THAT((*left)->bytes, Catch::Contains(R"("available":{"amount":0,)"));

@@ -3,13 +3,13 @@
 #include <utility>
 
 #include "actors/accounts/consents.hpp"
-#include "actors/community/deletion.hpp"
 #include "actors/accounts/one_time_code.hpp"
 #include "actors/accounts/quota.hpp"
 #include "actors/catalog/import_job.hpp"
 #include "actors/catalog/question.hpp"
 #include "actors/catalog/saved_searches.hpp"
 #include "actors/catalog/wishlist.hpp"
+#include "actors/community/deletion.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity_kinds.hpp"
 #include "actors/feed/consumer.hpp"
