@@ -30,7 +30,7 @@ def test_five_tries_count_among_concurrent_ones_on_all_nodes_and_after_restarts(
     threads, tries = (200, 10_000) if IS_FULL_SIZE else (30, 300)
     with Cluster(3, partitions=4) as cluster:
         cluster.wait_until_fully_replicated()
-        person = cluster[0].market.person()
+        person = cluster[0].market().person()
         entry, token = receive_code(person, purpose="verify_email"), person.api.token
 
         def guess(number):
