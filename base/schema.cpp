@@ -53,8 +53,8 @@ std::string component_name(std::string_view qualified) {
     const auto word = qualified.substr(0, colons);
     qualified.remove_prefix(colons == std::string_view::npos ? qualified.size() : colons + 2);
     // Leave out the project's namespace and anonymous namespaces, which g++ writes as
-    // "{anonymous}".
-    if (word == "resalehub" || word.starts_with('{')) continue;
+    // "{anonymous}" and clang as "(anonymous namespace)".
+    if (word == "resalehub" || word.starts_with('{') || word.starts_with('(')) continue;
     if (!out.empty()) out += '_';
     for (const char c : word)
       out += std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_' ? c : '_';
