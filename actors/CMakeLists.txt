@@ -66,6 +66,7 @@ add_library(resalehub_actors STATIC
   accounts/legal_pages.cpp
   accounts/user.cpp
   accounts/user_name.cpp
+  accounts/user_queries.cpp
   accounts/user_sign_in_rules.cpp
   accounts/user_access_rules.cpp
   catalog/category_tree.cpp

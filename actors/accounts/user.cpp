@@ -26,6 +26,7 @@ std::optional<problem> check_address(const address& checked, const std::string& 
 }
 
 void apply(state& s, const event& e);
+result<answer> ask(const state& s, const query& q, const context& ctx);
 std::string view_json(const state& s, const entity_id& viewer);
 
 namespace {
@@ -390,75 +391,6 @@ void apply_event(state& s, const cart_closed&) { s.cart.reset(); }
 void apply(state& s, const event& e) {
   std::visit([&](const auto& one) { apply_event(s, one); }, e);
   ++s.version;
-}
-
-// -- ask ------------------------------------------------------------------------------------------
-
-namespace {
-
-bool is_self_or_gateway(const state& s, const context& ctx) {
-  return ctx.caller.is_none() || ctx.caller == s.id;
-}
-
-result<answer> answer_query(const state& s, const read&, const context& ctx) {
-  if (ctx.caller != s.id) return entity_not_found();
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
-}
-result<answer> answer_query(const state& s, const read_credentials& q, const context& ctx) {
-  if (!ctx.caller.is_none()) return entity_not_found();
-  const bool is_known = std::find(s.devices.begin(), s.devices.end(), q.device) != s.devices.end();
-  const auto own = s.sessions.find(q.session);
-  const credentials found{.user_id = s.id,
-                          .email = s.profile.email.value,
-                          .password_hash = s.password_hash,
-                          .is_known_device = is_known,
-                          .sign_in = s.sign_in,
-                          .locale = s.profile.locale.value_or("").value,
-                          .proved_at = own != s.sessions.end() ? own->second.proved_at : instant{}};
-  return answer{.bytes = packed(found), .version = s.version};
-}
-result<answer> answer_query(const state& s, const read_as_staff&, const context& ctx) {
-  if (!ctx.caller.is_none()) return entity_not_found();
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
-}
-result<answer> answer_query(const state& s, const read_seller_status&, const context& ctx) {
-  if (!is_self_or_gateway(s, ctx)) return entity_not_found();
-  return answer{.bytes = packed(seller_status{s.id, s.is_seller}), .version = s.version};
-}
-result<answer> answer_query(const state& s, const read_public_profile&, const context&) {
-  const public_profile known{.id = s.id,
-                             .display_name = public_name(s),
-                             .created_at = s.created_at,
-                             .seller = s.is_seller,
-                             .rating = rating_of(s.reviews.as_seller),
-                             .buyer_rating = rating_of(s.reviews.as_buyer),
-                             .avatar = s.avatar,
-                             .verification = verification_of(s.sign_in)};
-  return answer{.bytes = to_json(known), .version = s.version};
-}
-result<answer> answer_query(const state& s, const list_sessions& q, const context& ctx) {
-  if (ctx.caller != s.id) return entity_not_found();
-  session_list list;
-  for (auto one = s.sessions.rbegin(); one != s.sessions.rend(); ++one)
-    list.data.push_back({.id = std::to_string(one->first),
-                         .created_at = one->second.started_at,
-                         .last_used_at = one->second.refreshed_at,
-                         .user_agent = one->second.user_agent,
-                         .current = one->first == q.current});
-  return answer{.bytes = to_json(list), .version = s.version};
-}
-result<answer> answer_query(const state& s, const list_addresses&, const context& ctx) {
-  if (ctx.caller != s.id) return entity_not_found();
-  address_list list;
-  for (const auto& [id, one] : s.addresses) list.data.push_back({id, one});
-  return answer{.bytes = to_json(list), .version = s.version};
-}
-
-}  // namespace
-
-result<answer> ask(const state& s, const query& q, const context& ctx) {
-  if (s.phase != phase::active) return entity_not_found();
-  return std::visit([&](const auto& one) { return answer_query(s, one, ctx); }, q);
 }
 
 // -- show -----------------------------------------------------------------------------------------

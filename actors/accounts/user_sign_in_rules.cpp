@@ -4,8 +4,8 @@
 
 #include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/one_time_code.hpp"
+#include "actors/accounts/payout_hold.hpp"
 #include "actors/entity/refusals.hpp"
-#include "actors/money/balance.hpp"
 #include "base/json.hpp"
 
 namespace resalehub::user {
@@ -25,11 +25,18 @@ const passkey* find_passkey(const state& s, const passkey_id& id) {
   return nullptr;
 }
 
+void release_identifier(const state& s, identifier which, decision<event>& d) {
+  const auto value = value_of(s, which);
+  if (value.empty()) return;
+  d.effects.push_back(send_to<email_claim::command>(email_claim::derive_id(value),
+                                                    email_claim::release{s.version}));
+}
+
 /// Gives the owner time to notice a takeover before money leaves.
 void hold_payouts(const state& s, milliseconds time, const context& ctx, decision<event>& d) {
   if (!s.is_seller || time == milliseconds{}) return;
-  d.effects.push_back(
-      send_to<balance::command>(balance::derive_id(s.id), balance::hold{ctx.now + time}));
+  d.effects.push_back(send_to<std::variant<balance::hold>>(balance_id{s.id.slot, s.id.unique},
+                                                           balance::hold{ctx.now + time}));
 }
 
 void change_identifier(const state& s, const identifier_changed& e, milliseconds payout_hold,
@@ -221,13 +228,6 @@ send report_contact(state s, const std::vector<event>& events) {
                                 .locale = s.profile.locale.value_or("").value,
                                 .user_version = version,
                                 .phone = value_of(s, identifier::phone)});
-}
-
-void release_identifier(const state& s, identifier which, decision<event>& d) {
-  const auto value = value_of(s, which);
-  if (value.empty()) return;
-  d.effects.push_back(send_to<email_claim::command>(email_claim::derive_id(value),
-                                                    email_claim::release{s.version}));
 }
 
 problem session_ended_problem() {

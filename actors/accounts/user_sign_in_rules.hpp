@@ -14,8 +14,6 @@ decision<event> finish_claim(const state& s, const receive_answer& c, const cont
 result<decision<event>> admit_session(const state& s, const open_session& c, const context& ctx);
 /// Returns the effect that gives the inbox the addresses and the language after `events`.
 send report_contact(state s, const std::vector<event>& events);
-/// Releases the claim of this identifier, if the account has one.
-void release_identifier(const state& s, identifier which, decision<event>& d);
 problem session_ended_problem();
 
 }  // namespace resalehub::user

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "actors/accounts/access_rights.hpp"
+#include "actors/accounts/payout_hold.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
 #include "base/money.hpp"
@@ -105,9 +106,6 @@ struct charge_advertising {
 struct set_destination {  ///< Sent by the payout account. The reply is empty.
   balance::destination destination;
 };
-struct hold {  ///< Sent by the seller's user entity to delay all payouts. The reply is empty.
-  instant until;
-};
 struct pay_out {};  ///< Sent by the timer or an operator. The reply is empty.
 using command = std::variant<book, reopen, charge_advertising, set_destination, pay_out, hold,
                              standing_notice, erase_person>;
@@ -115,7 +113,6 @@ RESALEHUB_DESCRIBE(book, order, currency, change)
 RESALEHUB_DESCRIBE(reopen, amount)
 RESALEHUB_DESCRIBE(charge_advertising, cost)
 RESALEHUB_DESCRIBE(set_destination, destination)
-RESALEHUB_DESCRIBE(hold, until)
 RESALEHUB_DESCRIBE(pay_out)
 
 // -- events ---------------------------------------------------------------------------------------

@@ -15,8 +15,8 @@
 
 #include "base/ports.hpp"
 #include "base/result.hpp"
-#include "gateway/providers/client_request.hpp"
 #include "gateway/providers/public_address.hpp"
+#include "gateway/server/client_request.hpp"
 
 namespace resalehub {
 

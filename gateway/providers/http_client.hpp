@@ -6,7 +6,7 @@
 #include <memory>
 
 #include "base/result.hpp"
-#include "gateway/providers/client_request.hpp"
+#include "gateway/server/client_request.hpp"
 
 namespace resalehub {
 

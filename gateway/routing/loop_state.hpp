@@ -13,12 +13,12 @@
 #include "cluster/node/cluster_admin.hpp"
 #include "gateway/auth/secrets.hpp"
 #include "gateway/auth/session_cache.hpp"
-#include "gateway/providers/client_request.hpp"
 #include "gateway/routing/entity_client.hpp"
 #include "gateway/routing/gateway_options.hpp"
 #include "gateway/routing/live_channels.hpp"
 #include "gateway/routing/node_status.hpp"
 #include "gateway/routing/people.hpp"
+#include "gateway/server/client_request.hpp"
 
 namespace resalehub {
 

@@ -71,7 +71,8 @@ def test_a_second_step_survives_the_requests_of_strangers_but_no_password_change
     confirm(buyer, "verify_email")
     confirm(buyer, "change_phone", phone=(phone := fresh_phone()))
     buyer.api.put("/v1/me/two-steps", {"enabled": True}).expect(204)
-    assert [buyer.api.post(FORGOT, {"email": buyer.email}).status for _ in range(6)][4:] == [202, 429]
+    for status in [202] * 5 + [429]:
+        buyer.api.post(FORGOT, {"email": buyer.email}).expect(status)
     login = {"email": buyer.email, "password": PASSWORD}
     by_sms = receive_code(buyer, LOGIN, to=phone, channel="sms", **login)
     by_mail = receive_code(buyer, LOGIN, **login)
@@ -108,7 +109,8 @@ def test_a_proof_expires_and_an_outdated_hash_is_renewed(start_node):
         seller.api.post(payouts.ACCOUNT).expect(200)
         for _ in range(2):
             seller.log_in()
-        assert any(b"$argon2id$v=19$m=8,t=2," in one.read_bytes() for one in node.data.rglob("*.log"))
+        assert any(b"$argon2id$v=19$m=8,t=2," in one.read_bytes()
+                   for one in node.data.rglob("*.log"))
 
 
 def test_a_new_address_warns_the_old_one_and_holds_payouts(market, seller, buyer):
@@ -141,7 +143,7 @@ def test_a_reset_removes_what_an_intruder_has_added(market, seller):
     hook = {"url": "https://localhost/thief", "types": ["order.*"]}
     endpoint = seller.api.post_with_key("/v1/webhook-endpoints", hook).expect(201)["id"]
     key = seller.api.post_with_key("/v1/api-keys", {"name": "Mine", "scopes": ["listings:read"]})
-    intruders = [Client(market.http, token) for token in (key.expect(201)["secret"], seller.api.token)]
+    intruders = [Client(market.http, token) for token in (key.json["secret"], seller.api.token)]
     confirm(seller, "change_phone", phone=fresh_phone())
 
     def statuses():

@@ -98,7 +98,8 @@ def test_an_id_token_with_any_flaw_is_refused(start_node):
             text = encode({"alg": alg}) + "." + encode({
                 "iss": url, "aud": ["shop"], "sub": "1", "exp": int(time.time()) + 60,
                 "nonce": query["nonce"], "email": "a@example.org", "email_verified": True} | other)
-            serve(id_token=f"{text}.{encode(key.sign(text.encode(), padding.PKCS1v15(), SHA256()))}")
+            signature = key.sign(text.encode(), padding.PKCS1v15(), SHA256())
+            serve(id_token=f"{text}.{encode(signature)}")
             return api.post(LOGIN, {"flow": started["flow"], "code": "1", "state": query["state"]})
 
         for name, value in {"key": other_key, "alg": "none", "iss": "https://other.example",

@@ -33,7 +33,8 @@ def test_an_invitation_admits_one_account_of_an_allowed_domain(start_node):
         session = sign_up(node, "a@nospam.example", invitation=invitation).expect(201)
     sign_up(node, "b@example.org", invitation=invitation).expect_problem(409, "already_exists")
     change = {"purpose": "change_email", "email": "a@spam.example"}
-    assert reason(Client(node.http, session["access_token"]).post("/v1/auth/otp", change)) == "domain"
+    api = Client(node.http, session["access_token"])
+    assert reason(api.post("/v1/auth/otp", change)) == "domain"
 
 
 def test_a_required_code_must_have_gone_to_the_new_address(start_node):

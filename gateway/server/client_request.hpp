@@ -1,6 +1,6 @@
 #pragma once
-/// A request to another server over HTTP or SMTP, and its response. http_client.hpp and
-/// async_client.hpp send them. Values, any thread.
+/// A request to another server over HTTP or SMTP, and its response. The clients in
+/// gateway/providers/ send them. Values, any thread.
 
 #include <cstddef>
 #include <map>
