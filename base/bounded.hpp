@@ -56,6 +56,12 @@ struct bounded_integer {
   friend auto operator<=>(const bounded_integer&, const bounded_integer&) = default;
 };
 
+/// A number with two decimals: 467 is 4.67 in JSON.
+struct hundredths {
+  std::int64_t value = 0;
+  friend auto operator<=>(const hundredths&, const hundredths&) = default;
+};
+
 /// An amount of money from 0 to money_amount_max, in minor units such as cents.
 struct price {
   money value;

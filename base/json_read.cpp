@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <cmath>
 
 #include "base/json_tokens.hpp"
 #include "base/json_write.hpp"
@@ -123,12 +124,14 @@ std::optional<std::size_t> json_reader::read_enum_name(std::uint32_t at, const p
   return std::nullopt;
 }
 
-void json_reader::read(std::uint32_t at, const path& where, double& value) {
-  if (kind_at(at) == token_kind::integer) {
-    value = static_cast<double>(from_.tokens[at].number);
-  } else if (expect_kind(at, where, token_kind::fraction, "a number")) {
+void json_reader::read(std::uint32_t at, const path& where, hundredths& value) {
+  if (kind_at(at) == token_kind::fraction) {
     const auto digits = text_at(at);
-    std::from_chars(digits.data(), digits.data() + digits.size(), value);
+    double number = 0;
+    std::from_chars(digits.data(), digits.data() + digits.size(), number);
+    value = {std::llround(number * 100)};
+  } else if (const auto whole = read_number(at, where, {-safe_integer_max, safe_integer_max})) {
+    value = {*whole * 100};
   }
 }
 

@@ -78,7 +78,7 @@ class json_reader {
   bool expect_kind(std::uint32_t at, const path& where, token_kind kind, std::string_view what);
 
   void read(std::uint32_t at, const path& where, bool& value);
-  void read(std::uint32_t at, const path& where, double& value);
+  void read(std::uint32_t at, const path& where, hundredths& value);
   void read(std::uint32_t at, const path& where, std::string& value);
   void read(std::uint32_t at, const path& where, instant& value);
   void read(std::uint32_t at, const path& where, currency& value);

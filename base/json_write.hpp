@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/bounded.hpp"
 #include "base/id.hpp"
 #include "base/money.hpp"
 #include "base/problem.hpp"
@@ -19,7 +20,7 @@ void write_signed(std::string& out, std::int64_t value);
 void write_unsigned(std::string& out, std::uint64_t value);
 
 void write(std::string& out, const entity_id& value);  ///< writes null for an empty id
-void write(std::string& out, const double& value);     ///< the value must be finite
+void write(std::string& out, const hundredths& value);
 void write(std::string& out, const instant& value);
 void write(std::string& out, const currency& value);
 void write(std::string& out, const money& value);

@@ -121,7 +121,7 @@ std::string schema_registry::of(schema_use use) {
         : wide                ? -json_text::safe_integer_max
                               : std::int64_t{limits::min()},
         wide ? json_text::safe_integer_max : static_cast<std::int64_t>(limits::max()));
-  } else if constexpr (std::is_same_v<T, double>) {
+  } else if constexpr (std::is_same_v<T, hundredths>) {
     return R"({"type":"number"})";
   } else if constexpr (std::is_same_v<T, std::string> || std::is_same_v<T, code>) {
     return R"({"type":"string"})";

@@ -25,7 +25,7 @@ RESALEHUB_DESCRIBE(count_review, side, stars, change)
 
 struct rating {
   std::int64_t count;
-  double avg;  ///< rounded to two decimals
+  hundredths avg;
 };
 RESALEHUB_DESCRIBE(rating, count, avg)
 
@@ -53,8 +53,7 @@ inline std::optional<rating> rating_of(const review_counts::by_stars& counts) {
     sum += stars * reviews;
   }
   if (count == 0) return std::nullopt;
-  const auto hundredths = (100 * sum + count / 2) / count;
-  return rating{.count = count, .avg = static_cast<double>(hundredths) / 100};
+  return rating{.count = count, .avg = {(100 * sum + count / 2) / count}};
 }
 
 /// A `person` for whom the gateway also fills in the rating as a seller.

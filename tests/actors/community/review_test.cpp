@@ -95,7 +95,7 @@ TEST_CASE("a held review or reply is seen by its author alone", "[reviews]") {
 
 TEST_CASE("a rating is rounded, and ignores a removal that overtook its review", "[reviews]") {
   CHECK(to_json(rating_of({{4, 1}, {5, 2}, {1, -1}})) == R"({"count":3,"avg":4.67})");
-  CHECK(from_own_json<rating>(R"({"count":3,"avg":4.67})")->avg == 4.67);
+  CHECK(from_own_json<rating>(R"({"count":3,"avg":4.67})")->avg.value == 467);
   CHECK_FALSE(rating_of({{1, -1}}));
 }
 
