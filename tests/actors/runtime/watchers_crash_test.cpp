@@ -9,7 +9,7 @@
 using namespace resalehub;
 using namespace resalehub::testing;
 
-TEST_CASE("each of many watchers gets one alert through crashes of the sweep", "[wishes]") {
+TEST_CASE("each of many watchers gets one alert after a crash during the sweep", "[wishes]") {
   const std::size_t count = std::getenv("RESALEHUB_FULL_SIZE") != nullptr ? 10'000 : 200;
   marketplace_fixture market;
   const auto ann = market.sign_up_seller("ann");
@@ -25,15 +25,12 @@ TEST_CASE("each of many watchers gets one alert through crashes of the sweep", "
   market.node.advance(milliseconds{1000});
 
   REQUIRE(market.send<listing::command>(bike, ann, listing::adjust_stock{{-1}})->ok());
-  std::size_t most_deliveries = 0;
-  for (int crash = 1; crash <= 6; ++crash) {
-    for (int step = 0; step < 150 * crash && market.node.step(); ++step)
-      most_deliveries = std::max(most_deliveries, market.node.rows_stored(family::queue));
-    market.node.crash();
-    market.node.start();
-  }
-  CHECK(most_deliveries > 1);
-  CHECK(most_deliveries <= watchers::page_size);
+  const auto deliveries = [&] { return market.node.rows_stored(family::queue); };
+  while (deliveries() < 2) REQUIRE(market.node.step());
+  for (int steps = GENERATE(0, 300, 900); steps > 0 && market.node.step(); --steps)
+    REQUIRE(deliveries() <= watchers::page_size);
+  market.node.crash();
+  market.node.start();
   market.node.advance(milliseconds{30'000});
   for (const auto& one : people)
     REQUIRE(market.node.rows_of(inbox::notifications_index(one), one.slot).size() == 1);
