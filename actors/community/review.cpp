@@ -186,6 +186,8 @@ std::string view_json(const state& s, const entity_id& viewer) {
            .published_at = s.published_at,
            .version = s.version,
            .allowed_actions = allowed_actions(s, viewer)};
+  // The reviews of a buyer must not be a public list of that person's purchases.
+  if (s.details.subject_role == trade_side::buyer) out.details.title.clear();
   if (s.reply && (s.reply->standing.is_public() || viewer == s.details.subject.id))
     out.reply = shown_reply{.text = s.reply->text,
                             .created_at = s.reply->at,

@@ -178,6 +178,7 @@ TEST_CASE_METHOD(watched_market, "neither side sees the other's review before it
   const json rating{{"count", 1}, {"avg", 4}};
   CHECK(get({}, profile)["rating"] == rating);
   CHECK(get({}, "/v1/users/" + berta.id)["buyer_rating"] == rating);
+  CHECK(get({}, "/v1/users/" + berta.id + "/reviews?role=buyer")["data"][0]["title"] == "");
   CHECK(get({}, listing)["seller"]["rating"] == rating);
   CHECK(get({}, "/v1/search?q=bicycle")["hits"][0]["seller"]["rating"] == rating);
   CHECK(get({}, listing + "/reviews")["data"].size() == 1);

@@ -123,7 +123,8 @@ function ReviewItem({ review }: { review: Review }) {
       {review.text && <p>{review.text}</p>}
       <p className="quiet">
         {author.display_name ? <Link to={`/people/${author.id}`}>{author.display_name}</Link> : t.reviews.formerMember}
-        {` · ${review.title} · ${formatDate(review.created_at)}`}
+        {review.title && ` · ${review.title}`}
+{` · ${formatDate(review.created_at)}`}
       </p>
       {me?.id === author.id ? <ModerationNote status={review.moderation_status} /> : <ReportButton target={id} />}
       {reply?.text && (
