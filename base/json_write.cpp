@@ -75,7 +75,9 @@ void write(std::string& out, const entity_id& value) {
   out += '"';
 }
 
-void write(std::string& out, const hundredths& value) { write_number(out, static_cast<double>(value.value) / 100); }
+void write(std::string& out, const hundredths& value) {
+  write_number(out, static_cast<double>(value.value) / 100);
+}
 
 void write(std::string& out, const instant& value) {
   out += '"';

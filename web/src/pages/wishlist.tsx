@@ -83,8 +83,10 @@ function Wish({ wish }: { wish: WishPage['data'][number] }) {
             </Button>
           )}
         </div>
-        <div className="wish-end">{listing && <Price price={listing.price} />}
-        <Heart listing={{ id: listing_id, title }} /></div>
+        <div className="wish-end">
+          {listing && <Price price={listing.price} />}
+          <Heart listing={{ id: listing_id, title }} />
+        </div>
       </div>
       {isEditing && (
         <Form submit={t.actions.save} onSubmit={saveAlert}>

@@ -124,7 +124,7 @@ function ReviewItem({ review }: { review: Review }) {
       <p className="quiet">
         {author.display_name ? <Link to={`/people/${author.id}`}>{author.display_name}</Link> : t.reviews.formerMember}
         {review.title && ` · ${review.title}`}
-{` · ${formatDate(review.created_at)}`}
+        {` · ${formatDate(review.created_at)}`}
       </p>
       {me?.id === author.id ? <ModerationNote status={review.moderation_status} /> : <ReportButton target={id} />}
       {reply?.text && (
