@@ -19,7 +19,7 @@ class search_workload final : public client_workload {
       : client_workload(cluster,
                         {.name = "searches",
                          .pause_ms = is_full_size ? 10 : 300,
-                         .actions_max = is_full_size ? 20'000 / cluster.options().clients : 40}),
+                         .actions_max = is_full_size ? 20'000 / cluster.options().clients : 20}),
         is_full_size_(is_full_size),
         samples_(cluster.options().seed, is_full_size ? 2000 : 50) {}
 

@@ -4,7 +4,7 @@ import './styles/base.css';
 import { createRoot } from 'react-dom/client';
 
 import { filtersOf } from './api/filters';
-import { categoriesQuery, listingsQuery, meQuery, queryClient } from './api/queries';
+import { categoriesQuery, meQuery, queryClient, searchQuery } from './api/queries';
 import { App } from './app';
 import { preferredLanguage, setLanguage } from './texts/language';
 import { applyScheme } from './ui/scheme';
@@ -13,7 +13,7 @@ import { applyScheme } from './ui/scheme';
 void queryClient.prefetchQuery(meQuery);
 if (location.pathname === '/') {
   const filters = filtersOf(new URLSearchParams(location.search));
-  if (filters) void queryClient.prefetchInfiniteQuery(listingsQuery(filters));
+  if (filters) void queryClient.prefetchInfiniteQuery(searchQuery(filters));
   void queryClient.prefetchQuery(categoriesQuery);
 }
 

@@ -5,7 +5,7 @@ import { findCart } from './cart';
 import { api, bodyOf, Problem } from './client';
 import { useLive } from './live';
 import { hasSession, onSessionChange } from './session';
-import type { Cart, Filters, Listing, ListingPage, RoomPage } from './types';
+import type { Cart, Filters, Listing, ListingPage, RoomPage, SearchFilters, SearchPage } from './types';
 
 export const queryClient = new QueryClient({
   defaultOptions: {
@@ -74,6 +74,22 @@ export function listingsQuery(filters: Filters) {
       bodyOf(api.GET('/v1/listings', { params: { query: { ...filters, limit: 24, cursor: pageParam || undefined } } })),
     initialPageParam: '',
     getNextPageParam: (last: ListingPage) => (last.page.has_more ? last.page.next_cursor : undefined),
+    staleTime: 60_000,
+  };
+}
+
+/** Pages of the hits on the front page. */
+export function searchQuery(filters: SearchFilters) {
+  // Counting the whole market is slow and says little.
+  const isCounted = !!(filters.q || filters.category || filters.near);
+  return {
+    queryKey: ['listings', 'hits', filters],
+    queryFn: ({ pageParam }: { pageParam: string }): Promise<SearchPage> => {
+      const query = { ...filters, facets: `${isCounted}` as const, limit: 24, cursor: pageParam || undefined };
+      return bodyOf(api.GET('/v1/search', { params: { query: { ...query, sponsored: 'true' } } }));
+    },
+    initialPageParam: '',
+    getNextPageParam: (last: SearchPage) => last.page.next_cursor,
     staleTime: 60_000,
   };
 }

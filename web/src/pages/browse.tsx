@@ -5,10 +5,9 @@ import { keepPreviousData, useInfiniteQuery, useQuery } from '@tanstack/react-qu
 import { lazy, type ReactNode, Suspense, useState } from 'react';
 import { Link, useNavigate, useSearchParams } from 'react-router-dom';
 
-import { api, bodyOf } from '../api/client';
 import { criteriaOf, filtersOf, nearOf, sortingsOf } from '../api/filters';
-import { categoriesQuery } from '../api/queries';
-import type { Category, SearchPage } from '../api/types';
+import { categoriesQuery, searchQuery } from '../api/queries';
+import type { Category } from '../api/types';
 import { currentLanguage, useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
@@ -31,17 +30,8 @@ export default function Browse() {
   const filters = filtersOf(address, market.data?.currency);
   const to = useAddress();
   const navigate = useNavigate();
-  // Counting the whole market is slow and says little.
-  const isCounted = !!(filters?.q || filters?.category || filters?.near);
   const listings = useInfiniteQuery({
-    queryKey: ['listings', 'hits', filters],
-    queryFn: ({ pageParam }): Promise<SearchPage> => {
-      const query = { ...filters, facets: `${isCounted}` as const, limit: 24, cursor: pageParam || undefined };
-      return bodyOf(api.GET('/v1/search', { params: { query: { ...query, sponsored: 'true' } } }));
-    },
-    initialPageParam: '',
-    getNextPageParam: (last) => last.page.next_cursor,
-    staleTime: 60_000,
+    ...searchQuery(filters ?? {}),
     enabled: !!filters,
     placeholderData: keepPreviousData,
   });
