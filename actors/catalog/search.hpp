@@ -26,6 +26,7 @@ struct card {
   listing::condition condition;
   money price;
   std::optional<item_location> location = {};
+  std::vector<picture_id> images = {};  ///< only the cover
   instant published_at;
 };
 struct document {
@@ -34,7 +35,7 @@ struct document {
   std::optional<listing::language> language;
   instant created_at;
 };
-RESALEHUB_DESCRIBE_GROUP(card, id, seller_id, title, category, condition, price, location,
+RESALEHUB_DESCRIBE_GROUP(card, id, seller_id, title, category, condition, price, location, images,
                          published_at)
 RESALEHUB_DESCRIBE(document, card, description, language, created_at)
 

@@ -144,6 +144,7 @@ api_resource search_routes() {
   return {
       .name = "Search",
       .description = "Finds published listings by words, filters and place.",
+      .scope = "listings",
       .path_parameters = {{"id", "The id of the listing."}},
       .example_values = R"({
         "title": "City bicycle, 28 inches", "category": "bikes.city", "condition": "good",

@@ -5,10 +5,11 @@ from urllib.parse import urlencode
 
 import pytest
 
+from harness import pictures
 from harness.client import Client, fresh_key
 from harness.cluster import Cluster
 from harness.node import run_program
-from harness.story import euros
+from harness.story import Market, euros
 from harness.waiting import wait_until
 
 BERLIN = {"place": "Berlin", "coordinates": {"latitude_e6": 52520000, "longitude_e6": 13400000}}
@@ -58,6 +59,19 @@ def test_a_cursor_keeps_its_typos_while_listings_come_and_go(seller):
     paused = seller.api.post(f"/v1/listings/{made[2]['id']}/pause")
     second = search(seller.api, paused, cursor=first["page"]["next_cursor"], **query)
     assert titles(second) == ["Guitar 4", "Guitar 5"] and not second["page"]["has_more"]
+
+
+def test_a_hit_has_its_cover_and_leaves_with_its_seller(start_node):
+    node = start_node({"accounts.deletion_grace_ms": 0})
+    seller, visitor = Market(node.http, node.admin).seller(), Client(node.http)
+    photographs = [pictures.encode(pictures.photograph(name, size=(160, 120))) for name in "ab"]
+    images = [pictures.upload(seller, one)["id"] for one in photographs]
+    seller.sell(title="Harp", images=images)
+    wait_until(lambda: search(visitor, q="harp")["hits"], "the listing is found")
+    assert search(visitor, q="harp")["hits"][0]["images"] == images[:1]
+    seller.api.delete("/v1/me").expect(202)
+    wait_until(lambda: not search(visitor, q="harp")["hits"], "the listing is gone")
+    assert visitor.get("/v1/search/suggest?q=ha").expect(200) == {"suggestions": []}
 
 
 @pytest.mark.parametrize("query", ["near=91,0", "near=nan,0", "near=1", "near=1,2,3",

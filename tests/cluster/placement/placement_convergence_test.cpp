@@ -134,6 +134,14 @@ TEST_CASE("a node whose disk is full keeps its replicas, leads nothing and gets 
   is_even(cluster, 3);
 }
 
+TEST_CASE("a node that builds its search index keeps its replicas and leads nothing") {
+  auto cluster = grown(16, 3);
+  cluster.nodes[2].indexing = true;
+  cluster.converge(2000);
+  CHECK(cluster.leaders_on(3) == 0);
+  CHECK(cluster.replicas_on(3) == 16);
+}
+
 TEST_CASE("leaders do not move when every disk is full") {
   auto cluster = grown(64, 3);
   for (auto& node : cluster.nodes) node.disk_low = true;

@@ -285,11 +285,13 @@ TEST_CASE("a selective filter reads a bounded number of rows") {
   gateway_fixture api{options};
   const auto anna = api.sign_up("anna");
   for (int i = 0; i < 5; ++i) api.sell(anna, 1000 + i, 1);
-  const auto page = api.call("GET", "/v1/listings?condition=poor");
+  const auto page = api.call("GET", "/v1/me/listings?condition=poor", {.token = anna.token});
   CHECK(page.body["data"].empty());
   CHECK(page.body["page"]["has_more"] == true);
-  const auto next = api.call("GET", "/v1/listings?condition=poor&cursor=" +
-                                        page.body["page"]["next_cursor"].get<std::string>());
+  const auto next = api.call("GET",
+                             "/v1/me/listings?condition=poor&cursor=" +
+                                 page.body["page"]["next_cursor"].get<std::string>(),
+                             {.token = anna.token});
   CHECK(next.body["page"]["has_more"] == false);
 }
 

@@ -43,7 +43,7 @@ export function Price({ price, size = 'small' }: { price: Money; size?: 'small' 
   return <span className={`sticker ${size}`}>{price.amount === 0 ? t.listing.free : formatMoney(price, 'short')}</span>;
 }
 
-type CardListing = Omit<Listing | Hit, 'seller'> & Partial<Omit<Hit, 'published_at'>>;
+type CardListing = Omit<Listing | Hit, 'seller'> & Partial<Omit<Hit, 'published_at' | 'images'>>;
 
 export function ListingCard({ listing }: { listing: CardListing }) {
   const t = useTexts();
