@@ -1,10 +1,8 @@
 #include "actors/accounts/user_access_rules.hpp"
 
-#include "actors/catalog/vacation.hpp"
-#include "actors/community/room_list.hpp"
+#include "actors/accounts/owned_ids.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
-#include "actors/money/balance.hpp"
 #include "base/json.hpp"
 
 namespace resalehub::user {
@@ -87,8 +85,10 @@ result<decision<event>> handle(const state& s, const set_standing& c, const cont
   const bool case_would_lift_ban = !ctx.caller.is_none() && before == account_standing::banned;
   if (c.standing == before || case_would_lift_ban) return decision<event>{};
   if (!s.access.privileges.roles.empty()) return staff_account_problem();
-  std::vector<entity_id> receivers{balance::derive_id(s.id), room_list::derive_id(s.id),
-                                   vacation::derive_id(s.id)};
+  std::vector<entity_id> receivers;
+  for (const auto kind :
+       {balance_id::kind, room_list::room_list_id::kind, vacation::vacation_id::kind})
+    receivers.push_back({.kind = kind, .slot = s.id.slot, .unique = s.id.unique});
   if (s.cart) receivers.emplace_back(*s.cart);
   decision<event> d{.events = {standing_set{.standing = c.standing, .reason = c.reason}}};
   for (const auto& receiver : receivers)

@@ -9,12 +9,12 @@
 #include <variant>
 
 #include "actors/accounts/access_rights.hpp"
+#include "actors/accounts/owned_ids.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
 
 namespace resalehub::vacation {
 
-using vacation_id = id<kind_prefix{"vac"}.packed>;
 inline vacation_id derive_id(const user_id& seller) { return {seller.slot, seller.unique}; }
 
 inline constexpr std::uint64_t listings_per_batch = 128;

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "actors/accounts/access_rights.hpp"
+#include "actors/accounts/owned_ids.hpp"
 #include "actors/accounts/person.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
@@ -21,7 +22,6 @@
 namespace resalehub::room_list {
 
 /// The list has the slot of its user, so it is stored with them.
-using room_list_id = id<kind_prefix{"rls"}.packed>;
 room_list_id derive_id(const user_id& user);
 
 /// Maximum number of rooms in a user's list. Beyond it, the least recently active room is dropped

@@ -11,12 +11,12 @@
 
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
+#include "actors/entity/ledger_index.hpp"
 #include "base/money.hpp"
 
 namespace resalehub::ledger {
 
-/// The index of all transactions. Keys start with `key_prefix` of the entity that has posted them.
-inline constexpr std::string_view transactions_index = "ledger";
+/// Returns the start of the keys in `transactions_index` that this entity has posted.
 std::string key_prefix(const entity_id& source);
 
 enum class account_kind {

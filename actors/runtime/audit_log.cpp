@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
+#include "actors/entity/ledger_index.hpp"
 #include "actors/entity/row_key.hpp"
-#include "actors/money/ledger.hpp"
 #include "storage/state_store.hpp"
 #include "storage/write_list.hpp"
 
@@ -35,20 +35,6 @@ std::string compute_hash(topic chain, const listed_row& previous, std::string_vi
                      reinterpret_cast<const unsigned char*>(input.data()), input.size(), nullptr,
                      0);
   return out;
-}
-
-entry entry_of(const ledger::transaction& posted) {
-  auto detail = posted.currency.text();
-  for (const auto& [account, owner, amount] : posted.entries) {
-    detail.append(", ").append(name_of(account));
-    if (!owner.is_none()) detail += ' ' + to_text(owner);
-    detail += ' ' + std::to_string(amount);
-  }
-  return {.at = posted.at,
-          .action = "ledger." + std::string{name_of(posted.reason)},
-          .subject_id = posted.source,
-          .actor_id = {},
-          .detail = std::move(detail)};
 }
 
 }  // namespace
@@ -130,13 +116,10 @@ link link_of(topic chain, const listed_row& row) {
   return {.topic = chain, .partition = row.partition, .number = number_of(row), .hash = hex.data()};
 }
 
-std::vector<entry> entries_of(std::string_view value) {
+block read_block(std::string_view value) {
   block stored;
   if (!unpack(after(value, hash_size), stored)) return {};
-  for (const auto& bytes : stored.transactions)
-    if (ledger::transaction posted{}; unpack(bytes, posted))
-      stored.entries.push_back(entry_of(posted));
-  return std::move(stored.entries);
+  return stored;
 }
 
 chain_verifier::chain_verifier(topic chain, keys::partition_number partition,

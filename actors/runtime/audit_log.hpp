@@ -93,8 +93,8 @@ class writer {
 // -- reading --------------------------------------------------------------------------------------
 
 link link_of(topic chain, const listed_row& row);
-/// Returns the entries of a block, with one for each transaction; none if it cannot be read.
-std::vector<entry> entries_of(std::string_view value);
+/// Returns an empty block if the value is damaged.
+block read_block(std::string_view value);
 
 struct verification {
   std::vector<link> heads;  ///< the last block of each chain that has one

@@ -1,5 +1,6 @@
 #include "actors/runtime/audit_log.hpp"
 
+#include "actors/money/ledger.hpp"
 #include "cluster/node/leader_directory.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
@@ -17,9 +18,26 @@ struct audit_checkpoint {
 BOOST_DESCRIBE_STRUCT(audit_block_view, (), (link, entries))
 BOOST_DESCRIBE_STRUCT(audit_checkpoint, (), (heads))
 
+audit_log::entry audit_entry_of(const ledger::transaction& posted) {
+  auto detail = posted.currency.text();
+  for (const auto& [account, owner, amount] : posted.entries) {
+    detail.append(", ").append(name_of(account));
+    if (!owner.is_none()) detail += ' ' + to_text(owner);
+    detail += ' ' + std::to_string(amount);
+  }
+  return {.at = posted.at,
+          .action = "ledger." + std::string{name_of(posted.reason)},
+          .subject_id = posted.source,
+          .actor_id = {},
+          .detail = std::move(detail)};
+}
+
 /// Returns the entries of a block that mention this id; all if it is empty.
 std::vector<audit_log::entry> audit_entries_about(std::string_view id, std::string_view block) {
-  auto entries = audit_log::entries_of(block);
+  auto [entries, transactions] = audit_log::read_block(block);
+  for (const auto& bytes : transactions)
+    if (ledger::transaction posted{}; unpack(bytes, posted))
+      entries.push_back(audit_entry_of(posted));
   std::erase_if(entries, [&](const audit_log::entry& one) {
     return one.detail.find(id) == std::string::npos && to_text(one.subject_id) != id &&
            to_text(one.actor_id.value_or(entity_id{})) != id;

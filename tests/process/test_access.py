@@ -36,14 +36,15 @@ def approve(market, operation, subject_id, status="done", **more):
 
 def test_an_operator_makes_the_first_administrator(node, market, buyer):
     def roles(*words):
-        return run_program("ctl", "--admin", node.admin, "roles", *words).returncode
+        return run_program("ctl", "--admin", node.admin, "roles", *words)[0]
 
     assert roles(buyer.email, "administrator") == 0
     buyer.api.get("/v1/admin/audit-log").expect(200)
     assert roles(buyer.email, "king") != 0 and roles("nobody@example.org", "support") != 0
     assert roles(buyer.email) == 0
     buyer.api.get("/v1/admin/audit-log").expect_problem(403, "forbidden")
-    wait_for(lambda: audited(market, "staff", buyer.id), [("PUT /admin/users/{id}/roles", None)] * 2)
+    wait_for(lambda: audited(market, "staff", buyer.id),
+             [("PUT /admin/users/{id}/roles", None)] * 2)
 
 
 def test_a_banned_seller_is_neither_found_nor_paid(market, seller, buyer):
@@ -95,7 +96,7 @@ def test_the_audit_log_names_support_and_survives_a_kill(node, market, seller, t
 
     support, listing = market.staff("support"), seller.sell()
     key = support.api.post(f"/v1/admin/users/{seller.id}/login-as").expect(201)["secret"]
-    earlier = json.loads(verify("--json").stdout)
+    earlier = json.loads(verify("--json")[1])
     node.kill()
     node.start()
     Client(node.http, key).post(f"/v1/listings/{listing['id']}/pause").expect(200)
@@ -105,11 +106,11 @@ def test_the_audit_log_names_support_and_survives_a_kill(node, market, seller, t
 
     checkpoint = tmp_path / "checkpoint.json"
     checkpoint.write_text(json.dumps(earlier))
-    assert verify("--checkpoint", str(checkpoint)).returncode == 0
+    assert verify("--checkpoint", str(checkpoint))[0] == 0
     earlier["heads"][0]["hash"] = "0" * 64
     checkpoint.write_text(json.dumps(earlier))
-    refused = verify("--checkpoint", str(checkpoint))
-    assert refused.returncode != 0 and "differs from the checkpoint" in refused.stdout
+    status, printed, _ = verify("--checkpoint", str(checkpoint))
+    assert status == 1 and "differs from the checkpoint" in printed
 
 
 def test_a_ban_reaches_every_node_and_one_that_was_paused():

@@ -36,7 +36,7 @@ class ban_workload final : public client_workload {
                                       .limit = all_rows,
                                       .slot = person_.slot})) {
       verifier.add_row(row);
-      for (const auto& one : audit_log::entries_of(row.value)) recorded.insert(one.action);
+      for (const auto& one : audit_log::read_block(row.value).entries) recorded.insert(one.action);
     }
     audit_log::verification found;
     verifier.finish(found);
