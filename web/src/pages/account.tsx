@@ -36,6 +36,11 @@ export default function Account() {
         <SignOut />
       </header>
       <div className="toolbar">
+        {me.roles.length > 0 && (
+          <Link className="button primary" to="/staff">
+            {t.staff.title}
+          </Link>
+        )}
         <Link className={me.verification.email_verified ? 'button secondary' : 'button primary'} to="/account/security">
           {t.security.title}
         </Link>

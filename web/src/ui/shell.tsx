@@ -40,11 +40,6 @@ export function Shell() {
         </Link>
         {me !== undefined && <Navigation />}
         <div className="switches">
-          {!!me?.roles.length && (
-            <Link className="button plain" to="/staff">
-              {t.staff.title}
-            </Link>
-          )}
           {me && <Bell />}
           <SupportLink />
           <LanguageSwitch />
