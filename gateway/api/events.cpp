@@ -127,6 +127,8 @@ handler_result list_feed_events(request_context& context) {
 }
 
 handler_result stream_account_events(request_context& context) {
+  // A stream would outlast the session and the role of the agent.
+  if (context.rights.support) co_return problem{code::forbidden, "Support cannot open a stream."};
   auto query = event_query_of(context);
   if (!query) co_return query.problem();
   const auto last = co_await read_last_event_seq(context);

@@ -152,6 +152,8 @@ TEST_CASE_METHOD(staff_fixture, "support acts as a user openly and for a limited
   CHECK(get_as(key, "/v1/me").body["id"] == anna.id);
   CHECK(get_as(anna.token, "/v1/api-keys").body["data"][0]["for_support"] == true);
   CHECK_THAT(get_as(anna.token, "/v1/notifications").text, Catch::Contains("Support has opened"));
+  CHECK(get_as(key, "/v1/events/stream").code() == "forbidden");
+  CHECK(get_as(key, "/v1/me/export").code() == "forbidden");
   SECTION("the time is up") { advance(user::support_access_lifetime); }
   SECTION("the user revokes it") {
     api.call("DELETE", "/v1/api-keys/" + made["id"].get<std::string>(), {.token = anna.token});
