@@ -86,6 +86,7 @@ def test_a_backup_under_load_restores_its_moment_into_a_smaller_cluster(backups,
                 response.expect(401, 404)  # 401: the buyer signed up later, too
         market = Market(second.http, second.admin)
         market.person().buy(market.seller().sell())
+        books.verify_if_traded([second])
 
 
 def test_a_backup_is_encrypted_and_stores_only_what_changed(backups, node, seller, tmp_path):
