@@ -78,7 +78,7 @@ function Preferences({ saved }: { saved: NotificationPreferences }) {
         </tbody>
       </table>
       {phone ? (
-        <label className="row">
+        <label className="row sms-choice">
           <input type="checkbox" name="phone" value={phone} defaultChecked={saved.phone === phone} />
           <strong>{t.phone(phone)}</strong>
         </label>

@@ -34,9 +34,10 @@ const change = (call: Parameters<typeof bodyOf>[0]) => bodyOf(call).then(reload)
 
 export default function Security() {
   const { security: t, nav } = useTexts();
+  const query = useQuery(settingsQuery);
   return (
     <Page title={t.title} width="narrow" above={<BackLink to="/account" name={nav.account} />}>
-      <Load query={useQuery(settingsQuery)}>
+      <Load query={query}>
         {(settings) => (
           <>
             <Email />
