@@ -193,6 +193,18 @@ def test_a_reset_does_not_reveal_whether_an_account_exists(market, figure):
     assert 0.9 < ratio < 1.1
 
 
+def test_a_wrong_password_takes_as_long_as_an_unknown_address(start_node, figure):
+    node = start_node({"auth.argon2_memory_bytes": "19MiB", "auth.argon2_passes": 2})
+    person, seconds = Market(node.http).person(), []
+    for email in [person.email, "unknown@example.org"] * (2000 if IS_FULL_SIZE else 15):
+        started = time.monotonic()
+        person.api.post(LOGIN, {"email": email, "password": "guess"}).expect(401)
+        seconds.append(time.monotonic() - started)
+    ratio = statistics.median(seconds[::2]) / statistics.median(seconds[1::2])
+    figure(f"a refused sign-in takes {ratio:.3f} times as long for a known address")
+    assert abs(ratio - 1) < (0.1 if IS_FULL_SIZE else 0.6)
+
+
 def test_codes_are_limited_by_country_prefix_account_cluster_and_client(start_node):
     node = start_node({"sms.prefixes": "+49", "otp.sms_prefix_per_day": 2, "otp.sms_per_day": 7,
                        "otp.account_per_day": 4, "otp.client_per_h": 20})
