@@ -198,7 +198,7 @@ function Bubble({ message, before, isOwn, isAmongLast, onChanged }: BubbleProps)
       )}
       <li className={isOwn ? 'bubble own' : 'bubble'}>
         {isOwn && <span className="hidden">{t.messages.you}: </span>}
-        {message.image && <Attachment id={message.image} />}
+        {message.image && !isErased && <Attachment id={message.image} />}
         {isEditing ? (
           <Form
             submit={t.actions.save}
@@ -230,7 +230,7 @@ function Bubble({ message, before, isOwn, isAmongLast, onChanged }: BubbleProps)
           <time dateTime={message.created_at}>{formatDate(message.created_at, { timeStyle: 'short' })}</time>
           {message.version > 1 && isShown && <span className="bubble-state">{t.messages.edited}</span>}
           {!isOwn && isShown && <ReportButton target={message.room_id} item={message.seq} />}
-          {!isOwn && message.image && <ReportButton target={message.image} label={t.moderation.reportPicture} />}
+          {!isOwn && !isErased && message.image && <ReportButton target={message.image} label={t.moderation.reportPicture} />}
           {isOwn && isRecent && isShown && !isEditing && (
             <>
               <Button kind="plain" onPress={() => setEditing(true)}>
