@@ -10,7 +10,7 @@ namespace {
 constexpr std::size_t open_ids_max = 20;
 
 struct erasure_body {
-  resalehub::user_id user_id;
+  id_text user_id;
 };
 BOOST_DESCRIBE_STRUCT(erasure_body, (), (user_id))
 
@@ -65,9 +65,12 @@ handler_result export_account(request_context& context) {
 }
 
 handler_result start_erasure(request_context& context) {
-  const deletion::erase_now command{quiet_time_of(context.services().options)};
-  return send_to_deletion(context, context.body<erasure_body>().user_id, request_mode::command,
-                          packed_as<deletion::command>(command), 202);
+  const auto person = parse_id<user_id>(context.body<erasure_body>().user_id);
+  if (!person) co_return person.problem();
+  auto command =
+      packed_as<deletion::command>(deletion::erase_now{quiet_time_of(context.services().options)});
+  co_return co_await send_to_deletion(context, *person, request_mode::command, std::move(command),
+                                      202);
 }
 
 handler_result list_erasures(request_context& context) {
@@ -140,7 +143,9 @@ api_resource privacy_routes() {
                        .body = &json_body<erasure_body>,
                        .handler = start_erasure,
                        .responses = {json_response_spec<deletion::view>(202, "The erasure runs.")},
-                       .example_values = R"({"status": "erasing", "allowed_actions": []})"}),
+                       .problems = {code::not_found},
+                       .example_values = R"({"user_id": "usr_VF413HFM8DKN4HV8VW6KXXS31Z5N3",
+                                     "status": "erasing", "allowed_actions": []})"}),
       }};
 }
 

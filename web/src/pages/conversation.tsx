@@ -230,7 +230,9 @@ function Bubble({ message, before, isOwn, isAmongLast, onChanged }: BubbleProps)
           <time dateTime={message.created_at}>{formatDate(message.created_at, { timeStyle: 'short' })}</time>
           {message.version > 1 && isShown && <span className="bubble-state">{t.messages.edited}</span>}
           {!isOwn && isShown && <ReportButton target={message.room_id} item={message.seq} />}
-          {!isOwn && !isErased && message.image && <ReportButton target={message.image} label={t.moderation.reportPicture} />}
+          {!isOwn && !isErased && message.image && (
+            <ReportButton target={message.image} label={t.moderation.reportPicture} />
+          )}
           {isOwn && isRecent && isShown && !isEditing && (
             <>
               <Button kind="plain" onPress={() => setEditing(true)}>
