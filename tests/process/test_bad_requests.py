@@ -22,7 +22,7 @@ PREFIX = {"listings": "lst", "carts": "crt", "checkouts": "chk", "orders": "ord"
           "payouts": "pout",
           "campaigns": "cmp", "jobs": "job",
           "webhook-endpoints": "whk",
-          "disputes": "dsp", "order-groups": "grp", "reviews": "rev",
+          "disputes": "dsp", "order-groups": "grp", "reviews": "rev", "users": "usr",
           "cases": "case", "support-tickets": "tkt",
           "payments": "pay", "refunds": "rfd",
           "questions": "qst"}
