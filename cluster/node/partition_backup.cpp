@@ -51,7 +51,7 @@ void partition_backup::open_snapshot_if_applied() {
   snapshot_ = store_.open_snapshot(partition_);
   phase_ = phase::paused;
   next_position_ = applied_;
-  respond(answer{.bytes = {}, .version = applied_});
+  respond(answer{.bytes = packed(backup_step{backup_action::resume, backup_, applied_})});
 }
 
 void partition_backup::on_read_confirmed(std::uint64_t context) {

@@ -16,7 +16,7 @@
 namespace resalehub {
 
 enum class backup_action {
-  pause,   ///< stops proposing and opens a snapshot; the response's version is its log index
+  pause,   ///< stops proposing and opens a snapshot; returns the step that resumes
   resume,  ///< proposes again, and succeeds if the pause was not interrupted
   read,    ///< returns the next `backup_rows` of the snapshot
 };
@@ -26,7 +26,7 @@ BOOST_DESCRIBE_ENUM(backup_action, pause, resume, read)
 struct backup_step {
   backup_action action;
   std::uint64_t backup;    ///< a random number that identifies the backup
-  std::uint64_t position;  ///< resume: the log index from `pause`; read: number of earlier reads
+  std::uint64_t position;  ///< resume: the snapshot's log index; read: number of earlier reads
 };
 RESALEHUB_DESCRIBE(backup_step, action, backup, position)
 

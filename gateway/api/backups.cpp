@@ -43,9 +43,8 @@ handler_result start_backup(request_context& context) {
       .partitions = services.ports.partitions,
       .cluster_secret = {services.keys.cluster.begin(), services.keys.cluster.end()}};
   for (std::size_t i = 0; i < paused.size(); ++i)
-    if (paused[i])
-      resumes.push_back(
-          make_backup_request(context, i, {backup_action::resume, backup, paused[i]->version}));
+    if (backup_step resume{}; paused[i] && unpack(paused[i]->bytes, resume))
+      resumes.push_back(make_backup_request(context, i, resume));
   const auto resumed = co_await context.loop.entities->send_all(std::move(resumes));
 
   for (const auto& one : paused)

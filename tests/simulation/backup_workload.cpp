@@ -55,7 +55,9 @@ class backup_workload final : public client_workload {
       return resume(0);
     }
     send_step(partition, backup_action::pause, 0, [this, partition](const answer& paused) {
-      backup_->log_indexes.push_back(paused.version);
+      backup_step next{};
+      resalehub::check(unpack(paused.bytes, next), "a pause returns the step that resumes");
+      backup_->log_indexes.push_back(next.position);
       pause(partition + 1);
     });
   }
