@@ -201,7 +201,9 @@ TEST_CASE("a person changes their name, their language and their addresses") {
 TEST_CASE("everybody may know a person's name and whether they sell") {
   CHECK(selling().ask(bob, read_public_profile{})->bytes ==
         R"({"id":")" + to_text(ann) +
-            R"(","display_name":"Ann","created_at":"2026-01-01T12:00:00.000Z","seller":true})");
+            R"(","display_name":"Ann","created_at":"2026-01-01T12:00:00.000Z","seller":true,)"
+            R"("avatar":null,"verification":{"email_verified":false,"phone_verified":false},)"
+            R"("rating":null,"buyer_rating":null})");
   CHECK_FALSE(registering().ask(bob, read_public_profile{}).ok());
 }
 
