@@ -12,6 +12,7 @@ from harness.client import Client
 from harness.cluster import Cluster
 from harness.cluster_client import ClusterClient
 from harness.codes import Mailbox, confirm, fresh_phone, receive_code, wrong
+from harness.erasure import wait_until_erased
 from harness.shims import ShiftedClock
 from harness.story import PASSWORD, Market, Person
 from harness.waiting import wait_until
@@ -137,6 +138,17 @@ def test_one_account_gets_a_phone_that_several_verify_at_once(market):
     with ThreadPoolExecutor(5) as pool:
         statuses = pool.map(lambda one, entry: one.api.post(VERIFY, entry).status, people, entries)
     assert sorted(statuses) == [200, 409, 409, 409, 409]
+
+
+def test_a_deletion_frees_the_phone(start_node):
+    node = start_node({"accounts.deletion_grace_ms": 0, "limits.request_deadline_ms": 1000})
+    market, phone = Market(node.http, node.admin), fresh_phone()
+    person = market.person()
+    confirm(person, "change_phone", phone=phone)
+    person.api.delete("/v1/me").expect(202)
+    wait_until_erased(market, person.id)
+    assert Mailbox(market, phone).seen == []
+    confirm(market.person(), "change_phone", phone=phone)
 
 
 def test_a_reset_removes_what_an_intruder_has_added(market, seller):
