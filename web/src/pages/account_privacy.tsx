@@ -7,13 +7,10 @@ import { api, bodyOf, Problem } from '../api/client';
 import { reloadAccountData, vacationQuery } from '../api/queries';
 import { formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
-import { useAction } from '../ui/action';
-import { Button } from '../ui/button';
 import { Checkbox } from '../ui/checkbox';
 import { Form } from '../ui/form';
 import { notify } from '../ui/notices';
 import { BackLink, Load, Page } from '../ui/page';
-import { ProblemNote } from '../ui/problem';
 import { saveFile } from '../ui/save_file';
 
 export default function AccountPrivacy() {
@@ -31,19 +28,17 @@ const isComplete = async (archive: Blob) => (await archive.slice(-22, -18).text(
 
 function Export() {
   const t = useTexts();
-  const download = useAction(async () => {
+  async function download() {
     const archive = await bodyOf(api.GET('/v1/me/export', { parseAs: 'blob' }));
     if (!(await isComplete(archive))) throw new Problem(500, 'internal');
     saveFile('my-data.zip', archive);
-  });
+  }
   return (
     <section aria-labelledby="export">
       <h2 id="export">{t.yourData.exportTitle}</h2>
-      <p>{t.yourData.exportText}</p>
-      <Button onPress={() => download.run()} isPending={download.isPending}>
-        {t.yourData.download}
-      </Button>
-      <ProblemNote error={download.error} />
+      <Form submit={t.yourData.download} onSubmit={download}>
+        <p>{t.yourData.exportText}</p>
+      </Form>
     </section>
   );
 }
