@@ -242,8 +242,8 @@ TEST_CASE("the view of an account contains no secrets") {
           R"(","email":"ann@example.org","display_name":"Ann","locale":null,"capabilities":["buyer","seller"],)"
           R"("status":"active","created_at":"2026-01-01T12:00:00.000Z","version":4,)"
           R"("allowed_actions":[],"avatar":null,)"
-R"("verification":{"email_verified":false,"phone_verified":false},"roles":[],)"
-R"("standing":"good","standing_reason":null,"display_name_status":"approved"})");
+          R"("verification":{"email_verified":false,"phone_verified":false},"roles":[],)"
+          R"("standing":"good","standing_reason":null,"display_name_status":"approved"})");
   CHECK(active().view_for(ann).find("hash") == std::string::npos);
   credentials found;
   REQUIRE(unpack(active().ask({}, read_credentials{})->bytes, found));
