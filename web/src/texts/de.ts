@@ -552,7 +552,7 @@ const de: Texts = {
     earlier: (n) => `Bild ${n} nach vorn`,
     later: (n) => `Bild ${n} nach hinten`,
     remove: (n) => `Bild ${n} entfernen`,
-    tooMany: (max) => `Hier ist Platz für ${plural(max, 'Bild', 'Bilder')}.`,
+    tooMany: (max) => `Hier ist Platz für ${max === 1 ? 'ein Bild' : `${max} Bilder`}.`,
     unavailable: 'Dieses Bild wird geprüft oder wurde entfernt.',
     portrait: 'Profilbild',
     removePortrait: 'Kein Bild verwenden',

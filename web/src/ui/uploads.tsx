@@ -131,7 +131,7 @@ export function UploadList({ uploads: { list, problems, move, remove } }: { uplo
             onDrop={() => dragged.current && move(dragged.current, index)}
           >
             <span className="picture">
-              <Photo id={id} sizes="10rem" alt={t.pictures.nth(index + 1)}>
+              <Photo id={id} sizes="15rem" alt={t.pictures.nth(index + 1)}>
                 {preview ? <img className="photo" src={preview} alt="" /> : t.pictures.unavailable}
               </Photo>
             </span>
