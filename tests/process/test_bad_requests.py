@@ -26,7 +26,7 @@ PREFIX = {"listings": "lst", "carts": "crt", "checkouts": "chk", "orders": "ord"
           "cases": "case", "support-tickets": "tkt",
           "payments": "pay", "refunds": "rfd",
           "questions": "qst"}
-OPTIONS = {"questions.blocked_words": "spam"}
+OPTIONS = {"questions.blocked_words": "spam", "backup.secret": "x" * 32, "backup.pause_ms": 9000}
 
 
 class Prober:
