@@ -20,6 +20,8 @@ TEST_CASE("an outage of moderation loses nothing and shows nothing pending", "[m
   const auto ask = [&](const std::string& text, moderation::rule_action action) {
     const question::question_id id{derive_slot(text), derive_ulid(text)};
     const question::submit what{{id, {id.slot, id.unique}, seller, {author}, text, {}}, {action}};
+    market.inject(drop(message<moderation::submission>(
+        {.times = 1'000'000, .to_entity = moderation::case_of(id)})));
     REQUIRE(market.execute(id, question::command{what}, {.caller = author}));
     return id;
   };
@@ -29,7 +31,6 @@ TEST_CASE("an outage of moderation loses nothing and shows nothing pending", "[m
   scan queue;
   queue.index = moderation_case::queue_index;
 
-  market.inject(drop(message<moderation::submission>({.times = 1'000'000})));
   std::vector<question::question_id> held;
   for (std::uint32_t i = 0; i < held_count; ++i) {
     held.push_back(ask("held " + std::to_string(i), moderation::rule_action::hold));
