@@ -4,16 +4,20 @@
 
 #include "actors/accounts/consents.hpp"
 #include "actors/accounts/one_time_code.hpp"
+#include "actors/accounts/picture.hpp"
 #include "actors/accounts/quota.hpp"
 #include "actors/catalog/import_job.hpp"
 #include "actors/catalog/question.hpp"
 #include "actors/catalog/saved_searches.hpp"
 #include "actors/catalog/wishlist.hpp"
 #include "actors/community/deletion.hpp"
+#include "actors/community/moderation_case.hpp"
+#include "actors/community/support_ticket.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity_kinds.hpp"
 #include "actors/feed/consumer.hpp"
 #include "actors/feed/webhook_endpoint.hpp"
+#include "actors/moderation/rule_book.hpp"
 #include "actors/money/approval.hpp"
 #include "actors/promotion/campaign.hpp"
 #include "actors/trade/offer.hpp"
@@ -125,6 +129,8 @@ class random_marketplace {
       wish_and_review(who);
       guess_code(who);
       bargain(who);
+      upload_and_moderate(who);
+      ask_support(who);
       send<deletion::command>(deletion::derive_id(who), who,
                               deletion::request{std::chrono::days{14}, {}});
       send<deletion::command>(deletion::derive_id(who), who, deletion::cancel{});
@@ -243,6 +249,34 @@ class random_marketplace {
     send<quota::command>(quota::derive_id("codes"), {}, quota::take{9, hold_for});
     send<one_time_code::command>(recipient, {}, one_time_code::issue{id, 1});
     send<one_time_code::command>(recipient, {}, one_time_code::verify{id, 2});
+  }
+  void upload_and_moderate(const user_id& who) {
+    const auto hold = moderation::rule_action::hold;
+    send<rule_book::command>(
+        rule_book::derive_id(), {},
+        rule_book::add{
+            {"all", rule_book::rule_type::everything, {moderation::content_kind::picture}, hold}});
+    const picture_id id{who.slot, who.unique};
+    send<picture::command>(id, who,
+                           picture::announce{{id, who, "image/png", 1, {}},
+                                             {.upload_ms = hold_for, .unused_ms = hold_for}});
+    send<picture::command>(id, {}, picture::begin_storing{1, {"image/jpeg", {{1, 1, 2, {}}}, {}}});
+    send<picture::command>(id, {}, picture::store_chunk{1, 0, "ab"});
+    send<picture::command>(id, {}, picture::finish{1, {hold, {"all"}}});
+    const auto held = moderation::case_of(id);
+    const auto moderator = users_[who == users_[0] ? 1 : 0];
+    send<moderation_case::command>(held, {}, moderation_case::claim{{moderator}, hold_for});
+    send<moderation_case::command>(held, {},
+                                   moderation_case::decide_{moderator,
+                                                            {moderation_case::outcome::reject,
+                                                             moderation_case::policy::spam}});
+    send<moderation_case::command>(held, who, moderation_case::appeal{{.text = "Why?"}});
+  }
+  void ask_support(const user_id& who) {
+    const support_ticket::support_ticket_id id{who.slot, who.unique};
+    send<support_ticket::command>(id, who, support_ticket::open{{"Parcel", "Where is it?"}});
+    send<support_ticket::command>(id, {}, support_ticket::post{{.text = "On its way"}});
+    send<support_ticket::command>(id, who, support_ticket::close{});
   }
   void fill_cart(const user_id& who) {
     if (const auto facts = market_.quote(any(listings_)))
