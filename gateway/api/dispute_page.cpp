@@ -1,8 +1,7 @@
 #include "gateway/api/dispute_page.hpp"
 
-#include <sodium.h>
-
 #include "gateway/auth/base64url.hpp"
+#include "gateway/auth/digest.hpp"
 
 namespace resalehub {
 namespace {
@@ -148,13 +147,9 @@ show();
 )";
 
 std::string dispute_page_policy() {
-  std::string hash(crypto_hash_sha256_BYTES, '\0');
-  crypto_hash_sha256(reinterpret_cast<unsigned char*>(hash.data()),
-                     reinterpret_cast<const unsigned char*>(dispute_page_script.data()),
-                     dispute_page_script.size());
   return "default-src 'none'; connect-src 'self'; style-src 'unsafe-inline'; form-action 'none'; "
          "frame-ancestors 'none'; script-src 'sha256-" +
-         to_base64url(hash) + "='";
+         to_base64url(sha256_digest(dispute_page_script)) + "='";
 }
 
 }  // namespace

@@ -3,12 +3,12 @@
 #include <openssl/core_names.h>
 #include <openssl/ec.h>
 #include <openssl/evp.h>
-#include <openssl/hmac.h>
 
 #include <memory>
 
 #include "base/check.hpp"
 #include "gateway/auth/base64url.hpp"
+#include "gateway/auth/digest.hpp"
 #include "gateway/auth/public_key.hpp"
 
 namespace resalehub {
@@ -75,14 +75,7 @@ std::optional<std::string> ecdh_secret(EVP_PKEY* own, std::string_view peer_poin
 /// HKDF with SHA-256 (RFC 5869), for at most 32 bytes.
 std::string hkdf(std::string_view salt, std::string_view secret, const std::string& info,
                  std::size_t size) {
-  const auto hmac = [](std::string_view key, std::string_view text) {
-    std::string out(32, '\0');
-    check(HMAC(EVP_sha256(), key.data(), static_cast<int>(key.size()), input_bytes(text),
-               text.size(), output_bytes(out), nullptr) != nullptr,
-          "OpenSSL computes an HMAC");
-    return out;
-  };
-  return hmac(hmac(salt, secret), info + '\1').substr(0, size);
+  return hmac_sha256(hmac_sha256(salt, secret), info + '\1').substr(0, size);
 }
 
 std::string encrypt_aes128gcm(std::string_view key, std::string_view nonce, std::string_view text) {

@@ -4,19 +4,13 @@
 #include <charconv>
 
 #include "base/utf8.hpp"
+#include "gateway/server/ascii.hpp"
 #include "gateway/server/utf8_scan.hpp"
 
 namespace resalehub {
 namespace {
 
 constexpr std::size_t word_size_max = 200;
-
-int value_of_hex_digit(char digit) {
-  if (digit >= '0' && digit <= '9') return digit - '0';
-  if (digit >= 'a' && digit <= 'f') return digit - 'a' + 10;
-  if (digit >= 'A' && digit <= 'F') return digit - 'A' + 10;
-  return -1;
-}
 
 std::optional<std::int64_t> integer_from(std::string_view text) {
   std::int64_t value = 0;
@@ -97,8 +91,8 @@ std::optional<std::string> percent_decode(std::string_view text, url_part where)
       out += text[i];
     } else {
       if (i + 2 >= text.size()) return std::nullopt;
-      const int high = value_of_hex_digit(text[i + 1]);
-      const int low = value_of_hex_digit(text[i + 2]);
+      const int high = ascii::hex_value(text[i + 1]);
+      const int low = ascii::hex_value(text[i + 2]);
       if (high < 0 || low < 0) return std::nullopt;
       out += static_cast<char>(high * 16 + low);
       i += 2;
