@@ -6,7 +6,6 @@ import { queryClient, useMe } from './api/queries';
 import { useTexts } from './texts/language';
 import { Failure, Loading, Page } from './ui/page';
 import { Shell } from './ui/shell';
-import { StaffOnly } from './ui/staff';
 
 type LoadPage = () => Promise<{ default: ComponentType }>;
 const pages: LoadPage[] = [];
@@ -71,7 +70,7 @@ const router = createBrowserRouter([
               { path: '/messages', ...page(() => import('./pages/messages')) },
               { path: '/messages/:id', ...page(() => import('./pages/conversation')) },
               {
-                element: <StaffOnly />,
+                ...page(async () => ({ default: (await import('./ui/staff')).StaffOnly })),
                 children: [
                   { path: '/staff/cases', ...page(() => import('./pages/staff_cases')) },
                   { path: '/staff/rules', ...page(() => import('./pages/staff_rules')) },

@@ -18,5 +18,5 @@ if (location.pathname === '/') {
 }
 
 applyScheme();
-await setLanguage(preferredLanguage());
-createRoot(document.getElementById('root')!).render(<App />);
+// With a top-level await, Rollup would split the first page into many files, which compress worse.
+void setLanguage(preferredLanguage()).then(() => createRoot(document.getElementById('root')!).render(<App />));

@@ -1,15 +1,24 @@
-import { Button as AriaButton, type ButtonProps as AriaButtonProps } from 'react-aria-components/Button';
+import type { ComponentProps } from 'react';
 
-interface ButtonProps extends AriaButtonProps {
+interface ButtonProps extends Omit<ComponentProps<'button'>, 'className' | 'disabled' | 'onClick'> {
   /** `primary` for the one thing to do next, `plain` for small actions within a text, `round` for an icon. */
   kind?: 'primary' | 'secondary' | 'plain' | 'round';
+  isDisabled?: boolean;
+  /** A pending button keeps the focus and ignores presses. */
+  isPending?: boolean;
+  onPress?: () => void;
 }
 
-/**
- * A button. While it is pending, it keeps the focus and ignores presses. React Aria's own pending state is not
- * used, because its announcement refers to the button, which may be gone by then.
- */
-export function Button({ kind = 'secondary', isPending, ...props }: ButtonProps) {
-  const pending = isPending ? { 'data-pending': true, onPress: undefined, type: 'button' as const } : {};
-  return <AriaButton {...props} {...pending} className={`button ${kind}`} />;
+/** A native button: the one of React Aria would add over 10 kB to the first page. */
+export function Button({ kind = 'secondary', type = 'button', isDisabled, isPending, onPress, ...props }: ButtonProps) {
+  return (
+    <button
+      {...props}
+      className={`button ${kind}`}
+      type={isPending ? 'button' : type}
+      disabled={isDisabled}
+      data-pending={isPending || undefined}
+      onClick={() => isPending || onPress?.()}
+    />
+  );
 }
