@@ -18,6 +18,7 @@ target_link_libraries(resalehub_entity PUBLIC resalehub_base)
 # How entities run: CAF, the log, deliveries, timers.
 add_library(resalehub_runtime STATIC
   runtime/audit_log.cpp
+  runtime/causal_trace.cpp
   runtime/commit_rows.cpp
   runtime/disk_space.cpp
   runtime/entity_actor.cpp

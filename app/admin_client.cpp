@@ -131,14 +131,19 @@ result<std::string> admin_client::set_roles(const std::string& email,
                R"({"roles":)" + to_json(roles) + "}"});
 }
 
-result<inspected> admin_client::inspect_entity(const std::string& id) {
-  auto found = fetch<inspected>({"GET", "/admin/entities/" + id, ""});
+result<parsed_json<causal_trace>> admin_client::trace_entity(const std::string& id) {
+  return fetch<causal_trace>({"GET", "/admin/entities/" + id + "/trace", ""});
+}
+
+result<inspected> admin_client::inspect_entity(const std::string& id, std::uint64_t as_of) {
+  auto found =
+      fetch<inspected>({"GET", "/admin/entities/" + id + "?as_of=" + std::to_string(as_of), ""});
   if (!found) return std::move(found).problem();
   return std::move(found->value);
 }
 
-result<inspected> admin_client::inspect_entity_history(const std::string& id) {
-  const auto path = "/admin/entities/" + id + "?history=1";
+result<inspected> admin_client::inspect_entity_history(const std::string& id, std::uint64_t as_of) {
+  const auto path = "/admin/entities/" + id + "?history=1&as_of=" + std::to_string(as_of);
   auto first_page = fetch<inspected>({"GET", path, ""});
   if (!first_page) return std::move(first_page).problem();
   auto entity = std::move(first_page->value);

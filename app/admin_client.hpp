@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "actors/runtime/audit_log.hpp"
+#include "actors/runtime/causal_trace.hpp"
 #include "actors/runtime/inspection.hpp"
 #include "actors/verify/report.hpp"
 #include "gateway/api/backups.hpp"
@@ -49,9 +50,11 @@ class admin_client {
   /// Replaces the roles of an account, and returns the account as JSON.
   result<std::string> set_roles(const std::string& email, const std::vector<std::string>& roles);
 
-  result<inspected> inspect_entity(const std::string& id);
+  result<parsed_json<causal_trace>> trace_entity(const std::string& id);
+  /// Returns the entity after its event `as_of`; with 0, as it is now.
+  result<inspected> inspect_entity(const std::string& id, std::uint64_t as_of);
   /// Returns the entity with all its events, which are loaded page by page.
-  result<inspected> inspect_entity_history(const std::string& id);
+  result<inspected> inspect_entity_history(const std::string& id, std::uint64_t as_of);
 
   /// Starts to move all replicas of a node to other nodes. Returns before they have moved.
   result<parsed_json<node_summary>> start_drain(const std::string& node);

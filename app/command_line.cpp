@@ -216,6 +216,7 @@ void add_ctl_actions(CLI::App& ctl, ctl_options& set) {
   roles->add_option("EMAIL", set.name, "The account's e-mail address.")->required();
   roles->add_option("ROLE", set.roles, "moderator, support or administrator; none removes all.");
   inspect->add_flag("--history", set.history, "Print its events, too.");
+  inspect->add_option("--as-of", set.as_of, "Show it as it was after the event with this version.");
   remove->add_flag("--dead", set.dead,
                    "The node and its data are lost: remove it without a drain.");
   transfer->add_option("PARTITION", set.partition, "The partition's number.")->required();
@@ -253,6 +254,19 @@ void add_verify_command(CLI::App& app, const options& defaults, command_line& in
     into.chosen = subcommand::ctl;
     into.ctl.action = ctl_action::verify;
   });
+  add_admin_flags(*command, defaults, into.ctl);
+}
+
+void add_trace_command(CLI::App& app, const options& defaults, command_line& into) {
+  auto* command =
+      app.add_subcommand("trace", "Print the causes and effects of an entity's events.");
+  command->callback([&into] {
+    into.chosen = subcommand::ctl;
+    into.ctl.action = ctl_action::trace;
+  });
+  command->add_option("ID", into.ctl.name, "The entity's id.")
+      ->required()
+      ->check(check_url_path_segment);
   add_admin_flags(*command, defaults, into.ctl);
 }
 
@@ -294,6 +308,7 @@ std::optional<int> parse_command_line(int count, const char* const* words, comma
   add_cert_commands(app, into);
   add_ctl_command(app, defaults, into);
   add_verify_command(app, defaults, into);
+  add_trace_command(app, defaults, into);
   add_audit_log_command(app, defaults, into);
   try {
     app.parse(count, const_cast<char**>(words));  // CLI11 does not modify the arguments

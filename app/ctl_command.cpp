@@ -103,6 +103,7 @@ class ctl_command {
   int list_partitions();
   int locate_entity();
   int inspect_entity();
+  int trace_entity();
   int drain_node();
   int wait_for_drain();
   int transfer_leader();
@@ -131,6 +132,7 @@ int ctl_command::run() {
     case ctl_action::partitions: return list_partitions();
     case ctl_action::where: return locate_entity();
     case ctl_action::inspect: return inspect_entity();
+    case ctl_action::trace: return trace_entity();
     case ctl_action::drain: return drain_node();
     case ctl_action::keep: return print_node(cluster_.cancel_drain(name));
     case ctl_action::remove:
@@ -182,10 +184,27 @@ int ctl_command::locate_entity() {
 }
 
 int ctl_command::inspect_entity() {
-  const auto entity = options_.history ? cluster_.inspect_entity_history(options_.name)
-                                       : cluster_.inspect_entity(options_.name);
+  const auto entity = options_.history
+                          ? cluster_.inspect_entity_history(options_.name, options_.as_of)
+                          : cluster_.inspect_entity(options_.name, options_.as_of);
   if (!entity) return print_refusal(entity.problem().detail);
   return print(options_.json ? to_json(*entity) : format_entity(*entity));
+}
+
+int ctl_command::trace_entity() {
+  const auto trace = cluster_.trace_entity(options_.name);
+  if (!trace) return print_refusal(trace.problem().detail);
+  if (options_.json) return print(trace->json);
+  std::vector<text_row> rows;
+  for (const auto& one : trace->value.decisions)
+    rows.push_back({to_rfc3339(one.at), to_text(one.entity), std::to_string(one.version),
+                    std::string(std::size_t{2} * one.depth, ' ') + one.kind + ": " +
+                        join_names(one.events) +
+                        (one.depth == 0 && one.by ? " by " + to_text(*one.by) : "")});
+  auto out = format_table({"AT", "ENTITY", "VERSION", "DECISION"}, rows);
+  for (const auto& id : trace->value.incomplete)
+    out += "not read completely: " + to_text(id) + '\n';
+  return print(out);
 }
 
 // -- change ---------------------------------------------------------------------------------------

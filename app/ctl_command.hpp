@@ -16,6 +16,7 @@ enum class ctl_action {
   partitions,
   where,
   inspect,
+  trace,
   drain,
   keep,
   remove,
@@ -37,7 +38,8 @@ struct ctl_options {
   std::vector<std::string> roles;
   std::string checkpoint;  ///< file with the JSON of an earlier `audit-log verify`
   std::uint32_t partition = 0;
-  std::int64_t times = 0;  ///< `top` ends after so many tables; 0: no limit
+  std::int64_t times = 0;   ///< `top` ends after so many tables; 0: no limit
+  std::uint64_t as_of = 0;  ///< `inspect` shows the entity after this event; 0: now
   bool json = false;
   bool history = false;  ///< `inspect` also prints the entity's events
   bool dead = false;     ///< `remove` accepts a node that is lost and cannot be drained

@@ -58,6 +58,7 @@ add_library(resalehub_gateway STATIC
   api/coupons.cpp
   api/dispute_page.cpp
   api/disputes.cpp
+  api/entity_trace.cpp
   api/documentation.cpp
   api/event_catalog.cpp
   api/event_reading.cpp

@@ -11,6 +11,13 @@ namespace {
 /// This bit is set in the number of a delivery whose decision has no events. So that number never
 /// collides with the delivery numbers that are derived from an entity's version.
 constexpr std::uint64_t no_events_bit = 1ull << 63;
+constexpr int delivery_version_shift = 16;
+
+/// Returns 0 if the decision had no events, or if its version needs more than 32 bits.
+std::uint32_t sender_version_of(std::string_view outbox_key) {
+  const auto version = keys::parse_outbox(outbox_key).number >> delivery_version_shift;
+  return version > UINT32_MAX ? 0 : static_cast<std::uint32_t>(version);
+}
 
 /// Visits the effects of one decision and writes their rows.
 class decision_writer {
@@ -80,6 +87,24 @@ class decision_writer {
 
 }  // namespace
 
+request_id delivery_request_id(std::string_view key) {
+  auto id = derive_request_id("outbox", key);
+  const auto version = sender_version_of(key);
+  for (std::size_t i = 0; i < sizeof version; ++i)
+    id.bytes[i] = static_cast<std::uint8_t>(version >> (8 * i));
+  return id;
+}
+
+std::uint32_t cause_of(const request_envelope& request) {
+  if (const auto& key = request.trigger_key; !key.empty())
+    return keys::is_timer(key) ? 0 : sender_version_of(key);
+  if (!request.record_refusal) return 0;  // only deliveries set it
+  std::uint32_t version = 0;
+  for (std::size_t i = 0; i < sizeof version; ++i)
+    version |= std::uint32_t{request.id.bytes[i]} << (8 * i);
+  return version;
+}
+
 std::vector<outgoing_delivery> write_decision(const commit_context& context,
                                               entity_response& response, cached_entity& slot,
                                               write_list& rows, post_commit_effects& effects) {
@@ -90,8 +115,8 @@ std::vector<outgoing_delivery> write_decision(const commit_context& context,
   // The keys of deliveries must never repeat. Their numbers start from the entity's version, which
   // only grows. A decision without events does not change the version, so its numbers start from a
   // random one.
-  writer.next_number =
-      decision.events.empty() ? (context.random_bits | no_events_bit) : (response.version << 16);
+  writer.next_number = decision.events.empty() ? (context.random_bits | no_events_bit)
+                                               : (response.version << delivery_version_shift);
   if (has_bug(bug::outbox_numbers_reused)) writer.next_number = 0;
   if (!context.fired_timer.empty()) writer.commit.disarmed.push_back(context.fired_timer);
   for (auto& effect : decision.effects) std::visit(writer, effect);
@@ -103,6 +128,7 @@ std::vector<outgoing_delivery> write_decision(const commit_context& context,
   if (!decision.events.empty()) {
     writer.commit.at = response.at;
     writer.commit.by = context.by;
+    writer.commit.cause = context.cause;
     writer.commit.events = std::move(decision.events);
     rows.put(family::events, keys::event_key(partition, entity, response.version),
              encoded(writer.commit));

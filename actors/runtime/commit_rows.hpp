@@ -24,9 +24,16 @@ struct post_commit_effects {
   instant earliest_timer{INT64_MAX};
 };
 
+/// Returns the request id of the delivery with this outbox key. It is a hash of the key, except for
+/// the first four bytes: they carry the sender's version to the receiver.
+request_id delivery_request_id(std::string_view key);
+/// Returns `stored_commit::cause` for the decision on this request.
+std::uint32_t cause_of(const request_envelope& request);
+
 struct commit_context {
   keys::partition_number partition;
   entity_id by;               ///< the caller of the command
+  std::uint32_t cause;        ///< see stored_commit
   std::uint64_t random_bits;  ///< makes the keys of deliveries unique if the decision has no events
   std::string fired_timer;    ///< name of the timer that sent the command; empty if none did
 };

@@ -402,6 +402,7 @@ void entity_host::add_to_batch(entity_response& response, pending_request& entry
   auto deliveries = write_decision(
       {.partition = number_,
        .by = entry.envelope.by,
+       .cause = cause_of(entry.envelope),
        .random_bits = ports_.entropy->next(),
        .fired_timer =
            keys::is_timer(trigger) ? std::string(keys::parse_timer(trigger).name) : std::string{}},

@@ -22,7 +22,7 @@ raw_json to_readable_json(std::string_view bytes, const entity_kind& kind) {
   return text ? raw_json{*std::move(text)} : raw_json{};
 }
 
-/// Adds the events after the version `wanted.after`, up to the version of `target` and the limits
+/// Adds the events after the version `wanted.after`, up to the version of `out` and the limits
 /// on number and size.
 void add_events(const inspection_target& target, const inspection_request& wanted,
                 const state_store& store, inspected& out) {
@@ -30,13 +30,14 @@ void add_events(const inspection_target& target, const inspection_request& wante
   const auto limit = std::min(wanted.events_max, inspected_events_max);
   std::size_t bytes = 0;
   auto next = wanted.after + 1;
-  const auto end = keys::event_key(target.partition, target.entity, target.version + 1);
+  const auto end = keys::event_key(target.partition, target.entity, UINT64_MAX);
   store.scan({family::events, keys::event_key(target.partition, target.entity, next), end},
              [&](std::string_view key, std::string_view row) {
                const auto commit = decode_commit(row);
                auto version = keys::version_of_event(key) - commit.events.size();
                for (const auto& event : commit.events) {
                  if (++version < next) continue;
+                 if (version > out.version) return false;
                  if (out.events.size() == limit || bytes > inspected_bytes_max) return false;
                  const auto found = split_packed_variant(event);
                  if (!found) continue;
@@ -45,13 +46,34 @@ void add_events(const inspection_target& target, const inspection_request& wante
                                        .at = commit.at,
                                        .by = by,
                                        .type = std::string{found->first},
-                                       .fields = to_readable_json(found->second, kind)});
+                                       .fields = to_readable_json(found->second, kind),
+                                       .decision = keys::version_of_event(key),
+                                       .cause = commit.cause});
                  bytes += out.events.back().fields.text.size();
                }
                return true;
              });
   const auto last = out.events.empty() ? wanted.after : out.events.back().version;
-  out.more = last < target.version;
+  out.more = last < out.version;
+}
+
+/// Applies the first `version` events to a new entity. The result has no timers, because decisions
+/// without events change them too.
+partial_inspection replay_up_to(const inspection_target& target, std::uint64_t version,
+                                const state_store& store) {
+  const auto entity = target.kind->make_entity();
+  std::uint64_t seen = 0;
+  store.scan({family::events, keys::event_key(target.partition, target.entity, 1),
+              keys::event_key(target.partition, target.entity, UINT64_MAX)},
+             [&](std::string_view, std::string_view row) {
+               for (const auto& event : decode_commit(row).events)
+                 if (++seen <= version) entity->apply_event(event);
+               return seen < version;
+             });
+  // A view may rely on invariants that do not hold between the events of one decision.
+  return {.shown = seen == version ? entity->view_json({}) : std::string{},
+          .state = entity->snapshot(),
+          .timers = {}};
 }
 
 }  // namespace
@@ -71,10 +93,14 @@ result<answer> inspect(const inspection_target& target, std::string_view bytes,
   if (!unpack(body, wanted))
     return problem{code::malformed_request, "the inspection request cannot be decoded"};
   const auto& kind = *target.kind;
-  auto parts = decode_partial_inspection(bytes);
+  if (wanted.as_of > target.version)
+    return problem{code::not_found, "the entity has not reached this version"};
+  const bool is_present = wanted.as_of == 0;
+  auto parts =
+      is_present ? decode_partial_inspection(bytes) : replay_up_to(target, wanted.as_of, store);
   inspected out{.id = target.entity,
                 .kind = std::string{kind.name},
-                .version = target.version,
+                .version = is_present ? target.version : wanted.as_of,
                 .partition = target.partition,
                 .shown = {},
                 .state = to_readable_json(parts.state, kind),

@@ -21,8 +21,9 @@ namespace resalehub {
 struct inspection_request {
   std::uint64_t after = 0;       ///< return the events after this version
   std::uint32_t events_max = 0;  ///< limit on the events to return; 0 returns none
+  std::uint64_t as_of = 0;       ///< show the entity after this event; 0 shows the present
 };
-BOOST_DESCRIBE_STRUCT(inspection_request, (), (after, events_max))
+BOOST_DESCRIBE_STRUCT(inspection_request, (), (after, events_max, as_of))
 
 inline constexpr std::uint32_t inspected_events_max = 1000;
 /// Limit on the total size of the events in one inspection response.
@@ -34,8 +35,10 @@ struct inspected_event {
   std::optional<entity_id> by;  ///< the user or entity that caused the event; empty for the system
   std::string type;
   raw_json fields;
+  std::uint64_t decision = 0;  ///< the version of the last event of the same decision
+  std::uint32_t cause = 0;     ///< the `decision` of `by` that caused this one; 0 if none is known
 };
-BOOST_DESCRIBE_STRUCT(inspected_event, (), (version, at, by, type, fields))
+BOOST_DESCRIBE_STRUCT(inspected_event, (), (version, at, by, type, fields, decision, cause))
 
 /// The response to an inspection, sent as JSON.
 struct inspected {

@@ -6,6 +6,7 @@
 #include <caf/send.hpp>
 #include <utility>
 
+#include "actors/runtime/commit_rows.hpp"
 #include "actors/runtime/runtime_metrics.hpp"
 #include "base/bug.hpp"
 #include "base/check.hpp"
@@ -40,7 +41,7 @@ request_envelope make_delivery_request(const std::string& key, const queued_send
   request.by = keys::parse_outbox(key).entity;
   request.mode = request_mode::keyed;
   request.record_refusal = true;
-  request.id = derive_request_id("outbox", key);
+  request.id = delivery_request_id(key);
   request.body = delivery.command;
   return request;
 }

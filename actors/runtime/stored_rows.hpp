@@ -35,6 +35,9 @@ struct stored_commit {
   std::vector<std::string> events;
   std::vector<stored_timer> armed;
   std::vector<std::string> disarmed;  ///< names of the cancelled and fired timers
+  /// The version of `by` after the decision that sent the command, or whose delivery the command
+  /// answers. 0 if the command has another origin, or if that decision had no events.
+  std::uint32_t cause = 0;
 };
 
 /// family::requests: the response to a request with an idempotency key. Retries of the request get
@@ -69,7 +72,7 @@ struct outgoing_delivery {
 
 BOOST_DESCRIBE_STRUCT(stored_timer, (), (name, due))
 BOOST_DESCRIBE_STRUCT(stored_entity_record, (), (version, state, timers))
-BOOST_DESCRIBE_STRUCT(stored_commit, (), (at, by, events, armed, disarmed))
+BOOST_DESCRIBE_STRUCT(stored_commit, (), (at, by, events, armed, disarmed, cause))
 BOOST_DESCRIBE_STRUCT(idempotency_record, (), (to, fingerprint, given, refused, row))
 BOOST_DESCRIBE_STRUCT(queued_send, (), (to, command, tag))
 BOOST_DESCRIBE_STRUCT(queued_call, (), (port, key, request, tag))

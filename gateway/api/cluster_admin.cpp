@@ -7,10 +7,12 @@
 #include <charconv>
 #include <memory>
 
+#include "actors/runtime/causal_trace.hpp"
 #include "actors/runtime/inspection.hpp"
 #include "cluster/node/leader_directory.hpp"
 #include "cluster/placement/controller.hpp"
 #include "gateway/api/cluster_admin_views.hpp"
+#include "gateway/api/entity_trace.hpp"
 #include "gateway/routing/route_templates.hpp"
 
 namespace resalehub {
@@ -263,6 +265,8 @@ handler_result inspect_entity(request_context& context) {
     wanted.events_max = inspected_events_max;
   wanted.after =
       static_cast<std::uint64_t>(context.query_parameters.integer_value("after").value_or(0));
+  wanted.as_of =
+      static_cast<std::uint64_t>(context.query_parameters.integer_value("as_of").value_or(0));
   auto request = context.make_request(*id, request_mode::inspect, packed(wanted));
   request.by = {};
   auto response = co_await context.send(std::move(request));
@@ -375,7 +379,12 @@ api_resource cluster_admin_routes() {
                               {.name = "after",
                                .kind = parameter_kind::integer,
                                .description = "Only events after this version of the entity.",
-                               .high = 9'007'199'254'740'991}},
+                               .high = 9'007'199'254'740'991},
+                              {.name = "as_of",
+                               .kind = parameter_kind::integer,
+                               .description =
+                                   "The entity after this event, without timers. 0: now.",
+                               .high = 1'000'000}},
                .handler = inspect_entity,
                .responses = {json_response_spec<inspected>()},
                .example_values = R"({
@@ -384,6 +393,14 @@ api_resource cluster_admin_routes() {
                          "state": {"title": "City bicycle, 28 inches", "phase": "published"},
                          "timers": [], "events": []
                        })"}),
+          admin_route(
+              {.method = get,
+               .pattern = "/admin/entities/{id}/trace",
+               .summary = "Returns the causes and effects of an entity's decisions.",
+               .description = "The decisions form trees, which are listed depth first.",
+               .handler = trace_entity,
+               .responses = {json_response_spec<causal_trace>()},
+               .example_values = R"({"kind": "order", "events": ["placed"], "incomplete": []})"}),
           admin_route(
               {.method = post,
                .pattern = "/admin/purge",

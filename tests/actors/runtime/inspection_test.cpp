@@ -2,6 +2,7 @@
 
 #include <catch2/catch.hpp>
 
+#include "actors/runtime/causal_trace.hpp"
 #include "tests/support/simulated_node.hpp"
 #include "tests/support/tally.hpp"
 
@@ -99,4 +100,30 @@ TEST_CASE("the history is complete up to the shown version, also paged and after
   node.crash();
   node.start();
   check_all();
+}
+
+TEST_CASE("inspection shows the state and the history as of an earlier event") {
+  inspection_fixture node;
+  for (int i = 1; i <= 5; ++i) node.send(tally::increase{i});
+  const auto seen = node.inspect({.events_max = 100, .as_of = 3});
+  CHECK(seen.state.text.starts_with(R"({"total":6,)"));
+  CHECK(seen.events.size() == 3);
+  CHECK_FALSE(seen.more);
+  CHECK(node.inspect({.as_of = 5}).state.text == node.inspect().state.text);
+  CHECK_FALSE(node.send_inspection(packed(inspection_request{.as_of = 6})).ok());
+}
+
+TEST_CASE("a trace follows the stored causes, whatever the clocks say") {
+  const entity_id sender = tally::tally_id{0, derive_ulid("tally", "sender")};
+  const entity_id receiver = inspected_tally;
+  entity_histories histories;
+  histories[sender].events = {{.at = instant{20}, .type = "cause", .decision = 1},
+                              {.at = instant{9}, .type = "unrelated", .decision = 2}};
+  histories[receiver].events = {
+      {.at = instant{10}, .by = sender, .type = "effect", .decision = 1, .cause = 1},
+      {.at = instant{21}, .by = sender, .type = "unknown", .decision = 2}};
+  std::string tree;
+  for (const auto& one : trace_decisions(receiver, histories))
+    tree += std::string(one.depth, '>') + one.events.at(0) + ' ';
+  CHECK(tree == "cause >effect unknown ");
 }

@@ -1,0 +1,44 @@
+"""Earlier states of entities, and the causal trace of an order."""
+
+import json
+
+from harness.node import run_program
+from harness.waiting import wait_until
+
+
+def output_of(node, *words):
+    finished = run_program(*words, "--admin", node.admin)
+    assert finished.returncode == 0, finished.stderr
+    return finished.stdout
+
+
+def test_inspect_shows_an_earlier_state(node, market):
+    sam = market.seller()
+    listing = sam.sell(title="First title")
+    sam.edit(listing, title="Second title")
+    shown = output_of(node, "ctl", "inspect", listing["id"], "--history",
+                      "--as-of", str(listing["version"]))
+    assert "First title" in shown and "Second title" not in shown
+
+
+def test_trace_shows_one_purchase_and_every_state_on_its_way(node, market):
+    listing = market.seller().sell(quantity=2)
+    ada = market.person()
+    other, checkout = ada.buy(listing), ada.buy(listing)
+    [order] = checkout["order_ids"]
+
+    def complete_trace():
+        found = json.loads(output_of(node, "trace", order, "--json"))["decisions"]
+        return {"payment", "listing", "earning"} <= {one["kind"] for one in found} and found
+
+    decisions = wait_until(complete_trace, "the deliveries of the purchase are traced")
+    assert [(one["entity"], one["by"]) for one in decisions if one["depth"] == 0] == [
+        (checkout["id"], ada.id)]
+    assert other["id"] not in {one["by"] for one in decisions}
+    assert "  order: placed" in output_of(node, "trace", order)
+
+    operator = market.operator()
+    for entity, last in {one["entity"]: one["version"] for one in decisions}.items():
+        for version in range(1, last + 1):
+            past = operator.get(f"/admin/entities/{entity}?history=1&as_of={version}").expect(200)
+            assert past["version"] == len(past["events"]) == version
