@@ -10,7 +10,7 @@ set(installed ${web}/node_modules/.package-lock.json)
 set(embedded ${RESALEHUB_WEB_DIR}/web_files.cpp)
 file(GLOB_RECURSE web_sources CONFIGURE_DEPENDS ${web}/src/* ${web}/public/*)
 list(APPEND web_sources ${web}/index.html ${web}/package.json ${web}/tsconfig.json
-     ${web}/vite.config.ts)
+     ${web}/vite.config.ts ${web}/console.html)
 
 add_custom_command(
   OUTPUT ${installed}

@@ -56,7 +56,6 @@ add_library(resalehub_gateway STATIC
   api/cluster_admin.cpp
   api/consumers.cpp
   api/coupons.cpp
-  api/dispute_page.cpp
   api/disputes.cpp
   api/entity_trace.cpp
   api/documentation.cpp

@@ -19,6 +19,7 @@ export default defineConfig({
     cssCodeSplit: false, // Vite never asks again for the styles of a page that it failed to load once
     modulePreload: { polyfill: false },
     rollupOptions: {
+      input: ['index.html', 'console.html'],
       // "use client" in libraries means nothing here.
       onwarn: (warning, warn) => warning.code === 'MODULE_LEVEL_DIRECTIVE' || warn(warning),
     },

@@ -4,7 +4,6 @@
 #include "actors/entity/row_key.hpp"
 #include "actors/trade/dispute.hpp"
 #include "actors/trade/order.hpp"
-#include "gateway/api/dispute_page.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
 
@@ -196,12 +195,6 @@ api_resource dispute_routes() {
                .key = idempotency_key_rule::required,
                .problems = {code::invalid_transition},
                .moves_money = true})),
-          admin_route({.method = get,
-                       .pattern = "/disputes",
-                       .summary = "Returns the page on which an operator decides disputes.",
-                       .handler = show_dispute_page,
-                       .responses = {text_response_spec("text/html", "<!doctype html>")},
-                       .is_static_page = true}),
       }};
 }
 

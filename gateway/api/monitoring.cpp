@@ -1,5 +1,6 @@
-// Health checks and metrics of one node, for load balancers and Prometheus.
+// Health checks and metrics of one node, for load balancers and Prometheus, and the console.
 
+#include "gateway/api/pages.hpp"
 #include "gateway/routing/route_templates.hpp"
 
 namespace resalehub {
@@ -31,7 +32,8 @@ handler_result read_metrics(request_context& context) {
 api_resource monitoring_routes() {
   using enum http_method;
   return {.name = "Monitoring",
-          .description = "Health checks and metrics of one node.",
+          .description = "Health checks and metrics of one node, and the console.",
+          .path_parameters = {{"name", "The name of the file."}},
           .example_values = R"({"status": "ok"})",
           .routes = {
               {.method = get,
@@ -62,6 +64,18 @@ api_resource monitoring_routes() {
                .rate = rate_class::none,
                .handler = read_metrics,
                .responses = {text_response_spec("text/plain", "resalehub_ready 1\n")}},
+              admin_route({.method = get,
+                           .pattern = "/console",
+                           .summary = "Returns the page of the operator's console.",
+                           .handler = serve_console_file,
+                           .responses = {text_response_spec("text/html", "<!doctype html>")},
+                           .is_static_page = true}),
+              admin_route({.method = get,
+                           .pattern = "/assets/{name}",
+                           .summary = "Returns a script, style sheet or font of the console.",
+                           .handler = serve_console_file,
+                           .responses = {text_response_spec("text/css", "body{margin:0}")},
+                           .is_static_page = true}),
           }};
 }
 

@@ -11,11 +11,13 @@
 #include "gateway/routing/content_negotiation.hpp"
 #include "gateway/routing/html.hpp"
 #include "gateway/routing/listing_search.hpp"
+#include "gateway/routing/request_context.hpp"
 
 namespace resalehub {
 namespace {
 
 constexpr std::string_view listing_path = "/listings/";
+constexpr std::string_view console_page_path = "/console.html";
 /// Maximum length of a page's description: link previews in messengers show about 200 bytes.
 constexpr std::size_t description_bytes_max = 200;
 constexpr std::uint32_t sitemap_listings_max = 1000;
@@ -191,12 +193,24 @@ task<std::optional<http_response>> try_make_web_response(loop_state& loop,
   const std::string_view path = request.path;
   if (path == "/" || path == "/index.html")
     co_return page_response(loop, request, 200, std::nullopt);
+  if (path == console_page_path) co_return std::nullopt;
   if (path == "/robots.txt") co_return robots_response(request);
   if (path == "/sitemap.xml") co_return co_await sitemap_response(loop, request);
   if (path.starts_with(listing_path)) co_return co_await listing_page_response(loop, request);
   if (const auto* file = find_web_file(path)) co_return file_response(request, *file);
   if (wants_html_page(request)) co_return page_response(loop, request, 200, std::nullopt);
   co_return std::nullopt;
+}
+
+handler_result serve_console_file(request_context& context) {
+  const std::string_view path = context.request.path;
+  const auto* file = find_web_file(context.path_parameters.empty() ? console_page_path : path);
+  if (file == nullptr) co_return problem{code::not_found, "The console has no such file."};
+  auto out = file_response(context.request, *file);
+  out.fields.emplace_back(
+      "Content-Security-Policy",
+      "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'");
+  co_return out;
 }
 
 }  // namespace resalehub

@@ -11,4 +11,7 @@ namespace resalehub {
 task<std::optional<http_response>> try_make_web_response(loop_state& loop,
                                                          const http_request& request);
 
+/// Serves the operator's console on the admin listener: its page, or the asset that the path names.
+handler_result serve_console_file(request_context& context);
+
 }  // namespace resalehub

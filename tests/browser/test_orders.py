@@ -87,7 +87,7 @@ def test_an_operator_decides_a_dispute(browse):
         take_step(buyer, "Ask our team to decide")
 
         operator = browse()
-        operator.goto(f"http://{node.admin}/disputes")
+        operator.goto(f"http://{node.admin}/console#disputes")
         operator.get_by_label("Admin token").fill(TOKEN)
         button(operator, "Continue").click()
         link(operator, "Blue bicycle").click()

@@ -7,9 +7,9 @@ from harness.waiting import wait_until
 
 
 def output_of(node, *words):
-    finished = run_program(*words, "--admin", node.admin)
-    assert finished.returncode == 0, finished.stderr
-    return finished.stdout
+    status, output, errors = run_program(*words, "--admin", node.admin)
+    assert status == 0, errors
+    return output
 
 
 def test_inspect_shows_an_earlier_state(node, market):
