@@ -63,7 +63,7 @@ def test_operator_follows_an_order_and_refunds_it_in_the_sandbox(browse, market)
     expect(region(page, "State")).to_contain_text(re.compile("after event.*Blue bicycle", re.S))
     expect(region(page, "State")).not_to_contain_text("DHL")
     check_and_record(page, "console_order")
-    link(page, "checkout: payment started").click()
+    link(page, "checkout: payment captured").click()
     expect(page.get_by_role("heading", name=checkout["id"])).to_be_visible()
 
     market.captures(checkout, due=1)

@@ -35,7 +35,9 @@ function NodeCard({ node, partitions }: { node: ClusterNode; partitions: Partiti
   return (
     <section className="panel" aria-label={name} data-unreachable={!node.reachable || undefined}>
       <div className="spread">
-        <h2>{name}</h2>
+        <h2>
+          <a href={`//${node.admin}/console`}>{name}</a>
+        </h2>
         <span className="node-state">{node.reachable ? node.state : 'unreachable'}</span>
       </div>
       <p className="quiet">
@@ -62,7 +64,6 @@ function NodeCard({ node, partitions }: { node: ClusterNode; partitions: Partiti
         })}
       </div>
       <div className="spread">
-        <a href={`//${node.admin}/console`}>{node.admin}</a>
         {node.state === 'active' ? (
           <Button onPress={runIfConfirmed(`Move all replicas off ${name}?`, [`${path}/drain`, 'POST', {}])}>
             Drain
@@ -84,6 +85,7 @@ function NodeCard({ node, partitions }: { node: ClusterNode; partitions: Partiti
 export function Cluster() {
   const nodes = useAdmin<ClusterNode[]>('/admin/nodes', pollMs);
   const { data: partitions = [], error } = useAdmin<Partition[]>('/admin/partitions', pollMs);
+  const byName = [...(nodes.data ?? [])].sort((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true }));
   const failure = nodes.error ?? error;
   return (
     <>
@@ -103,7 +105,7 @@ export function Cluster() {
         </ul>
       </div>
       <div className="panels">
-        {nodes.data?.map((node) => (
+        {byName.map((node) => (
           <NodeCard key={node.node} node={node} partitions={partitions} />
         ))}
       </div>
