@@ -1,10 +1,10 @@
+import { Button } from 'react-aria-components/Button';
 import { FieldError } from 'react-aria-components/FieldError';
 import { Label } from 'react-aria-components/Label';
 import { ListBox, ListBoxItem } from 'react-aria-components/ListBox';
 import { Popover } from 'react-aria-components/Popover';
 import { Select as AriaSelect, SelectValue } from 'react-aria-components/Select';
 
-import { Button } from './button';
 import { Icon } from './icons';
 
 export interface Choice {
@@ -27,7 +27,7 @@ export function Select({ label, choices, ...props }: SelectProps) {
   return (
     <AriaSelect {...props} className="field select">
       <Label>{label}</Label>
-      <Button>
+      <Button className="button secondary">
         <SelectValue />
         <Icon name="down" />
       </Button>
