@@ -9,11 +9,14 @@ import { formatRecent } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { BlockButton, blocksQuery } from '../ui/moderation';
 import { BackLink, Load, Page } from '../ui/page';
-import { PagedRows } from '../ui/paged_rows';
+import { Rows, usePages } from '../ui/rows';
 
 export default function Cases() {
   const { moderation: t, account } = useTexts();
   const blocks = useQuery(blocksQuery);
+  const cases = usePages(['cases'], (cursor) => bodyOf(api.GET('/v1/cases', { params: { query: { cursor } } })), {
+    refetchInterval: 5000,
+  });
   return (
     <Page title={t.title} width="narrow" above={<BackLink to="/account" name={account.title} />}>
       <section>
@@ -39,22 +42,21 @@ export default function Cases() {
       </section>
       <section>
         <h2>{t.yourContent}</h2>
-        <PagedRows
-          queryKey={['cases']}
-          load={(query) => bodyOf(api.GET('/v1/cases', { params: { query } }))}
-          empty={t.noCases}
-        >
+        <Rows query={cases} none={t.noCases}>
           {({ id, evidence, target, status, changed_at }) => (
-            <Link className="row" to={`/cases/${id}`}>
-              <span className="case-row">
-                <strong>{evidence.text || t.kinds[target.kind]}</strong>
-                <span className="quiet">
-                  {t.kinds[target.kind]} · {t.statuses[status]} · {formatRecent(changed_at)}
+            <li key={id}>
+              {' '}
+              <Link className="row" to={`/cases/${id}`}>
+                <span className="case-row">
+                  <strong>{evidence.text || t.kinds[target.kind]}</strong>
+                  <span className="quiet">
+                    {t.kinds[target.kind]} · {t.statuses[status]} · {formatRecent(changed_at)}
+                  </span>
                 </span>
-              </span>
-            </Link>
+              </Link>
+            </li>
           )}
-        </PagedRows>
+        </Rows>
       </section>
     </Page>
   );

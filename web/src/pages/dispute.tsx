@@ -1,5 +1,5 @@
 /** A dispute, for the buyer and the seller. Its queries start with `orders`, so that both are reloaded together. */
-import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { Link, useParams } from 'react-router-dom';
 
@@ -14,6 +14,7 @@ import { More } from '../ui/more';
 import { amountOf, NextStep, OneOf, type Step } from '../ui/next_step';
 import { Fact, formatMoment } from '../ui/order_facts';
 import { Load, Loading, Page } from '../ui/page';
+import { usePages } from '../ui/rows';
 
 export default function DisputePage() {
   const t = useTexts();
@@ -136,19 +137,15 @@ function Statements({ dispute, kind, action }: { dispute: Dispute; kind: 'messag
   const texts = t.disputes[kind];
   const address = `/v1/disputes/{id}/${kind}` as const;
   const path = { id: dispute.id };
-  const query = useInfiniteQuery({
-    queryKey: ['orders', dispute.id, kind],
-    queryFn: ({ pageParam }): Promise<StatementPage> =>
-      bodyOf(api.GET(address, { params: { path, query: { limit: 100, cursor: pageParam || undefined } } })),
-    initialPageParam: '',
-    getNextPageParam: (last) => (last.page.has_more ? last.page.next_cursor : undefined),
-  });
+  const query = usePages(['orders', dispute.id, kind], (cursor): Promise<StatementPage> =>
+    bodyOf(api.GET(address, { params: { path, query: { limit: 100, cursor } } })),
+  );
   async function add({ text = '' }) {
     await bodyOf(api.POST(address, { params: { path }, body: { text } }));
     await query.refetch();
   }
   const mayAdd = dispute.allowed_actions.includes(action);
-  const statements = query.data?.pages.flatMap((page) => page.data);
+  const statements = query.data;
   if (!mayAdd && statements?.length === 0) return null;
   return (
     <section>

@@ -1,32 +1,30 @@
 /** The events of one's account, newest first, as an integration receives them. */
 import './events.css';
 
-import { useInfiniteQuery } from '@tanstack/react-query';
-
 import { api, bodyOf } from '../api/client';
 import { formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { Icon } from '../ui/icons';
 import { More } from '../ui/more';
 import { BackLink, Load, Message, Page } from '../ui/page';
+import { usePages } from '../ui/rows';
 
 export default function Events() {
   const t = useTexts();
-  const query = useInfiniteQuery({
-    queryKey: ['events'],
-    queryFn: ({ pageParam }) =>
-      bodyOf(api.GET('/v1/events', { params: { query: { sort: '-seq', cursor: pageParam || undefined } } })),
-    initialPageParam: '',
-    getNextPageParam: (last) => last.page.next_cursor,
-    // A stream for each tab would use up the six connections that a browser opens to one server.
-    refetchInterval: 3_000,
-  });
+  const query = usePages(
+    ['events'],
+    (cursor) => bodyOf(api.GET('/v1/events', { params: { query: { sort: '-seq', cursor } } })),
+    {
+      // A stream for each tab would use up the six connections that a browser opens to one server.
+      refetchInterval: 3_000,
+    },
+  );
   return (
     <Page title={t.events.title} width="medium" above={<BackLink to="/account" name={t.nav.account} />}>
       <p className="quiet">
         {t.events.introduction} <a href="/v1/event-types">{t.events.types}</a>
       </p>
-      <Load query={{ ...query, data: query.data?.pages.flatMap((page) => page.data) }}>
+      <Load query={query}>
         {(events) =>
           events.length === 0 ? (
             <Message icon="orders" title={t.events.none} />

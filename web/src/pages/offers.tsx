@@ -1,7 +1,7 @@
 /** The offers that one has made and received, each with what can be done next. */
 import './offers.css';
 
-import { useInfiniteQuery, useQueryClient } from '@tanstack/react-query';
+import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { Link, useNavigate } from 'react-router-dom';
 
@@ -14,39 +14,23 @@ import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { LinePicture } from '../ui/line_picture';
 import { Price } from '../ui/listing';
-import { More } from '../ui/more';
 import { OfferForm } from '../ui/offer_form';
-import { Load, Message, Page } from '../ui/page';
+import { Message, Page } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
+import { Rows, usePages } from '../ui/rows';
 import { TradeTabs } from '../ui/trade_tabs';
 
 export default function Offers() {
   const t = useTexts();
-  const query = useInfiniteQuery({
-    queryKey: ['offers'],
-    queryFn: ({ pageParam }): Promise<OfferPage> =>
-      bodyOf(api.GET('/v1/offers', { params: { query: { cursor: pageParam || undefined } } })),
-    initialPageParam: '',
-    getNextPageParam: (last) => (last.page.has_more ? last.page.next_cursor : undefined),
-    staleTime: 0,
-  });
+  const query = usePages(['offers'], (cursor): Promise<OfferPage> =>
+    bodyOf(api.GET('/v1/offers', { params: { query: { cursor } } })),
+  );
   return (
     <Page title={t.offers.title} width="medium">
       <TradeTabs current="offers" />
-      <Load query={{ ...query, data: query.data?.pages.flatMap((page) => page.data) }}>
-        {(offers) =>
-          offers.length === 0 ? (
-            <Message icon="sell" title={t.offers.none} text={t.offers.noneText} />
-          ) : (
-            <ul className="rows">
-              {offers.map((offer) => (
-                <OfferRow key={offer.id} offer={offer} />
-              ))}
-            </ul>
-          )
-        }
-      </Load>
-      <More query={query} />
+      <Rows query={query} none={<Message icon="sell" title={t.offers.none} text={t.offers.noneText} />}>
+        {(offer) => <OfferRow key={offer.id} offer={offer} />}
+      </Rows>
     </Page>
   );
 }

@@ -1,5 +1,4 @@
 /** One's purchases and sales. */
-import { useInfiniteQuery } from '@tanstack/react-query';
 import { Link, useSearchParams } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
@@ -8,8 +7,8 @@ import type { Texts } from '../texts/en';
 import { formatDate, formatMoney } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { LinePicture } from '../ui/line_picture';
-import { More } from '../ui/more';
-import { Load, Message, Page } from '../ui/page';
+import { Message, Page } from '../ui/page';
+import { Rows, usePages } from '../ui/rows';
 import { TradeTabs } from '../ui/trade_tabs';
 
 /** The actions for which an order waits. */
@@ -26,34 +25,24 @@ export default function Orders() {
   const t = useTexts();
   const [address] = useSearchParams();
   const role = address.get('role') === 'seller' ? 'seller' : 'buyer';
-  const query = useInfiniteQuery({
-    queryKey: ['orders', role],
-    queryFn: ({ pageParam }): Promise<OrderPage> =>
-      bodyOf(api.GET('/v1/orders', { params: { query: { role, cursor: pageParam || undefined } } })),
-    initialPageParam: '',
-    getNextPageParam: (last) => (last.page.has_more ? last.page.next_cursor : undefined),
-  });
+  const query = usePages(['orders', role], (cursor): Promise<OrderPage> =>
+    bodyOf(api.GET('/v1/orders', { params: { query: { role, cursor } } })),
+  );
   return (
     <Page title={t.orders.title} width="medium">
       <TradeTabs current={role} />
-      <Load query={{ ...query, data: query.data?.pages.flatMap((page) => page.data) }}>
-        {(orders) =>
-          orders.length === 0 ? (
-            <Message icon="orders" title={t.orders.none[role]}>
-              <Link className="button primary" to={role === 'buyer' ? '/' : '/sell'}>
-                {role === 'buyer' ? t.actions.browse : t.nav.sell}
-              </Link>
-            </Message>
-          ) : (
-            <ul className="rows">
-              {orders.map((order) => (
-                <OrderRow key={order.id} order={order} role={role} />
-              ))}
-            </ul>
-          )
+      <Rows
+        query={query}
+        none={
+          <Message icon="orders" title={t.orders.none[role]}>
+            <Link className="button primary" to={role === 'buyer' ? '/' : '/sell'}>
+              {role === 'buyer' ? t.actions.browse : t.nav.sell}
+            </Link>
+          </Message>
         }
-      </Load>
-      <More query={query} />
+      >
+        {(order) => <OrderRow key={order.id} order={order} role={role} />}
+      </Rows>
     </Page>
   );
 }

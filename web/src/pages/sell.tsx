@@ -1,5 +1,5 @@
 /** One's own listings, in all states. */
-import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { Link, useSearchParams } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
@@ -8,8 +8,8 @@ import type { Listing, ListingPage } from '../api/types';
 import { useTexts } from '../texts/language';
 import { Icon } from '../ui/icons';
 import { Picture, Price } from '../ui/listing';
-import { More } from '../ui/more';
-import { Load, Message, Page } from '../ui/page';
+import { Message, Page } from '../ui/page';
+import { Rows, usePages } from '../ui/rows';
 
 const statuses = ['', 'published', 'draft', 'paused', 'sold_out', 'closed'] as const;
 
@@ -19,17 +19,13 @@ export default function Sell() {
   const isAway = useQuery({ ...vacationQuery, enabled: isSeller }).data?.status === 'away';
   const [address] = useSearchParams();
   const status = statuses.find((one) => one === address.get('status')) ?? '';
-  const query = useInfiniteQuery({
-    queryKey: ['my listings', status],
-    queryFn: ({ pageParam }): Promise<ListingPage> =>
-      bodyOf(
-        api.GET('/v1/me/listings', {
-          params: { query: { status: status || undefined, cursor: pageParam || undefined } },
-        }),
-      ),
-    initialPageParam: '',
-    getNextPageParam: (last) => (last.page.has_more ? last.page.next_cursor : undefined),
-  });
+  const query = usePages(['my listings', status], (cursor): Promise<ListingPage> =>
+    bodyOf(
+      api.GET('/v1/me/listings', {
+        params: { query: { status: status || undefined, cursor } },
+      }),
+    ),
+  );
   return (
     <Page title={t.sell.title} width="medium">
       <div className="toolbar">
@@ -75,24 +71,18 @@ export default function Sell() {
           ))}
         </ul>
       </nav>
-      <Load query={{ ...query, data: query.data?.pages.flatMap((page) => page.data) }}>
-        {(listings) =>
-          listings.length === 0 ? (
-            <Message
-              icon="sell"
-              title={status ? t.sell.noneOfStatus : t.sell.none}
-              text={status ? '' : t.sell.noneText}
-            />
-          ) : (
-            <ul className="rows">
-              {listings.map((listing) => (
-                <ListingRow key={listing.id} listing={listing} />
-              ))}
-            </ul>
-          )
+      <Rows
+        query={query}
+        none={
+          <Message
+            icon="sell"
+            title={status ? t.sell.noneOfStatus : t.sell.none}
+            text={status ? '' : t.sell.noneText}
+          />
         }
-      </Load>
-      <More query={query} />
+      >
+        {(listing) => <ListingRow key={listing.id} listing={listing} />}
+      </Rows>
     </Page>
   );
 }

@@ -1,7 +1,7 @@
 /** The seller's coupons, and a form for a new one. */
 import './account.css';
 
-import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 
 import { api, bodyOf, Problem } from '../api/client';
 import { categoriesQuery, reloadAccountData } from '../api/queries';
@@ -16,22 +16,19 @@ import { More } from '../ui/more';
 import { notify } from '../ui/notices';
 import { BackLink, Load, Page } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
+import { usePages } from '../ui/rows';
 import { Select } from '../ui/select';
 
 export default function SellCoupons() {
   const t = useTexts();
   const market = useQuery(categoriesQuery);
-  const query = useInfiniteQuery({
-    queryKey: ['coupons'],
-    queryFn: ({ pageParam }): Promise<CouponPage> =>
-      bodyOf(api.GET('/v1/me/seller/coupons', { params: { query: { cursor: pageParam || undefined } } })),
-    initialPageParam: '',
-    getNextPageParam: (last) => (last.page.has_more ? last.page.next_cursor : undefined),
-  });
+  const query = usePages(['coupons'], (cursor): Promise<CouponPage> =>
+    bodyOf(api.GET('/v1/me/seller/coupons', { params: { query: { cursor } } })),
+  );
   return (
     <Page title={t.coupons.title} width="narrow" above={<BackLink to="/sell" name={t.nav.sell} />}>
       <p className="quiet">{t.coupons.text}</p>
-      <Load query={{ ...query, data: query.data?.pages.flatMap((page) => page.data) }}>
+      <Load query={query}>
         {(coupons) => (
           <ul className="rows">
             {coupons.map((coupon) => (

@@ -6,13 +6,14 @@ import { queryClient, reload, useMe } from '../api/queries';
 import type { components } from '../api/schema';
 import { formatMoney } from '../texts/format';
 import { useTexts } from '../texts/language';
-import { choicesOf, formatMoment, PagedRows, useFilter } from '../ui/access';
+import { choicesOf, formatMoment, useFilter } from '../ui/access';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { Field, Form } from '../ui/form';
 import { moneyIn } from '../ui/money_field';
 import { notify } from '../ui/notices';
 import { ProblemNote, problemText } from '../ui/problem';
+import { Rows, usePages } from '../ui/rows';
 import { Select } from '../ui/select';
 import { StaffPage } from '../ui/staff';
 
@@ -33,19 +34,20 @@ const orderOfSubject = (subject: string) => ({
 export default function StaffApprovals() {
   const { approvals: t, staff } = useTexts();
   const [status, statuses] = useFilter('status', t.lists);
+  const requests = usePages(
+    ['approvals', status],
+    (cursor) => bodyOf(api.GET('/v1/admin/approvals', { params: { query: { status, cursor } } })),
+    { refetchInterval: 3000 },
+  );
   return (
     <StaffPage title={staff.approvals} width="medium">
       <div className="access">
         <section>
           <p>{t.introduction}</p>
           {statuses}
-          <PagedRows
-            queryKey={['approvals', status]}
-            refetchInterval={3000}
-            load={(cursor) => bodyOf(api.GET('/v1/admin/approvals', { params: { query: { status, cursor } } }))}
-          >
+          <Rows query={requests} none={staff.nothing}>
             {(approval) => <Row key={approval.id} {...approval} />}
-          </PagedRows>
+          </Rows>
         </section>
         <NewRequest />
       </div>

@@ -4,8 +4,9 @@ import { Link, useSearchParams } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
 import { useTexts } from '../texts/language';
-import { formatMoment, PagedRows, useFilter } from '../ui/access';
+import { formatMoment, useFilter } from '../ui/access';
 import { Field, Form } from '../ui/form';
+import { Rows, usePages } from '../ui/rows';
 import { StaffPage } from '../ui/staff';
 
 export default function StaffAuditLog() {
@@ -13,6 +14,9 @@ export default function StaffAuditLog() {
   const [search, setSearch] = useSearchParams();
   const about = search.get('about') || undefined;
   const [topic, topics] = useFilter('topic', t.topics);
+  const blocks = usePages(['audit log', topic, about], (cursor) =>
+    bodyOf(api.GET('/v1/admin/audit-log', { params: { query: { topic, about, cursor } } })),
+  );
   return (
     <StaffPage title={t.auditLog} width="medium">
       <div className="access">
@@ -26,10 +30,7 @@ export default function StaffAuditLog() {
         </Form>
         <section>
           {topics}
-          <PagedRows
-            queryKey={['audit log', topic, about]}
-            load={(cursor) => bodyOf(api.GET('/v1/admin/audit-log', { params: { query: { topic, about, cursor } } }))}
-          >
+          <Rows query={blocks} none={t.nothing}>
             {({ hash, entries }) =>
               [...entries].reverse().map(({ at, action, actor_id, subject_id, detail }, index) => (
                 <li key={hash + index} className="row">
@@ -52,7 +53,7 @@ export default function StaffAuditLog() {
                 </li>
               ))
             }
-          </PagedRows>
+          </Rows>
         </section>
       </div>
     </StaffPage>

@@ -3,9 +3,10 @@ import { Link, useNavigate } from 'react-router-dom';
 
 import { api, bodyOf, Problem } from '../api/client';
 import { useTexts } from '../texts/language';
-import { PagedRows, useFilter } from '../ui/access';
+import { useFilter } from '../ui/access';
 import { Avatar } from '../ui/avatar';
 import { Field, Form } from '../ui/form';
+import { Rows, usePages } from '../ui/rows';
 import { StaffPage } from '../ui/staff';
 
 async function findId(typed: string) {
@@ -19,6 +20,9 @@ export default function StaffPeople() {
   const t = useTexts().staff;
   const navigate = useNavigate();
   const [group, groups] = useFilter('group', t.groups);
+  const people = usePages(['staff people', group], (cursor) =>
+    bodyOf(api.GET('/v1/admin/users', { params: { query: { group, cursor } } })),
+  );
   return (
     <StaffPage title={t.people} width="medium">
       <div className="access">
@@ -27,10 +31,7 @@ export default function StaffPeople() {
         </Form>
         <section>
           {groups}
-          <PagedRows
-            queryKey={['staff people', group]}
-            load={(cursor) => bodyOf(api.GET('/v1/admin/users', { params: { query: { group, cursor } } }))}
-          >
+          <Rows query={people} none={t.nothing}>
             {({ id, display_name, email, roles, standing }) => (
               <li key={id}>
                 <Link className="row" to={id}>
@@ -44,7 +45,7 @@ export default function StaffPeople() {
                 </Link>
               </li>
             )}
-          </PagedRows>
+          </Rows>
         </section>
       </div>
     </StaffPage>

@@ -5,13 +5,18 @@ import { api, bodyOf } from '../api/client';
 import { useTexts } from '../texts/language';
 import { Icon } from '../ui/icons';
 import { OneOf } from '../ui/next_step';
-import { PagedRows } from '../ui/paged_rows';
+import { Rows, usePages } from '../ui/rows';
 import { StaffPage } from '../ui/staff';
 import { TicketSummary, TicketThread } from '../ui/support_ticket';
 
 export default function SupportDesk() {
   const t = useTexts().support;
   const [status, setStatus] = useState<'open' | 'answered' | 'closed'>('open');
+  const tickets = usePages(
+    ['tickets', status],
+    (cursor) => bodyOf(api.GET('/v1/admin/support-tickets', { params: { query: { cursor, status } } })),
+    { refetchInterval: 5000 },
+  );
   return (
     <StaffPage title={t.desk}>
       <div className="toolbar">
@@ -23,21 +28,20 @@ export default function SupportDesk() {
           onChange={(chosen) => setStatus(chosen as typeof status)}
         />
       </div>
-      <PagedRows
-        queryKey={['tickets', status]}
-        load={(query) => bodyOf(api.GET('/v1/admin/support-tickets', { params: { query: { ...query, status } } }))}
-        empty={t.none}
-      >
+      <Rows query={tickets} none={t.none}>
         {(ticket) => (
-          <details className="ticket">
-            <summary className="row">
-              <TicketSummary ticket={ticket} />
-              <Icon name="down" />
-            </summary>
-            <TicketThread ticket={ticket} isStaff />
-          </details>
+          <li key={ticket.id}>
+            {' '}
+            <details className="ticket">
+              <summary className="row">
+                <TicketSummary ticket={ticket} />
+                <Icon name="down" />
+              </summary>
+              <TicketThread ticket={ticket} isStaff />
+            </details>
+          </li>
         )}
-      </PagedRows>
+      </Rows>
     </StaffPage>
   );
 }

@@ -6,7 +6,7 @@ import { api, bodyOf, keyed, lastRefusal } from '../api/client';
 import { useTexts } from '../texts/language';
 import { Field, Form } from '../ui/form';
 import { Page } from '../ui/page';
-import { PagedRows } from '../ui/paged_rows';
+import { Rows, usePages } from '../ui/rows';
 import { TicketSummary } from '../ui/support_ticket';
 
 export default function Support() {
@@ -25,6 +25,11 @@ export default function Support() {
     );
     navigate(`/support/${id}`);
   }
+  const tickets = usePages(
+    ['tickets'],
+    (cursor) => bodyOf(api.GET('/v1/support-tickets', { params: { query: { cursor } } })),
+    { refetchInterval: 5000 },
+  );
   return (
     <Page title={t.contact} width="narrow">
       <Form submit={t.send} onSubmit={send}>
@@ -33,17 +38,16 @@ export default function Support() {
       </Form>
       <section>
         <h2>{t.yours}</h2>
-        <PagedRows
-          queryKey={['tickets']}
-          load={(query) => bodyOf(api.GET('/v1/support-tickets', { params: { query } }))}
-          empty={t.none}
-        >
+        <Rows query={tickets} none={t.none}>
           {(ticket) => (
-            <Link className="row" to={`/support/${ticket.id}`}>
-              <TicketSummary ticket={ticket} />
-            </Link>
+            <li key={ticket.id}>
+              {' '}
+              <Link className="row" to={`/support/${ticket.id}`}>
+                <TicketSummary ticket={ticket} />
+              </Link>
+            </li>
           )}
-        </PagedRows>
+        </Rows>
       </section>
     </Page>
   );

@@ -1,5 +1,5 @@
 /** One webhook endpoint: its deliveries with their attempts, and its settings. */
-import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { Link, useNavigate, useParams, useSearchParams } from 'react-router-dom';
 
@@ -16,6 +16,7 @@ import { More } from '../ui/more';
 import { notify } from '../ui/notices';
 import { BackLink, Load, Page } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
+import { usePages } from '../ui/rows';
 import { EndpointForm, Secret, Status } from '../ui/webhook';
 
 interface Props {
@@ -99,22 +100,22 @@ function Overview({ endpoint }: Props) {
 function Deliveries({ endpoint, status }: Props & { status?: 'exhausted' }) {
   const t = useTexts().webhooks;
   const { id } = endpoint;
-  const query = useInfiniteQuery({
-    queryKey: ['webhook endpoint', id, 'deliveries', status],
-    queryFn: ({ pageParam }): Promise<WebhookDeliveryPage> =>
+  const query = usePages(
+    ['webhook endpoint', id, 'deliveries', status],
+    (cursor): Promise<WebhookDeliveryPage> =>
       bodyOf(
         api.GET('/v1/webhook-endpoints/{id}/deliveries', {
-          params: { path: { id }, query: { status, cursor: pageParam || undefined } },
+          params: { path: { id }, query: { status, cursor } },
         }),
       ),
-    initialPageParam: '',
-    getNextPageParam: (last) => (last.page.has_more ? last.page.next_cursor : undefined),
-    // A filtered list may read many rows, so it is not polled.
-    refetchInterval: status ? false : refetchInterval,
-  });
+    {
+      // A filtered list may read many rows, so it is not polled.
+      refetchInterval: status ? false : refetchInterval,
+    },
+  );
   return (
     <>
-      <Load query={{ ...query, data: query.data?.pages.flatMap((page) => page.data) }}>
+      <Load query={query}>
         {(deliveries) =>
           deliveries.length === 0 ? (
             <p className="quiet">{status ? t.noneExhausted : t.noDeliveries}</p>

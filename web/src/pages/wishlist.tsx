@@ -1,5 +1,4 @@
 /** The listings that a person has saved, with the price below which each one alerts. */
-import { useInfiniteQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { Link } from 'react-router-dom';
 
@@ -12,42 +11,31 @@ import { Button } from '../ui/button';
 import { Field, Form } from '../ui/form';
 import { Picture, Price } from '../ui/listing';
 import { moneyIn } from '../ui/money_field';
-import { More } from '../ui/more';
-import { Load, Message, Page } from '../ui/page';
+import { Message, Page } from '../ui/page';
 import { RecentlySeen } from '../ui/recently_seen';
+import { Rows, usePages } from '../ui/rows';
 import { Heart, WishTabs } from '../ui/wishes';
 
 export default function Wishlist() {
   const t = useTexts();
-  const query = useInfiniteQuery({
-    queryKey: ['wishes', 'list'],
-    queryFn: ({ pageParam }): Promise<WishPage> =>
-      bodyOf(api.GET('/v1/me/wishlist', { params: { query: { cursor: pageParam || undefined } } })),
-    initialPageParam: '',
-    getNextPageParam: (last) => (last.page.has_more ? last.page.next_cursor : undefined),
-    staleTime: 0,
-  });
+  const query = usePages(['wishes', 'list'], (cursor): Promise<WishPage> =>
+    bodyOf(api.GET('/v1/me/wishlist', { params: { query: { cursor } } })),
+  );
   return (
     <Page title={t.wishes.title} width="medium">
       <WishTabs current="things" />
-      <Load query={{ ...query, data: query.data?.pages.flatMap((page) => page.data) }}>
-        {(wishes) =>
-          wishes.length === 0 ? (
-            <Message icon="heart" title={t.wishes.none} text={t.wishes.noneText}>
-              <Link className="button primary" to="/">
-                {t.actions.browse}
-              </Link>
-            </Message>
-          ) : (
-            <ul className="rows">
-              {wishes.map((wish) => (
-                <Wish key={wish.listing_id} wish={wish} />
-              ))}
-            </ul>
-          )
+      <Rows
+        query={query}
+        none={
+          <Message icon="heart" title={t.wishes.none} text={t.wishes.noneText}>
+            <Link className="button primary" to="/">
+              {t.actions.browse}
+            </Link>
+          </Message>
         }
-      </Load>
-      <More query={query} />
+      >
+        {(wish) => <Wish key={wish.listing_id} wish={wish} />}
+      </Rows>
       <RecentlySeen />
     </Page>
   );

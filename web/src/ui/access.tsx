@@ -1,14 +1,9 @@
 /** Parts that the pages for API keys, people, approvals and the audit log share. */
 import './access.css';
 
-import { useInfiniteQuery } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
 import { Link, useSearchParams } from 'react-router-dom';
 
 import { formatDate } from '../texts/format';
-import { useTexts } from '../texts/language';
-import { More } from './more';
-import { Load } from './page';
 import type { Choice } from './select';
 
 export const formatMoment = (time: string) => formatDate(time, { dateStyle: 'medium', timeStyle: 'short' });
@@ -49,36 +44,4 @@ export function useFilter<Id extends string>(parameter: string, names: Record<Id
     </div>
   );
   return [chosen, links] as const;
-}
-
-interface RowsProps<Item> {
-  queryKey: unknown[];
-  load: (cursor?: string) => Promise<{ data: Item[]; page: { next_cursor?: string | null } }>;
-  refetchInterval?: number;
-  children: (item: Item) => ReactNode;
-}
-
-export function PagedRows<Item>({ load, children, ...options }: RowsProps<Item>) {
-  const t = useTexts();
-  const query = useInfiniteQuery({
-    ...options,
-    queryFn: ({ pageParam }) => load(pageParam || undefined),
-    initialPageParam: '',
-    getNextPageParam: (last) => last.page.next_cursor,
-    staleTime: 0,
-  });
-  return (
-    <>
-      <Load query={{ ...query, data: query.data?.pages.flatMap((page) => page.data) }}>
-        {(items) =>
-          items.length > 0 ? (
-            <ul className="rows">{items.map(children)}</ul>
-          ) : (
-            <p className="quiet">{t.staff.nothing}</p>
-          )
-        }
-      </Load>
-      <More query={query} />
-    </>
-  );
 }

@@ -1,5 +1,5 @@
 /** The public questions of a listing. The seller answers them here. */
-import { useInfiniteQuery, useQueryClient } from '@tanstack/react-query';
+import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 
 import { api, bodyOf, keyed } from '../api/client';
@@ -12,6 +12,7 @@ import { Field, Form } from './form';
 import { ModerationNote, ReportButton } from './moderation';
 import { More } from './more';
 import { Load, Loading } from './page';
+import { usePages } from './rows';
 
 export function Questions({ listing, isOwn }: { listing: Listing; isOwn: boolean }) {
   const t = useTexts();
@@ -19,14 +20,14 @@ export function Questions({ listing, isOwn }: { listing: Listing; isOwn: boolean
   const client = useQueryClient();
   const key = ['questions', listing.id];
   const path = { id: listing.id };
-  const query = useInfiniteQuery({
-    queryKey: key,
-    queryFn: ({ pageParam }): Promise<QuestionPage> =>
-      bodyOf(api.GET('/v1/listings/{id}/questions', { params: { path, query: { cursor: pageParam || undefined } } })),
-    initialPageParam: '',
-    getNextPageParam: (last) => (last.page.has_more ? last.page.next_cursor : undefined),
-    refetchInterval: 15_000, // questions have no live messages
-  });
+  const query = usePages(
+    key,
+    (cursor): Promise<QuestionPage> =>
+      bodyOf(api.GET('/v1/listings/{id}/questions', { params: { path, query: { cursor } } })),
+    {
+      refetchInterval: 15_000, // questions have no live messages
+    },
+  );
   const reload = () => client.invalidateQueries({ queryKey: key });
   return (
     <section className="questions" aria-labelledby="questions">
@@ -44,7 +45,7 @@ export function Questions({ listing, isOwn }: { listing: Listing; isOwn: boolean
           <Field name="text" label={t.questions.yours} hint={t.questions.public} rows={2} isRequired maxLength={1000} />
         </Form>
       )}
-      <Load query={{ ...query, data: query.data?.pages.flatMap((page) => page.data) }} ghost={<Loading count={2} />}>
+      <Load query={query} ghost={<Loading count={2} />}>
         {(questions) =>
           questions.length === 0 ? (
             <p className="quiet">{t.questions.none}</p>

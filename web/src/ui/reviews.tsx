@@ -1,7 +1,7 @@
 /** Reviews: of an order with the form to write one, and the public lists of a person and a listing. */
 import './reviews.css';
 
-import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useId, useState } from 'react';
 import { Link } from 'react-router-dom';
 
@@ -16,6 +16,7 @@ import { Field, Form } from './form';
 import { Icon } from './icons';
 import { ModerationNote, ReportButton } from './moderation';
 import { Failure } from './page';
+import { usePages } from './rows';
 
 const scale = [1, 2, 3, 4, 5];
 const replyItem = 1;
@@ -73,16 +74,11 @@ export function OrderReviews({ order, other }: { order: Order; other: string }) 
 export function ReviewList({ id, role, children }: { id: string; role?: Review['subject_role']; children: ReactNode }) {
   const t = useTexts();
   const heading = useId();
-  const query = useInfiniteQuery({
-    queryKey: ['reviews', id, role],
-    queryFn: ({ pageParam }): Promise<ReviewPage> => {
-      const params = { path: { id }, query: { role, limit: pageParam ? 20 : 3, cursor: pageParam || undefined } };
-      return bodyOf(api.GET(role ? '/v1/users/{id}/reviews' : '/v1/listings/{id}/reviews', { params }));
-    },
-    initialPageParam: '',
-    getNextPageParam: (last) => (last.page.has_more ? last.page.next_cursor : undefined),
+  const query = usePages(['reviews', id, role], (cursor): Promise<ReviewPage> => {
+    const params = { path: { id }, query: { role, limit: cursor ? 20 : 3, cursor } };
+    return bodyOf(api.GET(role ? '/v1/users/{id}/reviews' : '/v1/listings/{id}/reviews', { params }));
   });
-  const reviews = query.data?.pages.flatMap((page) => page.data) ?? [];
+  const reviews = query.data ?? [];
   if (reviews.length === 0) return null;
   return (
     <section className="reviews" aria-labelledby={heading}>
