@@ -3,7 +3,6 @@ import './account.css';
 
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
-import { Link } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
 import { disablePush } from '../api/push';
@@ -16,6 +15,7 @@ import { addressesQuery, AddressForm } from '../ui/address_form';
 import { Avatar } from '../ui/avatar';
 import { Button } from '../ui/button';
 import { Field, Form } from '../ui/form';
+import { MenuLink } from '../ui/menu_link';
 import { ModerationNote } from '../ui/moderation';
 import { notify } from '../ui/notices';
 import { Load, Page, PageHeading } from '../ui/page';
@@ -35,34 +35,16 @@ export default function Account() {
         </div>
         <SignOut />
       </header>
-      <div className="toolbar">
-        {me.roles.length > 0 && (
-          <Link className="button primary" to="/staff">
-            {t.staff.title}
-          </Link>
-        )}
-        <Link className={me.verification.email_verified ? 'button secondary' : 'button primary'} to="/account/security">
-          {t.security.title}
-        </Link>
-        <Link className="button secondary" to={`/people/${me.id}`}>
-          {t.account.profile}
-        </Link>
-        <Link className="button secondary" to="/notifications/settings">
-          {t.notifications.settings}
-        </Link>
-        <Link className="button secondary" to="/account/api-keys">
-          {t.apiKeys.title}
-        </Link>
-        <Link className="button secondary" to="/cases">
-          {t.moderation.title}
-        </Link>
-        <Link className="button secondary" to="/account/events">
-          {t.events.title}
-        </Link>
-        <Link className="button secondary" to="/account/privacy">
-          {t.yourData.title}
-        </Link>
-      </div>
+      <ul className="menu">
+        <MenuLink to="/account/security" name={t.security.title} />
+        <MenuLink to={`/people/${me.id}`} name={t.account.profile} />
+        <MenuLink to="/notifications/settings" name={t.notifications.settings} />
+        <MenuLink to="/cases" name={t.moderation.title} />
+        <MenuLink to="/account/privacy" name={t.yourData.title} />
+        <MenuLink to="/support" name={t.support.yours} />
+        <MenuLink to="/account/api-keys" name={t.apiKeys.title} />
+        <MenuLink to="/account/events" name={t.events.title} />
+      </ul>
       <Name name={me.display_name} />
       <ModerationNote status={me.display_name_status} />
       <ProfilePicture />

@@ -8,6 +8,7 @@ import type { Listing, ListingPage } from '../api/types';
 import { useTexts } from '../texts/language';
 import { Icon } from '../ui/icons';
 import { Picture, Price } from '../ui/listing';
+import { MenuLink } from '../ui/menu_link';
 import { Message, Page } from '../ui/page';
 import { Rows, usePages } from '../ui/rows';
 
@@ -33,29 +34,19 @@ export default function Sell() {
           <Icon name="sell" />
           {t.sell.new}
         </Link>
-        <Link className="button secondary" to="/sell/payouts">
-          {t.payouts.title}
-        </Link>
+      </div>
+      <ul className="menu">
+        <MenuLink to="/sell/payouts" name={t.payouts.title} />
         {isSeller && (
           <>
-            <Link className="button secondary" to="/sell/campaigns">
-              {t.ads.title}
-            </Link>
-            <Link className="button secondary" to="/sell/import">
-              {t.imports.title}
-            </Link>
-            <Link className="button secondary" to="/sell/coupons">
-              {t.coupons.title}
-            </Link>
-            <Link className="button secondary" to="/sell/vacation">
-              {isAway ? t.vacation.isOn : t.vacation.title}
-            </Link>
+            <MenuLink to="/sell/campaigns" name={t.ads.title} />
+            <MenuLink to="/sell/import" name={t.imports.title} />
+            <MenuLink to="/sell/coupons" name={t.coupons.title} />
+            <MenuLink to="/sell/vacation" name={isAway ? t.vacation.isOn : t.vacation.title} />
           </>
         )}
-        <Link className="button secondary" to="/sell/integration">
-          {t.webhooks.title}
-        </Link>
-      </div>
+        <MenuLink to="/sell/integration" name={t.webhooks.title} />
+      </ul>
       <nav aria-label={t.sell.status}>
         <ul className="chips">
           {statuses.map((one) => (

@@ -40,7 +40,7 @@ export default function StaffApprovals() {
     { refetchInterval: 3000 },
   );
   return (
-    <StaffPage title={staff.approvals} width="medium">
+    <StaffPage title={staff.approvals}>
       <div className="access">
         <section>
           <p>{t.introduction}</p>

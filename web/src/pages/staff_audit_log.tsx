@@ -18,7 +18,7 @@ export default function StaffAuditLog() {
     bodyOf(api.GET('/v1/admin/audit-log', { params: { query: { topic, about, cursor } } })),
   );
   return (
-    <StaffPage title={t.auditLog} width="medium">
+    <StaffPage title={t.auditLog}>
       <div className="access">
         <Form
           key={about}

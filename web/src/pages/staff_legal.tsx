@@ -27,7 +27,7 @@ export default function StaffLegal() {
         .catch((error: Problem) => (error.status === 404 ? null : Promise.reject(error))),
   });
   return (
-    <StaffPage title={t.title} width="medium">
+    <StaffPage title={t.title}>
       <ul className="chips">
         {legalPages.map((one) => (
           <li key={one}>

@@ -24,7 +24,7 @@ export default function StaffPeople() {
     bodyOf(api.GET('/v1/admin/users', { params: { query: { group, cursor } } })),
   );
   return (
-    <StaffPage title={t.people} width="medium">
+    <StaffPage title={t.people}>
       <div className="access">
         <Form submit={t.find} onSubmit={async ({ typed = '' }) => navigate(await findId(typed.trim()))}>
           <Field name="typed" label={t.emailOrId} isRequired />

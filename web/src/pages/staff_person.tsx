@@ -28,7 +28,7 @@ export default function StaffPerson() {
     staleTime: 0,
   });
   return (
-    <StaffPage title={query.data?.display_name ?? t.people} width="medium">
+    <StaffPage title={query.data?.display_name ?? t.people}>
       <Load query={query}>
         {(account) => (
           <div className="access">

@@ -25,6 +25,7 @@ const paths = {
   send: 'M12 19V5M6 11l6-6 6 6',
   down: 'M6.500 9.500L12 15l5.500-5.500',
   offline: 'M4 4l16 16M8.500 15.500a5 5 0 0 1 6 0M5 12a10 10 0 0 1 4-2.400M19 12a10 10 0 0 0-6-2.900M12 19v.1',
+  shield: 'M12 3.5L19 6v6c0 4-3 7-7 8.5C8 19 5 16 5 12V6zM9 12l2 2 4-4',
   edit: 'M5 19l1-4L16 5l3 3L9 18z',
 };
 export type IconName = keyof typeof paths;

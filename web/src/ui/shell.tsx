@@ -40,6 +40,11 @@ export function Shell() {
         </Link>
         {me !== undefined && <Navigation />}
         <div className="switches">
+          {!!me?.roles.length && (
+            <Link className="button round" to="/staff" aria-label={t.staff.title} title={t.staff.title}>
+              <Icon name="shield" />
+            </Link>
+          )}
           {me && <Bell />}
           <SupportLink />
           <LanguageSwitch />

@@ -63,5 +63,5 @@ export function StaffPage({ above, ...page }: ComponentProps<typeof Page>) {
       {above}
     </>
   );
-  return <Page {...page} above={tabs} />;
+  return <Page {...page} width="medium" above={tabs} />;
 }
