@@ -205,7 +205,8 @@ api_resource api_key_routes() {
                .caller = access::support,
                .body = &json_body<empty_body>,
                .handler = act_as_user,
-               .responses = {json_response_spec<api_key_with_secret>(201)}},
+               .responses = {json_response_spec<api_key_with_secret>(201)},
+               .needs_fresh_proof = true},
           }};
 }
 

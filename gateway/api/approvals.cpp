@@ -79,8 +79,8 @@ api_resource approval_routes() {
                                           .pattern = "/v1/admin/approvals/{id}",
                                           .summary = "Returns a request.",
                                           .caller = access::support}),
-              approval_decision_route<approval::approve>("/v1/admin/approvals/{id}/approve",
-                                                         "Approves the request of another person."),
+              with_fresh_proof(approval_decision_route<approval::approve>(
+                  "/v1/admin/approvals/{id}/approve", "Approves the request of another person.")),
               approval_decision_route<approval::reject>("/v1/admin/approvals/{id}/reject",
                                                         "Rejects or withdraws a request."),
           }};

@@ -118,7 +118,7 @@ api_resource staff_routes() {
                                                .pattern = "/v1/admin/users/{id}",
                                                .summary = "Returns any account.",
                                                .caller = access::staff}),
-              account_roles_route("/v1/admin/users/{id}/roles"),
+              with_fresh_proof(account_roles_route("/v1/admin/users/{id}/roles")),
               standing_route<suspended>(
                   "/v1/admin/users/{id}/suspend",
                   "Stops the listings, purchases, messages and payouts of an account."),

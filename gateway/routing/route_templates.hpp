@@ -104,4 +104,9 @@ struct entity_routes {
   }
 };
 
+inline route with_fresh_proof(route row) {
+  row.needs_fresh_proof = true;
+  return row;
+}
+
 }  // namespace resalehub
