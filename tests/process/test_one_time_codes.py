@@ -97,6 +97,16 @@ def test_a_stolen_password_changes_neither_bank_details_nor_addresses(seller):
     payouts.onboard(seller)
 
 
+def test_a_stolen_password_of_an_administrator_gives_no_access_to_others(market, buyer):
+    staff = market.staff("administrator")
+    confirm(staff, "verify_email")
+    staff.use_session(staff.log_in()[0])
+    for response in (staff.api.put(f"/v1/admin/users/{buyer.id}/roles", {"roles": ["support"]}),
+                     staff.api.post(f"/v1/admin/users/{buyer.id}/login-as", {}),
+                     staff.api.post(f"/v1/admin/approvals/apr_{'0' * 29}/approve", {})):
+        response.expect_problem(403, "proof_required")
+
+
 def test_a_proof_expires_and_an_outdated_hash_is_renewed(start_node):
     with ShiftedClock() as clock:
         node = start_node({"auth.access_ms": 3_600_000}, environment=clock.environment)
