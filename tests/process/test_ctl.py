@@ -198,7 +198,7 @@ def test_every_documented_command_works(cluster, listing, tmp_path):
     follower = next(name for name in partition["replicas"] if name != partition["leader"])
     log = cluster.dir / "n1.log"
     known = {"PARTITION": "0", "ID": listing, "TOKEN": "operators-only-4711",
-             "TRACE_ID": "started", "LOG": str(log)}
+             "TRACE_ID": "started", "LOG": str(log), "EMAIL": cluster[0].market().person().email}
     expected = {"drain NODE": (1, "n9", "no node with this name"), "keep NODE": (0, "n1", ""),
                 "remove NODE": (1, "n1", "drained before"), "--dead": (1, "n9", "no node"),
                 "transfer": (0, follower, "")}
