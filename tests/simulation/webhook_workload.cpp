@@ -25,7 +25,10 @@ class webhook_workload final : public client_workload {
 
   void check() override {
     if (!has_endpoint_) return;
-    check_eventually("webhooks", 2 * delivery_limit_ns, [this]() -> std::string {
+    int polls = 0;
+    check_eventually("webhooks", 2 * delivery_limit_ns, [&]() -> std::string {
+      // A node whose clock had jumped ahead may have scheduled a retry many minutes from now.
+      if (++polls % 30 == 0) advance_clocks(std::chrono::minutes{10});
       const auto response = response_of(
           1, query_of<webhook_endpoint::query>(endpoint_, owner_, webhook_endpoint::read{}));
       if (!response || !*response) return "reading the endpoint was " + describe_outcome(response);

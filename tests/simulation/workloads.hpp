@@ -62,8 +62,8 @@ inline constexpr std::array workload_rows{
     workload_row{"sellers", make_seller_workload},
     workload_row{"wishes", make_wish_workload},
     workload_row{"takeovers", make_takeover_workload},
-    workload_row{"webhooks", make_webhook_workload},
     // These come last, because their checks advance the clocks.
+    workload_row{"webhooks", make_webhook_workload},
     workload_row{"erasures", make_erasure_workload},
     workload_row{"bargains", make_bargain_workload},
     workload_row{"histories", make_history_workload},
