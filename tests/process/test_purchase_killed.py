@@ -133,7 +133,11 @@ def test_a_purchase_killed_after_any_commit_completes_or_is_undone(killer):
     interrupted = []
     with Node({"checkout.reservation_ms": 3_000}, environment=killer.environment) as node:
         market = Market(node.http, node.admin)
-        assert kill_once_per_commit(killer, node, market, interrupted.append) >= 5
+        # The number of commits varies with the timing, so one series of kills may miss the payment.
+        for _ in range(5):
+            assert kill_once_per_commit(killer, node, market, interrupted.append) >= 5
+            if any(one.is_complete() for one in interrupted):
+                break
         for purchase in interrupted:
             wait_until(lambda: purchase.is_complete() or purchase.is_undone(),
                        "the interrupted purchase has ended", 15)
