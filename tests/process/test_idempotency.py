@@ -144,12 +144,13 @@ def test_a_retry_of_a_running_request_is_refused_as_in_progress(start_node):
 
 
 def test_a_request_past_its_deadline_can_be_retried(start_node):
-    node = start_node({"limits.request_deadline_ms": 400, "limits.idempotency_wait_ms": 200,
-                       "checkout.reservation_ms": 2_000})
+    node = start_node({"limits.idempotency_wait_ms": 200, "checkout.reservation_ms": 2_000})
     market = Market(node.http, node.admin)
     buyer, seller = market.person("Bea"), market.seller("Sam")
     thing = seller.sell()
     checkout, key = buyer.check_out(thing), fresh_key()
+    node.stop()
+    node.restart({"limits.request_deadline_ms": 400})  # too short for the preparation
     problem = buyer.try_to_pay(checkout, "pm_sandbox_timeout", key).expect_problem(
         504, "deadline_exceeded")
     assert problem["effect"] == "unknown" and problem["retryable"]
