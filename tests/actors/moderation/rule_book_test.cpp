@@ -34,7 +34,7 @@ TEST_CASE("a word rule matches whole words in any spelling", "[moderation]") {
   CHECK_FALSE(holds(words, {content_kind::listing, "red"}));
 }
 
-TEST_CASE("contact details are told from prices, sizes and dates", "[moderation]") {
+TEST_CASE("contact details are distinguished from prices, sizes and dates", "[moderation]") {
   const auto contact = rule_of(rule_type::contact_details);
   for (const auto* text : {"ann@shop.example", "+49 (151) 234-5678", "WWW.shop.example",
                            "https://shop.example", "DE89 3704 0044 0532"})
