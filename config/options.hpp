@@ -996,6 +996,35 @@ struct options {
   option<std::string> log_file{all, "log.file", "",
                                "File to which log lines are appended. Empty: standard error."};
 
+  // -- OpenTelemetry ------------------------------------------------------------------------------
+  option<std::string> otlp_url{
+      all, "otlp.url", "",
+      "OpenTelemetry collector that gets traces and metrics as OTLP over HTTP, such as "
+      "http://127.0.0.1:4318. Empty: nothing is exported."};
+  option<std::string> otlp_headers_secret{
+      all, "otlp.headers_secret", "",
+      "Headers for the collector, as name=value,name=value. Values may be percent-encoded."};
+  option<std::int64_t> otlp_sample_bp{
+      all,
+      "otlp.sample_bp",
+      100,
+      {0, 10'000},
+      "Share of the requests that are traced, in hundredths of a percent."};
+  option<bool> otlp_follow_parent{
+      all, "otlp.follow_parent", false,
+      "Let the header traceparent of a request decide whether it is traced. Any client can send "
+      "that header, unless a proxy replaces it."};
+  option<std::int64_t> otlp_queue{
+      all,
+      "otlp.queue",
+      4096,
+      {1, 1'000'000},
+      "Most spans that wait for the collector. Further ones are dropped."};
+  option<milliseconds> otlp_traces_ms{
+      all, "otlp.traces_ms", 1000, {10, 600'000}, "How often waiting spans are exported."};
+  option<milliseconds> otlp_metrics_ms{
+      all, "otlp.metrics_ms", 15'000, {0, 3'600'000}, "How often metrics are exported. 0: never."};
+
   options();
   ~options();
 };
