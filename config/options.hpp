@@ -922,6 +922,14 @@ struct options {
   option<std::string> s3_secret{all, "s3.secret", "", "Secret of s3.key_id."};
 
   // -- storage ------------------------------------------------------------------------------------
+  option<std::string> storage_encryption_secret{
+      all, "storage.encryption_secret", "",
+      "At least 32 random characters with which this node encrypts its data directory. Empty or "
+      "`none`: no encryption. Keep a copy elsewhere: the node cannot start without it."};
+  option<std::string> storage_previous_encryption_secret{
+      all, "storage.previous_encryption_secret", "",
+      "The value that storage.encryption_secret had before, until the node has rewritten its "
+      "files."};
   option<std::int64_t> storage_free_min_bytes{
       all,
       "storage.free_min_bytes",
