@@ -35,6 +35,7 @@ add_library(resalehub_runtime STATIC
   runtime/partition_feed.cpp
   runtime/personal_export.cpp
   runtime/request_table.cpp
+  runtime/row_slots.cpp
   runtime/sandbox_messaging_port.cpp
   runtime/sandbox_payment_port.cpp
   runtime/sandbox_payout_port.cpp

@@ -42,6 +42,8 @@ RESALEHUB_BUG(outbox_numbers_reused, "the outbox rows of an entity are numbered 
 RESALEHUB_BUG(cut_chain_forgotten, "a batch is closed without storing the unfinished steps of its chains")
 RESALEHUB_BUG(backup_unpaused, "a partition keeps committing while a backup takes the snapshots of others")
 RESALEHUB_BUG(fan_out_not_retried, "events that an account's event log has not accepted are skipped")
+RESALEHUB_BUG(feed_barrier_ignored, "the events of a moved entity do not wait for those in its previous partition")
+RESALEHUB_BUG(moved_slots_unchecked, "a list is merged from partitions whose slots overlap or leave a gap")
 RESALEHUB_BUG(feed_duplicates_appended, "an account's event log appends repeated events again")
 RESALEHUB_BUG(erased_entity_stays_loaded, "an entity keeps its state in memory when personal data is erased")
 RESALEHUB_BUG(timer_early, "a timer fires up to a second too early")

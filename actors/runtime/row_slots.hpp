@@ -1,0 +1,26 @@
+#pragma once
+/// Finds the slot to which a stored row belongs. A row that an entity has written belongs to the
+/// slot of that entity, and moves with it to another partition. The history of a partition, such as
+/// its feed, belongs to no slot and stays. Pure functions, any thread.
+///
+/// Each index needs a line in row_slots.cpp. The entity tests check that for every row.
+
+#include <optional>
+
+#include "storage/keys.hpp"
+#include "storage/write_list.hpp"
+
+namespace resalehub {
+
+/// Returns nothing for a row that stays in its partition.
+std::optional<slot_number> slot_of_row(family column_family, std::string_view key,
+                                       std::string_view value);
+/// Like `slot_of_row`, for a key within an index.
+std::optional<slot_number> slot_of_index_row(std::string_view index, std::string_view key);
+/// Returns true if no row of the index belongs to a slot.
+bool stays_in_partition(std::string_view index);
+
+/// Returns the key that a row has in another partition. Its value is the same there.
+std::string key_in_partition(std::string_view key, keys::partition_number partition);
+
+}  // namespace resalehub
