@@ -27,6 +27,7 @@ add_library(resalehub_placement STATIC
   placement/controller.cpp
   placement/leadership_balancer.cpp
   placement/placement.cpp
+  placement/preference.cpp
   raft/election.cpp
 )
 target_link_libraries(resalehub_placement PUBLIC resalehub_entity)

@@ -487,6 +487,19 @@ struct options {
       "Ticks without a message from the leader after which the followers elect another one."};
   option<std::int64_t> cluster_heartbeat_ticks{
       all, "cluster.heartbeat_ticks", 2, {1, 100}, "Ticks between two heartbeats of a leader."};
+  option<std::vector<std::string>> cluster_homes{
+      all,
+      "cluster.homes",
+      {},
+      "Regions that are homes of people's data, in the same order on all nodes. Each entry gets an "
+      "equal share of the slots. Empty: no homes, and only leaders answer reads."};
+  option<milliseconds> cluster_read_age_max_ms{
+      all,
+      "cluster.read_age_max_ms",
+      5000,
+      {1000, 600'000},
+      "With cluster.homes: how old the data of the nearest replica may be for searches, browsing "
+      "and pictures."};
   option<milliseconds> cluster_failure_ms{
       all,
       "cluster.failure_ms",

@@ -40,6 +40,9 @@ struct listed_row {
 struct scan_response {
   std::uint64_t ticket = 0;  ///< the ticket of the scan that is answered
   result<std::vector<listed_row>> outcome;
+  /// Set for a read from the nearest replica: the rows contain every write that was acknowledged
+  /// this long before the scan began.
+  std::optional<milliseconds> age = {};
 };
 
 /// Receives the rows of scans. `deliver_scan` may be called on any thread and must not block.
@@ -109,6 +112,11 @@ struct scan {
   std::uint32_t from_node = 0;  ///< the node that forwarded this scan, or 0
   /// If not empty, the nodes answer from their search indexes instead (search/client.hpp).
   std::string search = {};
+  /// In a cluster with homes, the nearest replica may answer (cluster/node/replica_age.hpp).
+  bool accepts_stale = false;
+  /// Instead of an index, reads the state of this entity as one row. Only for a scan with its
+  /// `slot` and `accepts_stale`, in a cluster with homes.
+  std::optional<entity_id> entity = {};
 };
 
 /// Sends requests and scans to entities anywhere in the cluster. Any thread may call it. It never

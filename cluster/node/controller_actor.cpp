@@ -267,6 +267,11 @@ placement::cluster_view controller_actor::cluster_view_of(const controller::view
                              .index = recorded.index,
                              .progress = {},
                              .load = 0});
+  const auto count = node_.options.partitions;
+  for (auto& group : view.groups)
+    group.preferred =
+        placement::preference_of(view.options.preferences, first_slot_of(group.partition, count),
+                                 first_slot_of(group.partition + 1, count));
   return view;
 }
 

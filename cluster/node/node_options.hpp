@@ -35,6 +35,8 @@ struct node_actors_options {
   /// After this time without reports from a node, its replicas are replaced.
   milliseconds replace_after;
   placement::placement_options placement;
+  /// Limit on the age of reads from the nearest replica; 0 if only leaders answer.
+  milliseconds read_age_max;
 
   // -- limits -------------------------------------------------------------------------------------
   /// The limits for each partition. `memory_bytes` is computed from `entities_memory_bytes`.

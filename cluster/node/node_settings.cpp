@@ -16,19 +16,22 @@ host_limits host_limits_of(const options& set) {
 }
 
 node_actors_options actors_options_of(const options& set) {
-  return {.partitions = set.cluster_partitions,
-          .tick = *set.cluster_tick_ms,
-          .raft = {.election_ticks = set.cluster_election_ticks,
-                   .heartbeat_ticks = set.cluster_heartbeat_ticks},
-          .leader_wait = *set.cluster_leader_wait_ms,
-          .unreachable_after = *set.cluster_failure_ms,
-          .replace_after = *set.cluster_replace_after_ms,
-          .placement = {.replication = set.cluster_replication},
-          .limits = host_limits_of(set),
-          .entities_memory_bytes = set.entities_memory_bytes,
-          .log_tail_bytes_max = set.storage_log_kept_bytes,
-          .sync_every_bytes = set.storage_sync_every_bytes,
-          .backup_pause = *set.backup_pause_ms};
+  return {
+      .partitions = set.cluster_partitions,
+      .tick = *set.cluster_tick_ms,
+      .raft = {.election_ticks = set.cluster_election_ticks,
+               .heartbeat_ticks = set.cluster_heartbeat_ticks},
+      .leader_wait = *set.cluster_leader_wait_ms,
+      .unreachable_after = *set.cluster_failure_ms,
+      .replace_after = *set.cluster_replace_after_ms,
+      .placement = {.replication = set.cluster_replication,
+                    .preferences = placement::divide_into_homes(*set.cluster_homes)},
+      .read_age_max = set.cluster_homes->empty() ? milliseconds{0} : *set.cluster_read_age_max_ms,
+      .limits = host_limits_of(set),
+      .entities_memory_bytes = set.entities_memory_bytes,
+      .log_tail_bytes_max = set.storage_log_kept_bytes,
+      .sync_every_bytes = set.storage_sync_every_bytes,
+      .backup_pause = *set.backup_pause_ms};
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 #include "cluster/placement/leadership_balancer.hpp"
 
 #include <algorithm>
+#include <climits>
 #include <deque>
 #include <map>
 #include <utility>
@@ -14,7 +15,13 @@ struct movable_leadership {
   std::vector<member_number> successors;  ///< voters on usable nodes that could take over at once
 };
 
+/// Returns how badly a leader of the group on this node is placed; 0 is best.
+int leader_misplacement(const group_view& group, const node_view& node) {
+  return group.preferred.home.empty() || node.region == group.preferred.home ? 0 : 1;
+}
+
 struct node_leaderships {
+  const node_view* node = nullptr;
   std::int64_t leaders = 0;
   std::uint64_t load = 0;
   /// Leaderships that another node could take, sorted by partition.
@@ -27,7 +34,7 @@ class leadership_balancer {
                       std::size_t actions_max)
       : view_(view), busy_(busy), actions_max_(actions_max) {
     for (const auto& node : view.nodes)
-      if (node.usable()) nodes_.try_emplace(node.number);
+      if (node.usable()) nodes_[node.number].node = &node;
     for (const auto& group : view.groups) record_group_leader(group);
   }
 
@@ -49,11 +56,14 @@ class leadership_balancer {
         leaving_.push_back({&group, possible_next_leaders(group)});
       return;
     }
+    std::vector<member_number> able;
+    if (!fixed && group.members.learners.empty()) able = possible_next_leaders(group);
+    const auto current = misplacement_of(group, group.leader);
+    const auto best = able.empty() ? INT_MAX : misplacement_of(group, able.front());
+    if (best < current) return leaving_.push_back({&group, std::move(able)});
     ++found->second.leaders;
     found->second.load += group.load;
-    if (fixed || !group.members.learners.empty()) return;
-    if (auto able = possible_next_leaders(group); !able.empty())
-      found->second.movable.push_back({&group, std::move(able)});
+    if (best == current) found->second.movable.push_back({&group, std::move(able)});
   }
 
   bool must_lose_leaderships(node_number number) const {
@@ -63,11 +73,19 @@ class leadership_balancer {
     });
   }
 
+  int misplacement_of(const group_view& group, member_number leader) const {
+    return leader_misplacement(group, *nodes_.at(node_of(leader)).node);
+  }
+
+  /// Returns the best placed of the voters that could take over at once.
   std::vector<member_number> possible_next_leaders(const group_view& group) const {
     std::vector<member_number> able;
     for (const auto voter : group.members.voters)
       if (voter != group.leader && nodes_.contains(node_of(voter)) && group.has_caught_up(voter))
         able.push_back(voter);
+    int best = INT_MAX;
+    for (const auto voter : able) best = std::min(best, misplacement_of(group, voter));
+    std::erase_if(able, [&](member_number voter) { return misplacement_of(group, voter) > best; });
     return able;
   }
 

@@ -122,13 +122,17 @@ class placement_planner {
            node_hosting(group.leader).reachable && has_active_majority(group, group.members.voters);
   }
 
-  /// Returns the number of pairs of members in the same region: 0 is the best spread.
-  std::size_t count_same_region_pairs(const members& all) const {
+  /// Returns how badly these members of the group are placed; 0 is best. A pair of members in the
+  /// same region is worse than a home without a member.
+  std::size_t misplacement(const group_view& group, const members& all) const {
     std::size_t pairs = 0;
     for (std::size_t i = 0; i < all.size(); ++i)
       for (std::size_t k = 0; k < i; ++k)
         if (node_hosting(all[i]).region == node_hosting(all[k]).region) ++pairs;
-    return pairs;
+    const bool is_at_home = std::ranges::any_of(all, [&](member_number member) {
+      return node_hosting(member).region == group.preferred.home;
+    });
+    return 2 * pairs + (group.preferred.home.empty() || is_at_home ? 0 : 1);
   }
 
   static bool has_member_on_node(const members& all, node_number node) {
@@ -154,8 +158,8 @@ class placement_planner {
       }
     }
     std::stable_sort(s.useful.begin(), s.useful.end(), [&](member_number a, member_number b) {
-      return std::pair{!group.has_caught_up(a), count_same_region_pairs(concatenate(s.keep, {a}))} <
-             std::pair{!group.has_caught_up(b), count_same_region_pairs(concatenate(s.keep, {b}))};
+      return std::pair{!group.has_caught_up(a), misplacement(group, concatenate(s.keep, {a}))} <
+             std::pair{!group.has_caught_up(b), misplacement(group, concatenate(s.keep, {b}))};
     });
     std::size_t voters_possible = s.keep.size();
     for (const auto& [number, usage] : usage_by_node_)
@@ -216,7 +220,7 @@ class placement_planner {
     const node_usage* best = nullptr;
     const auto cost = [&](const node_usage& one) {
       return std::tuple{
-          count_same_region_pairs(concatenate(present, {make_member_number(one.node.number, 0)})),
+          misplacement(group, concatenate(present, {make_member_number(one.node.number, 0)})),
           one.replicas, one.node.number};
     };
     for (const auto& [number, usage] : usage_by_node_) {
@@ -228,7 +232,7 @@ class placement_planner {
 
   void remove_surplus_voters(const group_view& group, const group_assessment& s) {
     if (s.keep.size() > options_.replication)
-      return propose_members(group, without_member(s.keep, member_to_remove(s.keep)), {});
+      return propose_members(group, without_member(s.keep, member_to_remove(group, s.keep)), {});
     if (s.has_exactly_wanted_voters(options_.replication)) complete_groups_.push_back(&group);
     if (!s.has_no_leaving_or_dead_voters())
       propose_members(group, fill_up_with_dead_voters(s.keep, s), {});
@@ -240,11 +244,11 @@ class placement_planner {
     return concatenate(voters, first_n_members(s.dead, options_.replication - voters.size()));
   }
 
-  /// Returns the member to remove: the one that leaves the best spread over regions, then the one
+  /// Returns the member to remove: the one that leaves the least misplacement, then the one
   /// on the node with the most replicas.
-  member_number member_to_remove(const members& all) {
+  member_number member_to_remove(const group_view& group, const members& all) {
     const auto cost = [&](member_number one) {
-      return std::tuple{count_same_region_pairs(without_member(all, one)),
+      return std::tuple{misplacement(group, without_member(all, one)),
                         -node_usage_of(one).replicas};
     };
     return *std::min_element(all.begin(), all.end(),
@@ -256,7 +260,7 @@ class placement_planner {
   /// move began.
   void finish_replica_move(const group_view& group, const group_assessment& s) {
     const auto newcomer = s.useful.front();
-    const auto out = member_to_remove(concatenate(s.keep, {newcomer}));
+    const auto out = member_to_remove(group, concatenate(s.keep, {newcomer}));
     --node_usage_of(out).replicas;
     if (out == newcomer) return propose_members(group, group.members.voters, {});
     moving_.insert({node_of(out), node_of(newcomer)});
@@ -286,17 +290,17 @@ class placement_planner {
 
   void spread_voters_over_regions(const group_view& group) {
     const auto& voters = group.members.voters;
-    if (!may_move_replica(group) || count_same_region_pairs(voters) == 0) return;
-    // A possible move: number of pairs of members in the same region after it, replicas on the new
+    if (!may_move_replica(group) || misplacement(group, voters) == 0) return;
+    // A possible move: the misplacement after it, replicas on the new
     // node, the new node, the member to remove. The smallest tuple is the best move.
     using candidate = std::tuple<std::size_t, std::int64_t, node_number, member_number>;
-    candidate best{count_same_region_pairs(voters), 0, 0, 0};
+    candidate best{misplacement(group, voters), 0, 0, 0};
     for (const auto& [number, usage] : usage_by_node_) {
       if (!usage.node.usable() || has_member_on_node(voters, number)) continue;
       const auto all = concatenate(voters, {make_member_number(number, 0)});
-      const auto out = member_to_remove(all);
+      const auto out = member_to_remove(group, all);
       if (moving_.contains({node_of(out), number})) continue;
-      const auto left = count_same_region_pairs(without_member(all, out));
+      const auto left = misplacement(group, without_member(all, out));
       if (left < std::get<0>(best) ||
           (std::get<2>(best) != 0 && candidate{left, usage.replicas, number, out} < best))
         best = {left, usage.replicas, number, out};
@@ -316,8 +320,7 @@ class placement_planner {
           balance_node_pair(most->second, least);
   }
 
-  /// Moves one replica from one node to the other if that does not make the spread over regions
-  /// worse.
+  /// Moves one replica from one node to the other if that does not add misplacement.
   void balance_node_pair(node_number from, node_number to) {
     if (usage_by_node_[from].replicas - usage_by_node_[to].replicas < 2 ||
         moving_.contains({from, to}))
@@ -329,9 +332,9 @@ class placement_planner {
         continue;
       const auto out = *std::find_if(voters.begin(), voters.end(),
                                      [&](member_number voter) { return node_of(voter) == from; });
-      if (count_same_region_pairs(
-              concatenate(without_member(voters, out), {make_member_number(to, 0)})) >
-          count_same_region_pairs(voters))
+      if (misplacement(*group,
+                       concatenate(without_member(voters, out), {make_member_number(to, 0)})) >
+          misplacement(*group, voters))
         continue;
       return start_replica_move(*group, out, to, action_priority::even);
     }

@@ -15,6 +15,7 @@
 
 #include "base/described.hpp"
 #include "cluster/network/membership.hpp"
+#include "cluster/placement/preference.hpp"
 
 namespace resalehub {
 
@@ -59,6 +60,7 @@ struct group_view {
   std::uint64_t index = 0;            ///< index of the log entry that set `members`
   std::vector<member_view> progress;  ///< the progress of each member except the leader
   std::uint64_t load = 0;             ///< requests since the leader's last report
+  preference preferred = {};
 
   /// Returns true if the member responds to the leader, or is the leader.
   bool is_active(member_number member) const;
@@ -76,6 +78,7 @@ struct placement_options {
   std::uint64_t load_skew_percent = 25;
   /// Leaderships are swapped only if the loads of two nodes differ by at least this many requests.
   std::uint64_t load_skew_min = 100;
+  slot_preferences preferences = {};
 };
 
 struct cluster_view {
@@ -114,8 +117,9 @@ RESALEHUB_DESCRIBE(action, partition, index, what)
 /// Returns the next steps, the most urgent first, at most one for each partition. The order is:
 ///   1. finish the changes that have begun;
 ///   2. grow groups to `replication` voters, and replace those on dead or leaving nodes;
-///   3. spread the voters of each group over regions;
-///   4. even out the number of replicas on the nodes, then of leaders, then the leaders' load.
+///   3. spread the voters of each group over regions, with one at its home;
+///   4. even out the number of replicas on the nodes;
+///   5. move leaderships to their homes, and even out their number, then the leaders' load.
 /// If there are not enough nodes, a group shrinks for a node that is drained or removed, never for
 /// a dead one, which may come back.
 std::vector<action> next_actions(const cluster_view& view);
