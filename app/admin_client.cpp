@@ -98,6 +98,14 @@ result<parsed_json<encrypted_backup_part>> admin_client::read_backup(
   return fetch<encrypted_backup_part>({"POST", "/admin/backups/read", to_json(wanted)});
 }
 
+result<parsed_json<format_status>> admin_client::read_format() {
+  return fetch<format_status>({"GET", "/admin/format", ""});
+}
+
+result<parsed_json<format_status>> admin_client::open_format() {
+  return fetch<format_status>({"POST", "/admin/format/open", "{}"});
+}
+
 result<parsed_json<purge_status>> admin_client::start_purge() {
   return fetch<purge_status>({"POST", "/admin/purge", "{}"});
 }

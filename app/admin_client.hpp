@@ -64,6 +64,9 @@ class admin_client {
   /// Starts to make `node` the leader of the partition. Returns before it leads.
   result<parsed_json<partition_summary>> start_leader_transfer(std::uint32_t partition,
                                                                const std::string& node);
+  result<parsed_json<format_status>> read_format();
+  /// Starts the change to the new data format. Returns before it has happened.
+  result<parsed_json<format_status>> open_format();
   result<parsed_json<encrypted_backup_part>> start_backup();
   result<parsed_json<encrypted_backup_part>> read_backup(const backup_read_body& wanted);
   /// These two concern only the node that answers.

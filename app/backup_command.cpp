@@ -215,7 +215,7 @@ result<backup_summary> backup_command::copy_snapshots(std::set<std::string>& sto
 
 result<std::string> backup_command::restore(const backup_manifest& manifest) {
   namespace files = std::filesystem;
-  if (manifest.source.format != data_format)
+  if (manifest.source.format < oldest_data_format || manifest.source.format > data_format)
     return problem{code::internal, "Restore the backup with the version that created it."};
   std::error_code failed;
   const auto target = (files::absolute(*options_.data_dir) / "").lexically_normal().parent_path();

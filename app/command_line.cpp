@@ -200,6 +200,8 @@ void add_ctl_actions(CLI::App& ctl, ctl_options& set) {
                     ctl_action::drain);
   add("purge", "Remove erased data from the files of all nodes, one after another.",
       ctl_action::purge);
+  add("format", "Show the data format and the progress of an upgrade.", ctl_action::format)
+      ->add_flag("--open", set.open, "Change to the new format now. This rules out a rollback.");
   auto* keep = add("keep", "Cancel the drain of a node.", ctl_action::keep);
   auto* remove =
       add("remove", "Remove a drained node from the cluster for good.", ctl_action::remove);

@@ -45,6 +45,19 @@ std::string format_nodes(const std::vector<node_summary>& nodes) {
       {"NODE", "STATE", "REACHABLE", "REGION", "HTTP", "ADMIN", "LEADERS", "REPLICAS"}, rows);
 }
 
+std::string format_gate(const format_status& status) {
+  const auto current = "data format " + std::to_string(status.data_format);
+  if (status.nodes.empty()) return current + ": the gate is open";
+  const auto text_of = [](std::optional<std::uint32_t> format) {
+    return format ? std::to_string(*format) : "unknown";
+  };
+  std::vector<text_row> rows;
+  for (const auto& node : status.nodes)
+    rows.push_back({node.node, text_of(node.program_format), text_of(node.directory_format)});
+  return current + ": the gate to format " + std::to_string(status.program_format) + " is shut\n" +
+         format_table({"NODE", "PROGRAM", "DIRECTORY"}, rows);
+}
+
 std::string format_entity(const inspected& entity) {
   std::string out = to_text(entity.id) + ", " + entity.kind + ", version " +
                     std::to_string(entity.version) + ", partition " +
@@ -109,6 +122,7 @@ class ctl_command {
   int transfer_leader();
   int wait_for_new_leader();
   int purge_nodes();
+  int show_or_open_gate();
   int verify_market();
   int verify_index();
   int verify_audit_log();
@@ -142,6 +156,7 @@ int ctl_command::run() {
     case ctl_action::verify_index: return verify_index();
     case ctl_action::top: return run_top();
     case ctl_action::purge: return purge_nodes();
+    case ctl_action::format: return show_or_open_gate();
     case ctl_action::verify: return verify_market();
     case ctl_action::verify_audit_log: return verify_audit_log();
     case ctl_action::roles: return set_roles();
@@ -267,6 +282,17 @@ int ctl_command::wait_for_new_leader() {
   }
   return print_refusal(options_.name + " does not lead partition " + partition +
                        " yet: run the command again");
+}
+
+int ctl_command::show_or_open_gate() {
+  auto status = options_.open ? cluster_.open_format() : cluster_.read_format();
+  for (int polls = 0; options_.open && status && !status->value.nodes.empty(); ++polls) {
+    if (polls == transfer_polls_max || !signals_.pause(transfer_poll_interval))
+      return print_refusal("the gate opens when all nodes respond: see resalehub ctl format");
+    status = cluster_.read_format();
+  }
+  if (!status) return print_refusal(status.problem().detail);
+  return print(options_.json ? status->json : format_gate(status->value));
 }
 
 int ctl_command::purge_nodes() {

@@ -22,6 +22,7 @@ enum class ctl_action {
   remove,
   transfer,
   purge,
+  format,
   top,
   verify_index,
   roles,
@@ -42,6 +43,7 @@ struct ctl_options {
   std::uint64_t as_of = 0;  ///< `inspect` shows the entity after this event; 0: now
   bool json = false;
   bool history = false;  ///< `inspect` also prints the entity's events
+  bool open = false;     ///< `format` opens the gate
   bool dead = false;     ///< `remove` accepts a node that is lost and cannot be drained
 };
 

@@ -36,6 +36,7 @@ target_link_libraries(resalehub_placement PUBLIC resalehub_entity)
 add_library(resalehub_cluster STATIC
   network/node_messages.cpp
   node/controller_actor.cpp
+  node/format_gate.cpp
   node/joining.cpp
   node/local_list.cpp
   node/node.cpp

@@ -514,6 +514,13 @@ struct options {
       {1000, 604'800'000},
       "How long a node may be unreachable. Afterwards other nodes get new copies of its "
       "replicas."};
+  option<milliseconds> cluster_format_delay_ms{
+      all,
+      "cluster.format_delay_ms",
+      86'400'000,
+      {0, 2'592'000'000},
+      "How long all nodes must have run after an upgrade before the cluster changes to the new "
+      "data format, which rules out a rollback. 0: wait for `resalehub ctl format --open`."};
   option<milliseconds> cluster_leader_wait_ms{
       all,
       "cluster.leader_wait_ms",

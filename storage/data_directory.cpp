@@ -106,7 +106,7 @@ namespace {
 // -- identity -------------------------------------------------------------------------------------
 
 std::string identity_to_json(const directory_identity& identity) {
-  return nlohmann::ordered_json{{"format", data_format},
+  return nlohmann::ordered_json{{"format", identity.format},
                                 {"cluster", identity.cluster},
                                 {"node", identity.node},
                                 {"partitions", identity.partitions}}
@@ -127,10 +127,11 @@ result<directory_identity> parse_identity(const std::string& path, const std::st
   };
   const auto format = number("format");
   if (!format || *format == 0) return damaged();
-  if (*format != data_format)
+  if (*format < oldest_data_format || *format > data_format)
     return internal_problem("The data directory has format " + std::to_string(*format) +
                             ", which only " + (*format > data_format ? "a newer" : "an older") +
-                            " version of resalehub can read; this version reads format " +
+                            " version of resalehub can read; this version reads formats " +
+                            std::to_string(oldest_data_format) + " to " +
                             std::to_string(data_format) + " (" + path + ").");
   const auto cluster = json.find("cluster");
   const auto node = number("node");
@@ -140,7 +141,8 @@ result<directory_identity> parse_identity(const std::string& path, const std::st
     return damaged();
   return directory_identity{.cluster = cluster->get<std::string>(),
                             .node = *node,
-                            .partitions = static_cast<std::uint32_t>(*partitions)};
+                            .partitions = static_cast<std::uint32_t>(*partitions),
+                            .format = static_cast<std::uint32_t>(*format)};
 }
 
 // -- the directory --------------------------------------------------------------------------------
@@ -151,6 +153,7 @@ class locked_directory final : public data_directory {
       : path_(std::move(path)), identity_(std::move(identity)), lock_(std::move(lock)) {}
 
   const directory_identity& identity() const override { return identity_; }
+  result<done> upgrade_format() override;
   std::string log_path() const override { return path_ + "/log"; }
   std::string state_path() const override { return path_ + "/state"; }
   result<std::string> load_or_create_secret(const std::string& name,
@@ -170,6 +173,12 @@ class locked_directory final : public data_directory {
   const directory_identity identity_;
   const file_descriptor lock_;
 };
+
+result<done> locked_directory::upgrade_format() {
+  auto upgraded = identity_;
+  upgraded.format = data_format;
+  return save("identity", identity_to_json(upgraded));
+}
 
 std::uint64_t locked_directory::free_bytes() const {
   struct statvfs found {};

@@ -4,7 +4,7 @@
 /// sentence for the operator. A node opens it first (cluster/node/node.cpp) and holds the lock
 /// until it stops.
 ///
-///   <directory>/identity   cluster id, node id, format, number of partitions (JSON, written once)
+///   <directory>/identity   cluster id, node id, format, number of partitions (JSON)
 ///   <directory>/starts     how often a node was started from it
 ///   <directory>/peers      the nodes of the cluster, as last known to this one
 ///   <directory>/lock       locked while a process uses the directory
@@ -19,14 +19,10 @@
 #include <string>
 #include <string_view>
 
+#include "base/data_format.hpp"
 #include "base/result.hpp"
 
 namespace resalehub {
-
-/// The format that this version writes, and the only one that it reads. Format 1 erased rows with
-/// range tombstones, which reads now ignore (see reading_options() in rocks_options.hpp).
-/// Formats 2 to 4 stored other indexes and states.
-inline constexpr std::uint32_t data_format = 5;
 
 struct directory_identity {
   std::string cluster;  ///< cluster id: 32 random hex digits
@@ -35,6 +31,7 @@ struct directory_identity {
   /// Secrets by name, 32 bytes each, that are stored when the directory is created. Empty if the
   /// identity was read from an existing directory.
   std::map<std::string, std::string> secrets = {};
+  std::uint32_t format = data_format;  ///< at the time when the directory was opened
 };
 
 class data_directory {
@@ -48,6 +45,8 @@ class data_directory {
                                                       const directory_identity& fresh);
   virtual ~data_directory() = default;
   virtual const directory_identity& identity() const = 0;
+  /// Marks the directory with `data_format`, so that older versions refuse it. Syncs the mark.
+  virtual result<done> upgrade_format() = 0;
   virtual std::string log_path() const = 0;
   virtual std::string state_path() const = 0;
   /// Returns the named secret. If it does not exist, stores `fresh` (32 bytes) as its value first.

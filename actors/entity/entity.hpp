@@ -27,6 +27,7 @@
 #include <vector>
 
 #include "actors/entity/personal_data.hpp"
+#include "base/data_format.hpp"
 #include "base/described.hpp"
 #include "base/id.hpp"
 #include "base/message_pack.hpp"
@@ -47,6 +48,7 @@ struct context {
   std::uint64_t random_bits = 0;  ///< a new random number for every decision
   /// The version in the client's If-Match header.
   std::optional<std::uint64_t> expected_version = {};
+  std::uint32_t format = data_format;  ///< the data format of the cluster
 
   /// Makes a new id in this slot. A decision that makes several ids must pass a different `number`
   /// for each.

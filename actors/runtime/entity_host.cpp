@@ -298,6 +298,7 @@ void entity_host::send_to_actor(std::uint64_t number, pending_request& entry, ca
   request.ctx.caller = envelope.by;
   request.ctx.now = ports_.clock->now();
   request.ctx.request = envelope.id;
+  request.ctx.format = ports_.entities->cluster_format();
   request.ctx.random_bits = ports_.entropy->next();
   if (!has_bug(bug::version_unchecked)) request.ctx.expected_version = envelope.expected_version;
   caf::anon_send(slot.actor, std::move(request));

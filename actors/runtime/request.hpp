@@ -126,6 +126,8 @@ class entity_router {
   virtual ~entity_router() = default;
   virtual void send(request_envelope request) = 0;
   virtual void list(scan request) = 0;
+  /// Returns the newest data format that may be written and sent (base/data_format.hpp).
+  virtual std::uint32_t cluster_format() const { return data_format; }
 };
 
 // -- effects that leave the entities --------------------------------------------------------------

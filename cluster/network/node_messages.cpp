@@ -33,7 +33,8 @@ BOOST_DESCRIBE_STRUCT(snapshot_acknowledgement, (),
                       (partition, session, number, from, to, arrived, ended))
 BOOST_DESCRIBE_STRUCT(group_report, (),
                       (partition, members, leader, index, active, caught_up, load))
-BOOST_DESCRIBE_STRUCT(node_report, (), (leads, holds, stopping, disk_low, indexing))
+BOOST_DESCRIBE_STRUCT(format_report, (), (program, directory, delay_passed))
+BOOST_DESCRIBE_STRUCT(node_report, (), (leads, holds, stopping, disk_low, indexing, format))
 BOOST_DESCRIBE_STRUCT(replica_command, (), (partition, index, kind, voters, learners, added, to))
 
 std::string encoded(const node_message& message) { return packed(message); }

@@ -10,6 +10,7 @@
 /// Deadlines are sent as the remaining time, because the nodes' clocks may differ.
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <variant>
@@ -155,6 +156,13 @@ struct group_report {
   std::vector<member_number> caught_up;  ///< members that lack few log entries or none
   std::uint64_t load = 0;                ///< requests decided since the last report
 };
+/// A node's progress towards a new data format (cluster/node/format_gate.hpp).
+struct format_report {
+  std::uint32_t program = oldest_data_format;    ///< the newest format that the node reads
+  std::uint32_t directory = oldest_data_format;  ///< the mark of its data directory
+  bool delay_passed = false;                     ///< it has run for `cluster.format_delay_ms`
+};
+using format_reports = std::map<node_number, format_report>;
 /// Sent regularly by every node to the leader of partition 0, where the controller runs.
 struct node_report {
   std::vector<group_report> leads;
@@ -163,6 +171,7 @@ struct node_report {
   /// The disk is nearly full: the node should lead nothing and get no new replicas.
   bool disk_low = false;
   bool indexing = false;  ///< the node is building its search index: it should lead nothing yet
+  format_report format = {};
 };
 
 enum class replica_command_kind : std::uint8_t { change, lead };
@@ -197,10 +206,11 @@ struct known_node {
 struct roster {
   std::uint64_t version = 0;
   std::vector<known_node> nodes;
+  std::uint32_t format = oldest_data_format;  ///< the data format of the cluster
 };
 
 BOOST_DESCRIBE_STRUCT(known_node, (), (node, name, region, address, http, admin, standing))
-BOOST_DESCRIBE_STRUCT(roster, (), (version, nodes))
+BOOST_DESCRIBE_STRUCT(roster, (), (version, nodes, format))
 
 /// Returns the nodes that `self` connects to: all but itself and removed ones.
 std::vector<peer> peers_of(const roster& known, node_number self);

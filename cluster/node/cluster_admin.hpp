@@ -14,6 +14,7 @@ struct cluster_status {
   node_number self = 0;
   std::vector<node_number> leaders;    ///< the leader of each partition; 0 if it is unknown
   std::vector<node_number> connected;  ///< other nodes with a connection to this one
+  format_reports formats = {};         ///< of this node and connected ones, while the gate is shut
 };
 
 class cluster_admin {
@@ -26,6 +27,8 @@ class cluster_admin {
   /// Sends a command to the node that leads the command's partition. It may be ignored, see
   /// replica_command.
   virtual void send_replica_command(node_number leader, replica_command command) = 0;
+  /// Starts to open the format gate without waiting for the delay (format_gate.hpp).
+  virtual void open_format_gate() = 0;
   /// Has this node remove erased data from its files (node_purge.hpp).
   virtual void request_purge() = 0;
   virtual bool is_purge_pending() const = 0;

@@ -7,6 +7,7 @@
 
 #include "base/log.hpp"
 #include "base/message_pack.hpp"
+#include "cluster/node/format_gate.hpp"
 #include "cluster/node/partition_actor.hpp"
 #include "cluster/node/peer_router_actor.hpp"
 #include "search/index_service.hpp"
@@ -22,6 +23,7 @@ constexpr milliseconds request_deadline{5000};
 enum controller_request_ticket : std::uint64_t {
   registering = 1,
   reading_record,
+  opening_format,
   recording_members
 };
 
@@ -110,6 +112,9 @@ void controller_actor::send_node_report() {
   own_report_.stopping = stopping_;
   own_report_.indexing = !node_.search_index->is_built();
   own_report_.disk_low = !has_disk_space(node_.host, disk_space_level::enough);
+  own_report_.format = node_.own_format_report();
+  if (node_.cluster_format < own_report_.format.program)  // see format_gate.hpp
+    caf::anon_send(node_.peer_router, message_to_all{own_report_});
   if (partition_zero_leader_ != 0)
     caf::anon_send(node_.peer_router, message_to_node{.to = partition_zero_leader_,
                                                       .message = std::move(own_report_)});
@@ -186,6 +191,7 @@ void controller_actor::on_controller_response(const response_envelope& answer) {
 /// replicas in the same way.
 void controller_actor::run_placement_round(const controller::view& record) {
   publish_roster(record);
+  open_format_gate(record);
   record_members(record);
   const auto reports = newest_report_by_partition();
   for (const auto& action : placement::next_actions(cluster_view_of(record)))
@@ -196,6 +202,7 @@ void controller_actor::run_placement_round(const controller::view& record) {
 /// Sends a changed list of nodes to all nodes, which then accept connections of new nodes.
 void controller_actor::publish_roster(const controller::view& record) {
   roster current{.version = record.version, .nodes = {}};
+  current.format = record.format;
   for (const auto& node : record.nodes)
     current.nodes.push_back({.node = node.number,
                              .name = node.name,
@@ -204,7 +211,7 @@ void controller_actor::publish_roster(const controller::view& record) {
                              .http = node.http,
                              .admin = node.admin,
                              .standing = std::string(name_of(node.standing))});
-  if (current.nodes == published_nodes_) return;
+  if (current.nodes == published_nodes_ && current.format == node_.cluster_format) return;
   published_nodes_ = current.nodes;
   caf::anon_send(node_.peer_router, current);
   caf::anon_send(node_.peer_router, message_to_all{std::move(current)});
@@ -221,6 +228,14 @@ std::map<keys::partition_number, const group_report*> controller_actor::newest_r
     }
   }
   return newest;
+}
+
+void controller_actor::open_format_gate(const controller::view& record) {
+  format_reports formats;
+  for (const auto& [node, received] : reports_) formats[node] = received.report.format;
+  if (const auto opening = make_gate_opening(record, formats))
+    send_to_controller_entity(opening_format, request_mode::command,
+                              packed_as<controller::command>(*opening));
 }
 
 void controller_actor::record_members(const controller::view& record) {

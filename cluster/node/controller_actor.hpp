@@ -50,6 +50,7 @@ class controller_actor : public caf::event_based_actor {
   bool is_active_controller() const { return partition_zero_leader_ == node_.options.self; }
   void run_placement_round(const controller::view& record);
   void publish_roster(const controller::view& record);
+  void open_format_gate(const controller::view& record);
   void record_members(const controller::view& record);
   placement::cluster_view cluster_view_of(const controller::view& record) const;
   std::map<keys::partition_number, const group_report*> newest_report_by_partition() const;

@@ -65,22 +65,33 @@ class no_op_link_listener final : public link_listener {
   void on_join_request(std::string, std::string, std::function<void(std::string)>) override {}
 };
 
-/// Stores the list of nodes in the data directory. This actor has its own thread, because no other
-/// actor may wait for the disk.
-class peers_writer : public caf::event_based_actor {
+/// Stores the list of nodes and the format in the data directory. This actor has its own thread,
+/// because no other actor may wait for the disk.
+class directory_writer : public caf::event_based_actor {
  public:
-  peers_writer(caf::actor_config& config, data_directory& directory)
-      : event_based_actor(config), directory_(directory) {}
+  directory_writer(caf::actor_config& config, data_directory& directory,
+                   std::atomic<std::uint32_t>& format)
+      : event_based_actor(config), directory_(directory), format_(format) {}
   caf::behavior make_behavior() override {
     return {[this](const roster& known) {
-      if (auto saved = directory_.save_peers(encoded(node_message{known})); !saved)
-        log_event(log_level::error, "peers_not_saved", {{"why", saved.problem().detail}});
-    }};
+              if (auto saved = directory_.save_peers(encoded(node_message{known})); !saved)
+                log_event(log_level::error, "peers_not_saved", {{"why", saved.problem().detail}});
+            },
+            [this](caf::update_atom) { mark_format(); }};
   }
-  const char* name() const override { return "peers_writer"; }
+  const char* name() const override { return "directory_writer"; }
 
  private:
+  void mark_format() {
+    if (format_ == data_format) return;
+    if (auto saved = directory_.upgrade_format(); !saved)
+      return log_event(log_level::error, "format_not_marked", {{"why", saved.problem().detail}});
+    format_ = data_format;
+    log_event(log_level::info, "format_marked", {{"format", data_format}});
+  }
+
   data_directory& directory_;
+  std::atomic<std::uint32_t>& format_;
 };
 
 /// The addresses of the other nodes, for the membership checker. They are written and read on
@@ -138,6 +149,7 @@ class real_node final : public node {
   std::unique_ptr<data_directory> directory_;
   std::unique_ptr<log_store> log_;
   std::unique_ptr<state_store> state_;
+  std::atomic<std::uint32_t> directory_format_{0};
   roster known_;
   peer_addresses addresses_;
   std::atomic<bool> stopped_{false};
@@ -158,7 +170,7 @@ class real_node final : public node {
   std::unique_ptr<membership_checker> membership_checker_;
   threaded_log_writer* writer_ = nullptr;  ///< `actors_` owns this log writer
   std::unique_ptr<node_actors> actors_;
-  caf::actor peers_writer_;
+  caf::actor directory_writer_;
   caf::actor membership_ticker_;
   caf::actor disk_ticker_;
   caf::actor purge_ticker_;
@@ -185,7 +197,8 @@ result<done> real_node::open() {
   links_ = std::move(*links);
   if (auto stores = open_stores(); !stores) return stores;
 
-  peers_writer_ = system_.spawn<peers_writer, caf::detached>(*directory_);
+  directory_writer_ =
+      system_.spawn<directory_writer, caf::detached>(*directory_, directory_format_);
   actors_ = std::make_unique<node_actors>(options_.actors, actor_ports());
   actors_->start();
   actors_->start_ticker();
@@ -218,6 +231,7 @@ result<done> real_node::join() {
   identity.cluster = response->cluster;
   identity.node = response->node;
   identity.partitions = response->partitions;
+  identity.format = response->known.format;
   identity.secrets = {{"node", key}, {"cluster", response->secret}};
   if (auto opened = open_data_directory(identity); !opened) return opened;
   return directory_->save_peers(encoded(node_message{std::move(response->known)}));
@@ -233,6 +247,7 @@ result<done> real_node::open_data_directory(const directory_identity& fresh) {
 /// Reads this node's number, its keys and the last known list of nodes from the data directory.
 result<done> real_node::load_identity() {
   const auto& identity = directory_->identity();
+  directory_format_ = identity.format;
   auto& actors = options_.actors;
   actors.self = static_cast<node_number>(identity.node);
   actors.founder = identity.node == 1;
@@ -262,6 +277,7 @@ result<std::unique_ptr<tls_links>> real_node::open_links(link_identity identity)
   if (!port) return std::move(port).problem();
   options_.links_port = *port;  // listen on the same port again after joining
   auto& request = options_.actors.join_request;
+  request.format = data_format;
   request.name = options_.name;
   request.region = options_.region;
   request.address = options_.links_advertise.empty() ? host_and_port(options_.links_address, *port)
@@ -308,6 +324,8 @@ node_actors_ports real_node::actor_ports() {
   ports.make_search_worker = [](const state_store& store) { return make_state_reader(store, 1); };
   ports.known = known_;
   ports.save_roster = [this](const roster& known) { on_roster(known); };
+  ports.directory_format = [this] { return directory_format_.load(); };
+  ports.mark_directory = [this] { caf::anon_send(directory_writer_, caf::update_atom::value); };
   ports.on_refused = [on_removed = ports_.on_removed](const problem& why) {
     on_removed(why.detail);
   };
@@ -319,7 +337,7 @@ node_actors_ports real_node::actor_ports() {
 void real_node::on_roster(const roster& known) {
   const auto self = options_.actors.self;
   addresses_.update(known, self);
-  caf::anon_send(peers_writer_, known);
+  caf::anon_send(directory_writer_, known);
   for (const auto& one : known.nodes)
     if (one.node == self && one.standing == "removed")
       ports_.on_removed("This node was removed from its cluster.");
@@ -397,7 +415,7 @@ void real_node::hand_over_leadership() {
 void real_node::stop() {
   if (stopped_.exchange(true) || !links_) return;
   if (actors_) {
-    for (const auto& one : {peers_writer_, membership_ticker_, disk_ticker_, purge_ticker_})
+    for (const auto& one : {directory_writer_, membership_ticker_, disk_ticker_, purge_ticker_})
       caf::anon_send_exit(one, caf::exit_reason::user_shutdown);
     actors_->stop();
   }

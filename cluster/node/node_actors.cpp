@@ -45,6 +45,7 @@ class join_response_sink final : public response_sink {
       response.secret = secret_;
       response.node = join_outcome.number;
       response.partitions = join_outcome.partitions;
+      response.known.format = join_outcome.format;
       response.known.version = 1;  // the lowest version, so the controller's roster replaces this
       for (const auto& other : join_outcome.peers)
         response.known.nodes.push_back({.node = other.number,

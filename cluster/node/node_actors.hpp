@@ -41,11 +41,13 @@ class node_actors : public entity_router, public cluster_admin, public link_list
   // -- entity_router ------------------------------------------------------------------------------
   void send(request_envelope request) override;
   void list(scan request) override;
+  std::uint32_t cluster_format() const override { return context_.cluster_format; }
   push_sink& broadcast() const { return *context_.host.pushes; }
 
   // -- cluster_admin ------------------------------------------------------------------------------
   void request_cluster_status(cluster_status_callback callback) override;
   void send_replica_command(node_number leader, replica_command command) override;
+  void open_format_gate() override { context_.ports.mark_directory(); }
   void request_purge() override { ++context_.purges_requested; }
   bool is_purge_pending() const override {
     return context_.purges_served < context_.purges_requested;

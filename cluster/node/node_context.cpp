@@ -85,6 +85,13 @@ void node_context::start_storage_workers() {
                                      });
 }
 
+format_report node_context::own_format_report() const {
+  return {.program = options.join_request.format,
+          .directory = ports.directory_format(),
+          .delay_passed = options.format_delay.count() != 0 &&
+                          ports.clock->steady_now() >= started_at + options.format_delay};
+}
+
 void node_context::send_to_partition(request_envelope request) {
   const auto partition = partition_of(request.to.slot, options.partitions);
   send_or_refuse(partitions[partition], partition_queues[partition], limits.pending_requests_max,

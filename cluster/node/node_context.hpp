@@ -52,6 +52,10 @@ struct node_actors_ports {
   roster known;  ///< the nodes of the cluster, as stored by `save_roster`
   /// Called on an actor's thread with each new list of nodes; must not block.
   std::function<void(const roster&)> save_roster;
+  /// Returns the format with which the data directory is durably marked. Any thread.
+  std::function<std::uint32_t()> directory_format = [] { return data_format; };
+  /// Starts to mark the data directory with `data_format`. Any thread; must not block.
+  std::function<void()> mark_directory = [] {};
   fatal_error_handler on_fatal_error;
   /// Called when the controller has refused this node for good, for example because it was removed.
   std::function<void(const problem&)> on_refused = [](const problem&) {};
@@ -81,8 +85,14 @@ struct node_context {
   /// Lists rows of this node's own replicas (local_list.hpp), or searches them.
   void list_local_rows(remote_scan request, std::shared_ptr<scan_sink> sink);
 
+  format_report own_format_report() const;
+
   const node_actors_options options;
   const node_actors_ports ports;
+  const steady_instant started_at = ports.clock->steady_now();
+  /// The format in the roster. The first node of a new cluster has no roster yet.
+  std::atomic<std::uint32_t> cluster_format{
+      options.founder && ports.known.version == 0 ? ports.directory_format() : ports.known.format};
   runtime_metrics counters;
   const message_sender sender;
   std::atomic<disk_space_level> disk_space{disk_space_level::enough};

@@ -34,6 +34,7 @@ struct node_actors_options {
   milliseconds unreachable_after;  ///< a node that sends no reports for this time gets no new work
   /// After this time without reports from a node, its replicas are replaced.
   milliseconds replace_after;
+  milliseconds format_delay;
   placement::placement_options placement;
   /// Limit on the age of reads from the nearest replica; 0 if only leaders answer.
   milliseconds read_age_max;

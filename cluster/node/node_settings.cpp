@@ -24,6 +24,7 @@ node_actors_options actors_options_of(const options& set) {
       .leader_wait = *set.cluster_leader_wait_ms,
       .unreachable_after = *set.cluster_failure_ms,
       .replace_after = *set.cluster_replace_after_ms,
+      .format_delay = *set.cluster_format_delay_ms,
       .placement = {.replication = set.cluster_replication,
                     .preferences = placement::divide_into_homes(*set.cluster_homes)},
       .read_age_max = set.cluster_homes->empty() ? milliseconds{0} : *set.cluster_read_age_max_ms,

@@ -4,6 +4,7 @@
 #include <caf/send.hpp>
 #include <utility>
 
+#include "cluster/node/format_gate.hpp"
 #include "cluster/node/partition_actor.hpp"
 
 namespace resalehub {
@@ -114,6 +115,7 @@ caf::behavior peer_router_actor::make_behavior() {
           },
           [this](peer_disconnected peer) {
             connected_.erase(peer.node);
+            formats_.erase(peer.node);
             forwarder_.on_node_lost(peer.node);
             for (const auto& partition : node_.partitions)
               caf::anon_send(partition, peer_lost{peer.node});
@@ -139,8 +141,16 @@ void peer_router_actor::tick() {
   forwarder_.deliver_responses();
   count_partitions_with_leader();
   notify_of_missed_pushes();
+  formats_[node_.options.self] = node_.own_format_report();
   if (++ticks_ % announcement_ticks != 0) return;
   for (const auto peer : connected_) announce_leaderships(peer);
+  advance_format_gate();
+}
+
+void peer_router_actor::advance_format_gate() {
+  const auto& own = formats_.at(node_.options.self);
+  if (own.directory < own.program && should_mark_directory(own.program, roster_, formats_))
+    node_.ports.mark_directory();
 }
 
 /// Notifies clients on this node and on other nodes that may have missed pushes, so that they catch
@@ -163,7 +173,8 @@ void peer_router_actor::count_partitions_with_leader() {
 cluster_status peer_router_actor::current_cluster_status() const {
   cluster_status status{.self = node_.options.self,
                         .leaders = {},
-                        .connected = {connected_.begin(), connected_.end()}};
+                        .connected = {connected_.begin(), connected_.end()},
+                        .formats = formats_};
   for (keys::partition_number p = 0; p < leaders_.partition_count(); ++p)
     status.leaders.push_back(leaders_.leader(p));
   return status;
@@ -224,6 +235,7 @@ void peer_router_actor::announce_leaderships(node_number to) {
 void peer_router_actor::update_roster(roster newer) {
   if (newer.version <= roster_.version) return;
   roster_ = std::move(newer);
+  node_.cluster_format = roster_.format;
   node_.ports.save_roster(roster_);
   for (const auto& one : roster_.nodes)
     if (one.node == node_.options.self)
@@ -333,6 +345,7 @@ void peer_router_actor::handle_message(node_number, remote_pushes& pushes) {
 }
 
 void peer_router_actor::handle_message(node_number from, node_report& report) {
+  formats_[from] = report.format;
   caf::anon_send(node_.controller, peer_report_received{.node = from, .report = std::move(report)});
 }
 

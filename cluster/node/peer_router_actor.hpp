@@ -79,6 +79,7 @@ class peer_router_actor : public caf::event_based_actor, private request_forward
   void send_to_all(const node_message& message);
   void announce_leaderships(node_number to);
   void tick();
+  void advance_format_gate();
   void notify_of_missed_pushes();
   void count_partitions_with_leader();
   cluster_status current_cluster_status() const;
@@ -106,6 +107,7 @@ class peer_router_actor : public caf::event_based_actor, private request_forward
   leader_directory leaders_;
   request_forwarder forwarder_;
   roster roster_;
+  format_reports formats_;  ///< of this node and connected ones
   std::set<node_number> connected_;
   /// Peers that have missed a push because the link's queue was full.
   std::set<node_number> peers_with_missed_pushes_;

@@ -89,6 +89,7 @@ std::size_t count_other_nodes_with_standing(const state& s, node_number number,
 
 std::string join_outcome_of(const state& s, node_number number) {
   join_outcome made{number, 0, s.partitions_count, {}};
+  made.format = s.format;
   for (const auto& one : s.nodes)
     if (one.number != number && !is_removed(one))
       made.peers.push_back({one.number, one.name, one.address});
@@ -107,6 +108,10 @@ decision<event> decision_with_join_outcome(state s, node_number number, std::vec
 /// returns the reply to the joiner (`join_cluster` in cluster/node/joining.cpp).
 decision_result on(const state& s, const join& c) {
   if (auto refused = check_fields(c)) return *std::move(refused);
+  if (c.format < s.format)
+    return problem{code::invalid_transition,
+                   "the cluster has data format " + std::to_string(s.format) +
+                       ", which only a newer version of resalehub can read: upgrade this node"};
   if (const auto* known = find_node_if(s, [&](const node& one) { return one.key == c.key; })) {
     if (is_removed(*known)) return node_removed_problem();
     if (known->name != c.name)
@@ -125,7 +130,7 @@ decision_result on(const state& s, const join& c) {
                      "the node that created this cluster has not started yet"};
     if (c.partitions > partitions_max)
       return invalid_field("/partitions", code::out_of_range, "1 to 32768 partitions");
-    events.push_back(founded{c.partitions});
+    events.push_back(founded{c.partitions, c.format});
   }
   const auto* lost =
       find_node_if(s, [&](const node& one) { return one.name == c.name && !is_removed(one); });
@@ -184,6 +189,12 @@ decision_result on(const state& s, const remove_dead& c) {
   if (count_other_nodes_with_standing(s, c.node, node_standing::active) == 0)
     return problem{code::invalid_transition, "no other node could take over"};
   return decision_with_empty_reply({removed{c.node}});
+}
+
+decision_result on(const state& s, const open_format& c) {
+  if (c.format <= s.format || c.last_node + 1 != s.next_number)
+    return decision_with_empty_reply({});
+  return decision_with_empty_reply({format_opened{c.format}});
 }
 
 // -- decide: partitions ---------------------------------------------------------------------------
@@ -249,7 +260,11 @@ void set_standing(state& s, node_number number, node_standing standing) {
     if (one.number == number) one.standing = standing;
 }
 
-void apply_event(state& s, const founded& e) { s.partitions_count = e.partitions; }
+void apply_event(state& s, const founded& e) {
+  s.partitions_count = e.partitions;
+  s.format = e.format;
+}
+void apply_event(state& s, const format_opened& e) { s.format = e.format; }
 void apply_event(state& s, const joined& e) {
   s.nodes.push_back(
       {e.number, e.name, e.key, e.region, e.address, e.http, e.admin, node_standing::active});
@@ -283,6 +298,7 @@ void apply_event(state& s, const members_recorded& e) {
 
 view view_of(const state& s) {
   view made{s.partitions_count, {}, s.partitions, s.version};
+  made.format = s.format;
   for (const auto& one : s.nodes)
     made.nodes.push_back(
         {one.number, one.name, one.region, one.address, one.http, one.admin, one.standing});

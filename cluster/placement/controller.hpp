@@ -62,8 +62,9 @@ struct state {
   /// The members of each partition that has been recorded so far, sorted by partition.
   std::vector<partition_members> partitions;
   std::uint64_t version = 0;
+  std::uint32_t format = oldest_data_format;  ///< the data format of the cluster
 };
-RESALEHUB_DESCRIBE(state, partitions_count, next_number, nodes, partitions, version)
+RESALEHUB_DESCRIBE(state, partitions_count, next_number, nodes, partitions, version, format)
 
 // -- commands: accepted from the system only, not from users --------------------------------------
 
@@ -81,6 +82,7 @@ struct join {
   std::string key, name, region, address, http, admin;
   std::uint32_t partitions = 0;
   node_number replaces = 0;  ///< the old node to remove, as named in an earlier reply
+  std::uint32_t format = oldest_data_format;  ///< the newest data format that the node reads
 };
 /// Sent by a node that has started again, perhaps with other addresses. The reply is empty. Refused
 /// with `gone` if the node was removed, and with `forbidden` if the key is not the node's.
@@ -111,20 +113,28 @@ struct remove_dead {
 struct record_members {
   std::vector<partition_members> changed;
 };
-using command =
-    std::variant<join, announce, drain, cancel_drain, remove, remove_dead, record_members>;
-RESALEHUB_DESCRIBE(join, key, name, region, address, http, admin, partitions, replaces)
+/// Sent by the node that leads partition 0, to change the data format (format_gate.hpp). The reply
+/// is empty. Ignored if another node has joined after `last_node`.
+struct open_format {
+  std::uint32_t format = 0;
+  node_number last_node = 0;
+};
+using command = std::variant<join, announce, drain, cancel_drain, remove, remove_dead,
+                             record_members, open_format>;
+RESALEHUB_DESCRIBE(join, key, name, region, address, http, admin, partitions, replaces, format)
 RESALEHUB_DESCRIBE(announce, number, key, region, address, http, admin)
 RESALEHUB_DESCRIBE(drain, node)
 RESALEHUB_DESCRIBE(cancel_drain, node)
 RESALEHUB_DESCRIBE(remove, node)
 RESALEHUB_DESCRIBE(remove_dead, node)
+RESALEHUB_DESCRIBE(open_format, format, last_node)
 RESALEHUB_DESCRIBE(record_members, changed)
 
 // -- events ---------------------------------------------------------------------------------------
 
 struct founded {
   std::uint32_t partitions = 0;
+  std::uint32_t format = oldest_data_format;
 };
 struct joined {
   node_number number = 0;
@@ -146,14 +156,18 @@ struct removed {
 struct members_recorded {
   std::vector<partition_members> changed;
 };
+struct format_opened {
+  std::uint32_t format = 0;
+};
 using event = std::variant<founded, joined, addresses_changed, drain_begun, drain_cancelled,
-                           removed, members_recorded>;
-RESALEHUB_DESCRIBE(founded, partitions)
+                           removed, members_recorded, format_opened>;
+RESALEHUB_DESCRIBE(founded, partitions, format)
 RESALEHUB_DESCRIBE(joined, number, key, name, region, address, http, admin)
 RESALEHUB_DESCRIBE(addresses_changed, number, region, address, http, admin)
 RESALEHUB_DESCRIBE(drain_begun, node)
 RESALEHUB_DESCRIBE(drain_cancelled, node)
 RESALEHUB_DESCRIBE(removed, node)
+RESALEHUB_DESCRIBE(format_opened, format)
 RESALEHUB_DESCRIBE(members_recorded, changed)
 
 // -- queries --------------------------------------------------------------------------------------
@@ -173,9 +187,10 @@ struct peer_node {
 struct join_outcome {
   /// The joining node's number; 0 if that node has to repeat its `join` with `replaces`.
   node_number number = 0;
-  node_number replaces = 0;      ///< the node that has the joiner's name
-  std::uint32_t partitions = 0;  ///< number of partitions of the cluster
-  std::vector<peer_node> peers;  ///< all other nodes that were not removed
+  node_number replaces = 0;                   ///< the node that has the joiner's name
+  std::uint32_t partitions = 0;               ///< number of partitions of the cluster
+  std::vector<peer_node> peers;               ///< all other nodes that were not removed
+  std::uint32_t format = oldest_data_format;  ///< the data format of the cluster
 };
 /// The record of a node without its secret key.
 struct node_summary {
@@ -188,11 +203,12 @@ struct view {
   std::vector<node_summary> nodes;
   std::vector<partition_members> partitions;
   std::uint64_t version = 0;
+  std::uint32_t format = oldest_data_format;
 };
 RESALEHUB_DESCRIBE(peer_node, number, name, address)
-RESALEHUB_DESCRIBE(join_outcome, number, replaces, partitions, peers)
+RESALEHUB_DESCRIBE(join_outcome, number, replaces, partitions, peers, format)
 RESALEHUB_DESCRIBE(node_summary, number, name, region, address, http, admin, standing)
-RESALEHUB_DESCRIBE(view, partitions_count, nodes, partitions, version)
+RESALEHUB_DESCRIBE(view, partitions_count, nodes, partitions, version, format)
 
 // -- rules ----------------------------------------------------------------------------------------
 

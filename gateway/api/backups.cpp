@@ -9,7 +9,6 @@
 #include "gateway/auth/backup_cipher.hpp"
 #include "gateway/auth/base64url.hpp"
 #include "gateway/routing/route_templates.hpp"
-#include "storage/data_directory.hpp"
 
 namespace resalehub {
 namespace {
@@ -39,7 +38,7 @@ handler_result start_backup(request_context& context) {
   const started_backup started{
       .backup = static_cast<std::int64_t>(backup),
       .moment = services.ports.clock.now(),
-      .format = data_format,
+      .format = services.ports.entities.cluster_format(),
       .partitions = services.ports.partitions,
       .cluster_secret = {services.keys.cluster.begin(), services.keys.cluster.end()}};
   for (std::size_t i = 0; i < paused.size(); ++i)

@@ -191,6 +191,33 @@ handler_result remove_node(request_context& context) {
       context, [](node_number node) -> controller::command { return controller::remove{node}; });
 }
 
+format_status summarize_format(const cluster_state& cluster) {
+  format_status out{.data_format = cluster.record.format,
+                    .program_format = data_format,
+                    .nodes = {}};
+  if (out.data_format == data_format) return out;
+  for (const auto& node : cluster.record.nodes) {
+    if (node.standing == node_standing::removed) continue;
+    const auto found = cluster.status.formats.find(node.number);
+    if (found == cluster.status.formats.end()) out.nodes.push_back({node.name, {}, {}});
+    else out.nodes.push_back({node.name, found->second.program, found->second.directory});
+  }
+  return out;
+}
+
+handler_result serve_format(request_context& context) {
+  auto cluster = co_await read_cluster(context);
+  if (!cluster) co_return std::move(cluster).problem();
+  const auto status = summarize_format(*cluster);
+  if (context.row.method != http_method::post) co_return json_response(200, to_json(status));
+  for (const auto& node : status.nodes)
+    if (node.program_format.value_or(0) < data_format)
+      co_return problem{code::invalid_transition,
+                        "The node " + node.node + " is unreachable or runs an older version."};
+  context.services().ports.cluster->open_format_gate();
+  co_return json_response(202, to_json(status));
+}
+
 // -- partitions -----------------------------------------------------------------------------------
 
 handler_result list_partitions(request_context& context) {
@@ -297,6 +324,7 @@ api_resource cluster_admin_routes() {
       .example_values = R"({
         "node": "n1", "state": "active", "reachable": true, "region": "eu-north",
         "http": "10.0.0.1:8080", "admin": "10.0.0.1:8081", "leaders": 22, "replicas": 64,
+        "data_format": 5, "program_format": 6, "directory_format": 5,
         "leader": "n1", "learners": [], "to": "n2"
       })",
       .routes = {
@@ -339,6 +367,21 @@ api_resource cluster_admin_routes() {
                        .example_values = R"({
                          "state": "removed", "reachable": false, "leaders": 0, "replicas": 0
                        })"}),
+          admin_route({.method = get,
+                       .pattern = "/admin/format",
+                       .summary = "Returns the data format of the cluster.",
+                       .description = "During an upgrade, `nodes` shows the progress.",
+                       .handler = serve_format,
+                       .responses = {json_response_spec<format_status>()}}),
+          admin_route(
+              {.method = post,
+               .pattern = "/admin/format/open",
+               .summary = "Changes an upgraded cluster to the new data format.",
+               .description = "Afterwards no node can run the previous version.",
+               .body = &json_body<empty_body>,
+               .handler = serve_format,
+               .responses = {json_response_spec<format_status>(202, "The format will change.")},
+               .problems = {code::invalid_transition}}),
           admin_route({.method = get,
                        .pattern = "/admin/partitions",
                        .summary = "Lists the partitions with their leaders and replicas.",

@@ -41,6 +41,21 @@ struct entity_location {
 };
 RESALEHUB_DESCRIBE(entity_location, id, partition, leader, replicas)
 
+struct node_format {
+  std::string node;
+  /// The newest format that the node reads. Empty if it is unreachable or does not report it.
+  std::optional<std::uint32_t> program_format;
+  std::optional<std::uint32_t> directory_format;
+};
+RESALEHUB_DESCRIBE(node_format, node, program_format, directory_format)
+
+struct format_status {
+  std::uint32_t data_format;       ///< the format that the cluster uses
+  std::uint32_t program_format;    ///< the newest format that the responding node reads
+  std::vector<node_format> nodes;  ///< empty if the two are equal
+};
+RESALEHUB_DESCRIBE(format_status, data_format, program_format, nodes)
+
 struct purge_status {
   bool pending;  ///< a requested purge has not finished yet
 };

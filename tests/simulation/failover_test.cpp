@@ -144,7 +144,8 @@ TEST_CASE("a join request to a founding node that is starting is answered at onc
   founder.persisted.partitions = 2;
   cluster.start(founder);
   int requests = 0, refused = 0, admitted = 0;
-  const controller::join who{"key", "n2", "", address_of(2), "", "", 0};
+  controller::join who{"key", "n2", "", address_of(2), "", "", 0};
+  who.format = data_format;
   while (admitted == 0) {
     REQUIRE(++requests < 100);
     founder.running->actors().on_join_request("n2", encoded(who), [&](std::string text) {

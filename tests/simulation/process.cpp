@@ -88,6 +88,7 @@ process::process(const process_environment& environment, const process_machine& 
   options.secret = "secret";
   options.join_request = {persisted_.key,       persisted_.name, "", address_of(machine_), "", "",
                           persisted_.partitions};
+  options.join_request.format = persisted_.program_format;
   open_payment(environment);
   external_ports["webhook"] = &environment.webhook_receiver;
   actors_ = hooks_.make_actors ? hooks_.make_actors(*this, options, ports_for(environment))
@@ -165,6 +166,8 @@ node_actors_ports process::ports_for(const process_environment& environment) {
   };
   ports.known = persisted_.known;
   ports.save_roster = [this](const roster& known) { persisted_.known = known; };
+  ports.directory_format = [this] { return persisted_.directory_format; };
+  ports.mark_directory = [this] { persisted_.directory_format = data_format; };
   ports.on_fatal_error = [this](const std::string& sentence) { fail_with(sentence); };
   return ports;
 }

@@ -28,6 +28,8 @@ struct persisted_node {
   std::uint32_t partitions = 0;
   std::uint64_t incarnation = 0;
   roster known;
+  std::uint32_t program_format = data_format;  ///< the newest that the installed version reads
+  std::uint32_t directory_format = data_format;
 };
 
 class process;

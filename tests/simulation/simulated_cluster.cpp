@@ -252,9 +252,9 @@ void simulated_cluster::join(simulated_machine& of) {
   *ask_for_admission = [this, &of, generation, replaces, again = std::weak_ptr(ask_for_admission)] {
     if (of.generation != generation || !of.joining) return;
     const auto other = static_cast<machine_number>(1 + fault_random_.below(options_.machines));
-    const controller::join who{
-        of.persisted.key,    of.persisted.name, "", address_of(of.number), "", "",
-        options_.partitions, *replaces};
+    controller::join who{of.persisted.key,    of.persisted.name, "", address_of(of.number), "", "",
+                         options_.partitions, *replaces};
+    who.format = of.persisted.program_format;
     auto on_response = [this, &of, generation, replaces](std::string text) {
       const auto response = decode_join_response(text);
       if (of.generation != generation || !of.joining || !response) return;
@@ -263,6 +263,7 @@ void simulated_cluster::join(simulated_machine& of) {
       of.persisted.node = response->node;
       of.persisted.partitions = response->partitions;
       of.persisted.known = response->known;
+      of.persisted.directory_format = response->known.format;
       time_.after(0, [this, &of, generation] {
         if (of.generation != generation || !of.joining) return;
         of.joining.reset();

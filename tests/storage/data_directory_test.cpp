@@ -62,8 +62,8 @@ unsigned mode_of(const std::string& path) {
 TEST_CASE("a newer format is refused whatever else the directory contains", "[data_directory]") {
   const temporary_directory temporary;
   REQUIRE(open(temporary.path).ok());
-  write(temporary.in("identity"), R"({"format": 6, "cluster": {"new": "shape"}})");
-  CHECK(refusal(temporary.path).find("has format 6, which only a newer version") !=
+  write(temporary.in("identity"), R"({"format": 7, "cluster": {"new": "shape"}})");
+  CHECK(refusal(temporary.path).find("has format 7, which only a newer version") !=
         std::string::npos);
 }
 

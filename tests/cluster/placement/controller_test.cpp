@@ -250,6 +250,20 @@ TEST_CASE("draining, undraining and removing a node are idempotent") {
   with_removed().when(system, remove_dead{2}).then();
 }
 
+TEST_CASE("the format changes once, and never while an unchecked or older node can join") {
+  trio().when(system, open_format{6, 3}).then(format_opened{6});
+  after(one_joined(4, "dan", "k4")).when(system, open_format{6, 3}).then();
+  const auto opened = after(format_opened{6});
+  opened.when(system, open_format{6, 3}).then();
+  opened.when(system, joining("bob", "k2")).refused(code::invalid_transition);
+  auto joiner = joining("dan", "k4");
+  opened.when(system, joiner).refused(code::invalid_transition);
+  joiner.format = 6;
+  CHECK(opened.when(system, joiner).reply_as<join_outcome>().format == 6);
+  CHECK(trio().when(system, joiner).reply_as<join_outcome>().format == 5);
+  empty_one().when(system, joiner).then(founded{64, 6}, one_joined(1, "dan", "k4"));
+}
+
 TEST_CASE("only a newer membership of a partition is recorded") {
   const record_members first{{members_on(7, {1, 2}, 5), members_on(3, {1}, 4)}};
   const members_recorded taken{{members_on(3, {1}, 4), members_on(7, {1, 2}, 5)}};
@@ -292,6 +306,7 @@ TEST_CASE("every command in every phase of a node is accepted or refused by name
              {system, cancel_drain{2}},
              {system, remove{2}},
              {system, remove_dead{2}},
+             {system, open_format{6, 3}},
              {system, record_members{{members_on(0, {2}, 1)}}}}) ==
         "join: ok - - gone\n"
         "join: ok ok ok ok\n"
@@ -300,6 +315,7 @@ TEST_CASE("every command in every phase of a node is accepted or refused by name
         "cancel_drain: not_found - ok gone\n"
         "remove: not_found invalid_transition ok -\n"
         "remove_dead: not_found ok ok -\n"
+        "open_format: - ok ok ok\n"
         "record_members: validation_failed ok ok ok\n");
 }
 
@@ -358,9 +374,10 @@ TEST_CASE("golden bytes of controller events decode") {
   changing.members.learners = {make_member_number(3, 41)};
   changing.members.outgoing = {make_member_number(1, 1)};
   check_golden<event>(
-      "controller", {founded{64}, one_joined(1, "ann", "k1"),
-                     addresses_changed{1, "west", "ann:7001", "ann:8081", "ann:9081"},
-                     drain_begun{1}, drain_cancelled{1}, removed{1}, members_recorded{{changing}}});
+      "controller",
+      {founded{64}, one_joined(1, "ann", "k1"),
+       addresses_changed{1, "west", "ann:7001", "ann:8081", "ann:9081"}, drain_begun{1},
+       drain_cancelled{1}, removed{1}, members_recorded{{changing}}, format_opened{6}});
 }
 
 }  // namespace resalehub::controller

@@ -1,0 +1,27 @@
+#pragma once
+/// The formats of stored data and of messages between nodes. After an upgrade, a cluster keeps the
+/// previous format until its gate opens (cluster/node/format_gate.hpp). Code that writes or sends
+/// something that the previous version cannot read checks the cluster's format first. Code that
+/// reads accepts both formats, because the nodes learn of the change at different times.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "base/problem.hpp"
+
+namespace resalehub {
+
+/// The newest format that this version reads, and the format of a new cluster.
+inline constexpr std::uint32_t data_format = 6;
+/// The oldest format that this version reads. Records and messages that name no format have it.
+inline constexpr std::uint32_t oldest_data_format = 5;
+
+/// Returns a problem if the cluster's format is older than `needed`.
+inline std::optional<problem> require_format(std::uint32_t cluster_format, std::uint32_t needed) {
+  if (cluster_format >= needed) return std::nullopt;
+  return problem{code::invalid_transition, "This needs data format " + std::to_string(needed) +
+                                               ". Finish the upgrade: see `resalehub ctl format`."};
+}
+
+}  // namespace resalehub
