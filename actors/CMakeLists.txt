@@ -33,6 +33,7 @@ add_library(resalehub_runtime STATIC
   runtime/inspection.cpp
   runtime/outbox.cpp
   runtime/partition_feed.cpp
+  runtime/partition_map.cpp
   runtime/personal_export.cpp
   runtime/request_table.cpp
   runtime/row_slots.cpp
@@ -40,6 +41,7 @@ add_library(resalehub_runtime STATIC
   runtime/sandbox_payment_port.cpp
   runtime/sandbox_payout_port.cpp
   runtime/scan_queue.cpp
+  runtime/slot_ownership.cpp
   runtime/stored_entity.cpp
   runtime/stored_rows.cpp
   runtime/timers.cpp
