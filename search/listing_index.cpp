@@ -46,9 +46,10 @@ void listing_index::put(keys::partition_number partition, const document& listin
   words_.add(number, listing);
   category->entries.push_back(number);
   sellers_[listing.card.seller_id].push_back(number);
-  entries_.push_back({.listing = attributes_of(listing.card, listing.created_at),
-                      .category = static_cast<std::uint32_t>(category - categories_.begin()),
+  attributes_.push_back(attributes_of(listing.card, listing.created_at));
+  entries_.push_back({.category = static_cast<std::uint32_t>(category - categories_.begin()),
                       .partition = partition,
+                      .condition = static_cast<std::uint8_t>(listing.card.condition),
                       .is_dead = false,
                       .has_bids = bids_.contains(listing.card.id)});
   add_to_last_block(number);
@@ -56,8 +57,7 @@ void listing_index::put(keys::partition_number partition, const document& listin
 
 void listing_index::add_to_last_block(std::uint32_t number) {
   latest_in_block_.resize(number / block_entries + 1);
-  latest_in_block_.back() =
-      std::max(latest_in_block_.back(), entries_[number].listing.published_at);
+  latest_in_block_.back() = std::max(latest_in_block_.back(), attributes_[number].published_at);
 }
 
 void listing_index::erase(const listing_id& id) {
@@ -71,7 +71,11 @@ void listing_index::erase(const listing_id& id) {
 void listing_index::drop_dead_entries() {
   std::vector<std::uint32_t> new_numbers;
   std::uint32_t alive = 0;
-  for (const auto& one : entries_) new_numbers.push_back(one.is_dead ? no_entry : alive++);
+  for (const auto& one : entries_) {
+    attributes_[alive] = attributes_[new_numbers.size()];
+    new_numbers.push_back(one.is_dead ? no_entry : alive++);
+  }
+  attributes_.resize(alive);
   std::erase_if(entries_, [](const entry& one) { return one.is_dead; });
   latest_in_block_.clear();
   for (std::uint32_t number = 0; number < alive; ++number) add_to_last_block(number);
@@ -109,15 +113,16 @@ bool listing_index::contains(keys::partition_number partition, const document& l
   if (found == numbers_.end()) return false;
   const auto& one = entries_[found->second];
   return !one.is_dead && one.partition == partition &&
-         one.listing == attributes_of(listing.card, listing.created_at) &&
+         attributes_[found->second] == attributes_of(listing.card, listing.created_at) &&
          categories_[one.category].id == listing.card.category &&
          words_.has_all_words(found->second, listing);
 }
 
 std::vector<listing_id> listing_index::ids_in(keys::partition_number partition) const {
   std::vector<listing_id> ids;
-  for (const auto& one : entries_)
-    if (!one.is_dead && one.partition == partition) ids.push_back(one.listing.id);
+  for (std::size_t number = 0; number < entries_.size(); ++number)
+    if (!entries_[number].is_dead && entries_[number].partition == partition)
+      ids.push_back(attributes_[number].id);
   return ids;
 }
 
@@ -168,7 +173,7 @@ class listing_index::query_run {
     counts all;
     for (const auto& [word, titles] : index_.words_.complete(matcher_.words().back().front())) {
       const auto count = std::ranges::count_if(*titles, [&](std::uint32_t number) {
-        return is_candidate[number] && passes_filters(index_.entries_[number]);
+        return is_candidate[number] && passes_filters(number);
       });
       if (count > 0) all[std::string{word}] += count;
     }
@@ -208,10 +213,12 @@ class listing_index::query_run {
     if (required.empty()) return std::nullopt;
     std::vector<candidate> candidates;
     std::vector<std::uint8_t> points(index_.entries_.size());
-    for (const auto& list : *std::ranges::min_element(required, {}, count_postings))
-      for (const auto number : *list.entries)
-        if (std::exchange(points[number], 1) == 0)
-          candidates.push_back({.number = number, .score = 0});
+    const auto& shortest = *std::ranges::min_element(required, {}, count_postings);
+    candidates.reserve(std::min(count_postings(shortest), points.size()));
+    // The newest entries come first: they fill the page, so most others need no rank.
+    for (const auto& list : shortest)
+      for (auto at = list.entries->rbegin(); at != list.entries->rend(); ++at)
+        if (std::exchange(points[*at], 1) == 0) candidates.push_back({.number = *at, .score = 0});
     for (const auto& word : words_) {
       for (const auto& one : candidates) points[one.number] = 0;
       for (const auto& list : word) raise_points(list, candidates, points);
@@ -240,30 +247,35 @@ class listing_index::query_run {
   }
 
   void collect_from_all_entries() {
-    const bool may_skip = !wanted_.with_counts && (wanted_.sort == sort_order::relevance ||
-                                                   wanted_.sort == sort_order::last_published);
-    attributes latest{};
     for (auto block = index_.latest_in_block_.size(); block-- > 0;) {
-      latest.published_at = index_.latest_in_block_[block];
-      if (may_skip && is_page_full() && matcher_.rank(latest, 0) > best_.top().first) continue;
+      if (!wanted_.with_counts && is_after_page(block, 0)) continue;
       const auto end = std::min((block + 1) * block_entries, index_.entries_.size());
       for (auto number = block * block_entries; number < end; ++number)
         collect_if_matching({.number = static_cast<std::uint32_t>(number), .score = 0});
     }
   }
 
-  bool passes_filters(const entry& one) const {
+  /// Returns true if no entry of the block can get onto the page with this score.
+  bool is_after_page(std::size_t block, int score) const {
+    const auto best = matcher_.rank_by_publication(index_.latest_in_block_[block], score);
+    return best && is_page_full() && *best > best_.top().first;
+  }
+
+  bool passes_filters(std::uint32_t number) const {
+    const auto& one = index_.entries_[number];
     return !one.is_dead && one.partition < is_wanted_partition_.size() &&
            is_wanted_partition_[one.partition] && is_wanted_category_[one.category] &&
-           matcher_.accepts(one.listing);
+           (!filters_attributes_ || matcher_.accepts(index_.attributes_[number]));
   }
 
   void collect_if_matching(const candidate& found) {
     const auto& one = index_.entries_[found.number];
-    if (!passes_filters(one)) return;
+    if (!passes_filters(found.number)) return;
     ++by_category_[one.category];
-    ++by_condition_[static_cast<std::size_t>(one.listing.condition)];
-    const position at{matcher_.rank(one.listing, found.score), one.listing.id};
+    ++by_condition_[one.condition];
+    if (is_after_page(found.number / block_entries, found.score)) return;
+    const auto& listing = index_.attributes_[found.number];
+    const position at{matcher_.rank(listing, found.score), listing.id};
     if ((after_ && at <= *after_) || (is_page_full() && at > best_.top())) return;
     if (is_page_full()) best_.pop();
     best_.push(at);
@@ -273,18 +285,19 @@ class listing_index::query_run {
   std::vector<auction::bid> rank_bids(
       const std::optional<std::vector<candidate>>& candidates) const {
     std::vector<auction::bid> ranking;
-    const auto offer = [&](const entry& one) {
-      if (one.has_bids && passes_filters(one))
-        auction::add_bid(ranking, index_.bids_.at(one.listing.id).front(), *wanted_.auction_seed);
+    const auto offer = [&](std::uint32_t number) {
+      if (index_.entries_[number].has_bids && passes_filters(number))
+        auction::add_bid(ranking, index_.bids_.at(index_.attributes_[number].id).front(),
+                         *wanted_.auction_seed);
     };
     if (candidates) {
-      for (const auto& one : *candidates) offer(index_.entries_[one.number]);
+      for (const auto& one : *candidates) offer(one.number);
       return ranking;
     }
     for (const auto& [id, bids] : index_.bids_) {
       if (auction::is_too_low(ranking, bids.front())) continue;
       if (const auto found = index_.numbers_.find(id); found != index_.numbers_.end())
-        offer(index_.entries_[found->second]);
+        offer(found->second);
     }
     return ranking;
   }
@@ -320,8 +333,9 @@ class listing_index::query_run {
   const listing_index& index_;
   const request& wanted_;
   const matcher matcher_;
-  std::vector<bool> is_wanted_partition_;
-  std::vector<bool> is_wanted_category_;
+  const bool filters_attributes_ = matcher_.filters_attributes();
+  std::vector<std::uint8_t> is_wanted_partition_;
+  std::vector<std::uint8_t> is_wanted_category_;
   std::vector<alternatives> words_;
   std::optional<position> after_;
   std::priority_queue<position> best_;  ///< the worst one is on top

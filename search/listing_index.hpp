@@ -41,12 +41,14 @@ class listing_index {
   std::size_t dead_entries() const { return entries_.size() - size(); }
 
  private:
+  /// The fields that a search reads to count a match. They are apart from the attributes, so that
+  /// they fit into the processor's cache.
   struct entry {
-    attributes listing;
     std::uint32_t category;  ///< position in `categories_`
     keys::partition_number partition;
-    bool is_dead;
-    bool has_bids;
+    std::uint8_t condition;
+    bool is_dead : 1;
+    bool has_bids : 1;
   };
   struct category_entries {
     std::string id;
@@ -59,7 +61,8 @@ class listing_index {
   void update_has_bids(const listing_id& id);
 
   std::vector<entry> entries_;
-  /// The latest publication in each block of entries. Browsing skips blocks that are too old.
+  std::vector<attributes> attributes_;  ///< one for each entry
+  /// The latest publication in each block of entries. Ranking skips blocks that are too old.
   std::vector<instant> latest_in_block_;
   boost::unordered_flat_map<listing_id, std::uint32_t, std::hash<listing_id>> numbers_;
   dictionary words_;

@@ -65,6 +65,13 @@ bool matcher::accepts_category(std::string_view category) const {
   return category.starts_with(wanted) && (category == wanted || category[wanted.size()] == '.');
 }
 
+bool matcher::filters_attributes() const {
+  const auto& only = request_.criteria;
+  return only.condition || only.seller_id || only.currency || only.price_min || only.price_max ||
+         request_.except_seller || request_.published_after || request_.published_until ||
+         only.near;
+}
+
 bool matcher::accepts(const attributes& listing) const {
   const auto& only = request_.criteria;
   if (only.condition && listing.condition != *only.condition) return false;
@@ -120,9 +127,8 @@ std::uint64_t matcher::rank(const attributes& listing, int score) const {
   const auto highest_first = [](std::int64_t value) { return ~static_cast<std::uint64_t>(value); };
   const auto& near = request_.criteria.near;
   switch (request_.sort) {
-    case sort_order::relevance:  // a time has at most 48 bits
-      return highest_first((std::int64_t{score} << 48) + listing.published_at.unix_ms);
-    case sort_order::last_published: return highest_first(listing.published_at.unix_ms);
+    case sort_order::relevance:
+    case sort_order::last_published: return *rank_by_publication(listing.published_at, score);
     case sort_order::last_created: return highest_first(listing.created_at.unix_ms);
     case sort_order::cheapest: return listing.amount;
     case sort_order::dearest: return highest_first(listing.amount);

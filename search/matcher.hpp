@@ -42,6 +42,8 @@ class matcher {
   /// Returns terms_of() of each word of the query.
   const std::vector<std::vector<std::string>>& words() const { return words_; }
   bool accepts_category(std::string_view category) const;
+  /// Returns false if `accepts` is true for every listing.
+  bool filters_attributes() const;
   bool accepts(const attributes& listing) const;
   /// Checks all filters, but not the words.
   bool passes_filters(const card& listing) const;
@@ -50,6 +52,13 @@ class matcher {
   std::optional<int> score(const document& listing) const;
   /// Hits are sorted by this number, then by their id.
   std::uint64_t rank(const attributes& listing, int score) const;
+  /// Returns the rank of a listing, or nothing if the order depends on other attributes.
+  std::optional<std::uint64_t> rank_by_publication(instant published_at, int score) const {
+    const auto time = static_cast<std::uint64_t>(published_at.unix_ms);  // at most 48 bits
+    if (request_.sort == sort_order::last_published) return ~time;
+    if (request_.sort != sort_order::relevance) return std::nullopt;
+    return ~((static_cast<std::uint64_t>(score) << 48) + time);
+  }
   hit_view make_view(const document& listing) const;
 
  private:
