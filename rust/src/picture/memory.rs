@@ -34,6 +34,12 @@ unsafe impl GlobalAlloc for Counting {
         System.alloc(layout)
     }
 
+    // The default writes the zeros, so the memory of a refused picture would become resident.
+    unsafe fn alloc_zeroed(&self, layout: Layout) -> *mut u8 {
+        charge(layout.size());
+        System.alloc_zeroed(layout)
+    }
+
     unsafe fn realloc(&self, block: *mut u8, layout: Layout, size: usize) -> *mut u8 {
         raise_budget(layout.size());
         charge(size);
