@@ -111,6 +111,8 @@ result<std::vector<std::string>> take_record(std::string_view& text, char separa
   const std::string ends{separator, '\n'};
   std::vector<std::string> cells;
   for (bool has_more = true; has_more;) {
+    if (cells.size() == cells_max)
+      return problem{code::validation_failed, "the line has too many cells"};
     text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
     std::size_t closing = 0;
     if (text.starts_with('"')) {

@@ -14,6 +14,9 @@ namespace resalehub::csv {
 /// Excel reads a file as UTF-8 only if it starts with these bytes.
 inline constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
 
+/// A sheet of Excel has this many columns.
+inline constexpr std::size_t cells_max = 16'384;
+
 /// Converts UTF-8, UTF-16 with a byte order mark, or Windows-1252 to UTF-8 with line feeds. Fails
 /// for a binary file and for damaged UTF-8.
 result<std::string> decode_text(std::string_view bytes);
@@ -22,7 +25,8 @@ result<std::string> decode_text(std::string_view bytes);
 std::string_view trim(std::string_view text);
 
 /// Removes the first record from decoded `text` and returns its cells, trimmed and without the
-/// apostrophe that `append_record` adds. Fails if a quotation mark is not closed.
+/// apostrophe that `append_record` adds. Fails if a quotation mark is not closed, or if the record
+/// has more than `cells_max` cells.
 result<std::vector<std::string>> take_record(std::string_view& text, char separator);
 
 /// Puts an apostrophe before each cell that a spreadsheet would run as a formula.

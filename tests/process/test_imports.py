@@ -72,6 +72,7 @@ def test_an_unreadable_file_is_refused_as_a_whole(seller, buyer):
     line = "A;home;new;5\n"
     for file, word in [(line, "header"), (HEAD, "no listings"), (b"PK\3\4\0", "not text"),
                        (f'{HEAD}{line}"{line}{line}', "Line 3"), (f"price;{HEAD}", "twice"),
+                       (HEAD + ";" * 20_000, "too many cells"),
                        (f"{HEAD}ü".encode() + b"\xfc", "encoding"), (HEAD + "x\n" * 5001, "Split")]:
         assert word in send_file(seller, file).expect(422)["detail"]
     send_file(buyer, HEAD + line).expect_problem(403, "seller_not_ready")
