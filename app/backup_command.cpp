@@ -27,9 +27,11 @@ constexpr milliseconds backup_retry_pause{2000};
 struct backup_manifest {
   started_backup source;
   std::vector<std::string> chunks;  ///< names of files that each hold a write_list
-  std::vector<deletion_id> erasures;
+  std::vector<deletion_id> erasures;  ///< the erasures that the chunks contain
+  /// Erasures of earlier backups that the chunks lack, because a restore is still repeating them.
+  std::vector<deletion_id> pending_erasures = {};
 };
-RESALEHUB_DESCRIBE(backup_manifest, source, chunks, erasures)
+RESALEHUB_DESCRIBE(backup_manifest, source, chunks, erasures, pending_erasures)
 
 struct backup_summary {
   instant moment;
@@ -85,6 +87,44 @@ std::string describe_backups(const backup_catalog& backups) {
   return format_table({"MOMENT", "BYTES", "ADDED"}, rows);
 }
 
+/// Returns the erasures that `other` knows and the chunks of `backup` do not contain.
+std::vector<deletion_id> find_missing_erasures(const backup_manifest& backup,
+                                               const backup_manifest& other) {
+  std::set<deletion_id> missing{other.erasures.begin(), other.erasures.end()};
+  missing.insert(other.pending_erasures.begin(), other.pending_erasures.end());
+  for (const auto& id : backup.erasures) missing.erase(id);
+  return {missing.begin(), missing.end()};
+}
+
+/// Returns true if a file is missing or damaged, and false if it may be readable later.
+bool is_lost_file(const problem& why) {
+  return why.code == code::not_found || why.code == code::gone;
+}
+
+/// Returns the names in a folder, without the one that an empty file system has.
+std::vector<std::string> list_folder(const std::filesystem::path& path, std::error_code& failed) {
+  std::vector<std::string> names;
+  for (std::filesystem::directory_iterator entry(path, failed), end; !failed && entry != end;
+       entry.increment(failed))
+    if (entry->path().filename() != "lost+found") names.push_back(entry->path().filename());
+  return names;
+}
+
+/// Moves a data directory into its parent folder, which may be a mount point. The file `identity`
+/// moves last: without it no node starts on a part of the data.
+std::optional<problem> move_into_parent(const std::filesystem::path& from) {
+  const auto to = from.parent_path();
+  std::error_code failed;
+  for (const auto& name : list_folder(from, failed))
+    if (!failed && name != "identity") std::filesystem::rename(from / name, to / name, failed);
+  if (auto failure = sync_directory(to)) return failure;
+  if (!failed) std::filesystem::rename(from / "identity", to / "identity", failed);
+  if (!failed) std::filesystem::remove(from, failed);
+  if (failed)
+    return problem{code::internal, from.string() + " cannot be moved: " + failed.message()};
+  return sync_directory(to);
+}
+
 class backup_command {
  public:
   backup_command(backup_store& store, const options& set, const backup_ports& ports)
@@ -94,8 +134,10 @@ class backup_command {
   result<std::string> run(const backup_options& wanted);
 
  private:
-  result<std::string> create();
-  result<backup_summary> copy_snapshots(std::set<std::string>& stored);
+  result<backup_manifest> load_newest_intact_manifest();
+  result<std::string> create(std::size_t keep);
+  result<backup_summary> copy_snapshots(const backup_manifest& previous, std::set<std::string>& stored);
+  result<done> prune(std::size_t keep, std::set<std::string> unused);
   result<std::string> restore(const backup_manifest& manifest);
   result<done> fill_data_directory(const std::string& path, const backup_manifest& manifest);
   result<write_list> make_later_erasures(const backup_manifest& restored);
@@ -132,7 +174,7 @@ result<std::string> backup_command::run(const backup_options& wanted) {
   const bool creates = wanted.chosen == backup_subcommand::create;
   if (auto found = load<backup_catalog>(backup_store::catalog_name)) catalog_ = *std::move(found);
   else if (!creates || found.problem().code != code::not_found) return found.problem();
-  if (creates) return create();
+  if (creates) return create(wanted.keep);
   if (wanted.chosen == backup_subcommand::list) return describe_backups(catalog_);
 
   const auto chosen = std::find_if(catalog_.rbegin(), catalog_.rend(), [&](const auto& one) {
@@ -146,16 +188,24 @@ result<std::string> backup_command::run(const backup_options& wanted) {
   return "the backup of " + to_rfc3339(chosen->moment) + " is complete and undamaged";
 }
 
+/// Returns an empty manifest if there is none.
+result<backup_manifest> backup_command::load_newest_intact_manifest() {
+  for (auto one = catalog_.rbegin(); one != catalog_.rend(); ++one) {
+    auto manifest = load<backup_manifest>(one->manifest);
+    if (manifest || !is_lost_file(manifest.problem())) return manifest;
+    print_error("skipping the backup of " + to_rfc3339(one->moment) +
+                " and its list of erased accounts: " + manifest.problem().detail);
+  }
+  return backup_manifest{};
+}
+
 // -- create ---------------------------------------------------------------------------------------
 
-result<std::string> backup_command::create() {
-  std::set<std::string> stored;
-  if (!catalog_.empty()) {
-    const auto previous = load<backup_manifest>(catalog_.back().manifest);
-    if (!previous) return previous.problem();
-    stored.insert(previous->chunks.begin(), previous->chunks.end());
-  }
-  auto made = copy_snapshots(stored);
+result<std::string> backup_command::create(std::size_t keep) {
+  const auto previous = load_newest_intact_manifest();
+  if (!previous) return previous.problem();
+  std::set<std::string> stored{previous->chunks.begin(), previous->chunks.end()};
+  auto made = copy_snapshots(*previous, stored);
   for (int attempt = 1; !made; ++attempt) {
     const auto why = made.problem().code;
     const bool is_temporary = why == code::gone || why == code::shard_unavailable ||
@@ -163,17 +213,19 @@ result<std::string> backup_command::create() {
     if (!is_temporary || attempt == backup_attempts || !ports_.signals.pause(backup_retry_pause))
       return made.problem();
     print_error("starting again: " + made.problem().detail);
-    made = copy_snapshots(stored);
+    made = copy_snapshots(*previous, stored);
   }
   // The catalog is written last, so it never lists an incomplete backup.
   catalog_.push_back(*made);
   if (auto saved = store_.write(backup_store::catalog_name, packed(catalog_)); !saved)
     return saved.problem();
+  if (keep != 0)
+    if (auto pruned = prune(keep, std::move(stored)); !pruned) return pruned.problem();
   return describe_backups({*made});
 }
 
 /// Writes the manifest of a new backup, and those of its chunks that are not in `stored`.
-result<backup_summary> backup_command::copy_snapshots(std::set<std::string>& stored) {
+result<backup_summary> backup_command::copy_snapshots(const backup_manifest& previous, std::set<std::string>& stored) {
   admin_client node{{.addresses = {host_and_port(*options_.admin_address, options_.admin_port)},
                      .token = *options_.admin_token}};
   const auto source = decrypt<started_backup>(node.start_backup());
@@ -205,10 +257,36 @@ result<backup_summary> backup_command::copy_snapshots(std::set<std::string>& sto
       next = part->is_last ? unfinished.erase(next) : std::next(next);
     }
   }
+  manifest.pending_erasures = find_missing_erasures(manifest, previous);
   const auto content = packed(manifest);
   summary.manifest = store_.name_of_content(content);
   if (auto saved = store_.write(summary.manifest, content); !saved) return saved.problem();
   return summary;
+}
+
+/// Deletes all but the newest `keep` backups, and those chunks of `unused` that none of the rest
+/// needs. A file is deleted before the file that names it, so the next run finishes an interrupted
+/// one.
+result<done> backup_command::prune(std::size_t keep, std::set<std::string> unused) {
+  const auto first_kept =
+      catalog_.end() - static_cast<std::ptrdiff_t>(std::min(keep, catalog_.size()));
+  for (auto one = catalog_.begin(); one != catalog_.end(); ++one) {
+    const auto manifest = load<backup_manifest>(one->manifest);
+    if (!manifest && is_lost_file(manifest.problem())) continue;
+    if (!manifest) return manifest.problem();
+    for (const auto& name : manifest->chunks) {
+      if (one < first_kept) unused.insert(name);
+      else unused.erase(name);
+    }
+  }
+  std::vector<std::string> names{unused.begin(), unused.end()};
+  for (auto one = catalog_.begin(); one != first_kept; ++one) names.push_back(one->manifest);
+  for (const auto& name : names) {
+    if (auto stopped = check_stop_signal()) return *stopped;
+    if (auto removed = store_.remove(name); !removed) return removed;
+  }
+  catalog_.erase(catalog_.begin(), first_kept);
+  return store_.write(backup_store::catalog_name, packed(catalog_));
 }
 
 // -- restore --------------------------------------------------------------------------------------
@@ -219,21 +297,21 @@ result<std::string> backup_command::restore(const backup_manifest& manifest) {
     return problem{code::internal, "Restore the backup with the version that created it."};
   std::error_code failed;
   const auto target = (files::absolute(*options_.data_dir) / "").lexically_normal().parent_path();
-  if (files::exists(target, failed) && !files::is_empty(target, failed))
+  const bool is_new = files::create_directory(target, failed);
+  if (is_new) files::permissions(target, files::perms::owner_all, failed);
+  if (!failed && !list_folder(target, failed).empty())
     return problem{code::already_exists, "The folder " + target.string() + " is not empty."};
-  // The folder gets its name last, so that no node starts on a part of the data.
-  const auto unfinished = target.string() + ".unfinished";
-  if (files::exists(unfinished, failed))
-    return problem{code::already_exists, "Delete " + unfinished + ", left by another restore."};
+  if (failed)
+    return problem{code::internal, target.string() + " cannot be used: " + failed.message()};
+  if (is_new)
+    if (auto failure = sync_directory(target.parent_path())) return *failure;
+  const auto unfinished = target / "unfinished-restore";
   const auto filled = fill_data_directory(unfinished, manifest);
   if (!filled) {
-    files::remove_all(unfinished, failed);
+    files::remove_all(is_new ? target : unfinished, failed);
     return filled.problem();
   }
-  files::rename(unfinished, target, failed);
-  if (failed)
-    return problem{code::internal, unfinished + " cannot be renamed: " + failed.message()};
-  if (auto failure = sync_directory(target.parent_path())) return *failure;
+  if (auto failure = move_into_parent(unfinished)) return *failure;
   return "restored the backup of " + to_rfc3339(manifest.source.moment) +
          "; start the first node with --data-dir " + target.string();
 }
@@ -263,14 +341,12 @@ result<done> backup_command::fill_data_directory(const std::string& path,
 /// Returns outbox rows that erase the accounts which were erased between `restored` and the newest
 /// backup. The partitions deliver them as soon as they start.
 result<write_list> backup_command::make_later_erasures(const backup_manifest& restored) {
-  const auto newest = load<backup_manifest>(catalog_.back().manifest);
+  const auto newest = load_newest_intact_manifest();
   if (!newest) return newest.problem();
-  const std::set<deletion_id> known{restored.erasures.begin(), restored.erasures.end()};
   const auto erase =
       packed_as<deletion::command>(deletion::erase_now{*options_.limits_request_deadline_ms});
   write_list rows;
-  for (const auto& id : newest->erasures) {
-    if (known.contains(id)) continue;
+  for (const auto& id : find_missing_erasures(restored, *newest)) {
     const auto partition = partition_of(id.slot, restored.source.partitions);
     const entity_id no_sender;  // an operator's commands have none
     rows.put(family::queue, keys::outbox_key(partition, no_sender, ports_.entropy.next()),

@@ -74,8 +74,22 @@ result<std::string> backup_store::read(const std::string& name) {
   if (!bytes) return bytes.problem();
   auto content = cipher_.decrypt(*bytes);
   if (!content || (name != catalog_name && name != name_of_content(*content)))
-    return problem{code::internal, file + " is damaged, or backup.secret is wrong."};
+    return problem{code::gone, file + " is damaged, or backup.secret is wrong."};
   return *std::move(content);
+}
+
+result<done> backup_store::remove(const std::string& name) {
+  const auto path = folder_ + "/" + name;
+  if (bucket_) {
+    const auto removed = wait_for_bucket(
+        [&](object_bucket::callback then) { bucket_->remove(path, std::move(then)); });
+    if (!removed) return removed.problem();
+    return done{};
+  }
+  std::error_code failed;
+  std::filesystem::remove(path, failed);
+  if (failed) return problem{code::internal, path + " cannot be deleted: " + failed.message()};
+  return done{};
 }
 
 result<std::string> backup_store::read_encrypted(const std::string& name) {

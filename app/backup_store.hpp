@@ -19,8 +19,10 @@ class backup_store {
   std::string name_of_content(std::string_view content) const;
   /// Replaces the file atomically and durably.
   result<done> write(const std::string& name, std::string_view content);
-  /// Fails with not_found if the file is missing, and with another code if it is damaged.
+  /// Fails with not_found if the file is missing, and with `gone` if it is damaged.
   result<std::string> read(const std::string& name);
+  /// Succeeds also if the file is missing.
+  result<done> remove(const std::string& name);
 
   static constexpr auto catalog_name = "catalog";
 

@@ -101,7 +101,9 @@ void add_backup_commands(CLI::App& app, const options& defaults, command_line& i
     add_node_flags(*command, defaults, into.node_flags);
     return command;
   };
-  add("create", "Back up a running cluster.", backup_subcommand::create);
+  add("create", "Back up a running cluster.", backup_subcommand::create)
+      ->add_option("--keep", into.backup.keep, "Afterwards delete all but so many newest backups.")
+      ->check(CLI::PositiveNumber);
   add("list", "List the backups.", backup_subcommand::list);
   auto* verify = add("verify", "Check every file of a backup.", backup_subcommand::verify);
   auto* restore = add("restore", "Create the first node of a new cluster from a backup.",

@@ -2,6 +2,7 @@
 
 import concurrent.futures
 import datetime
+import subprocess
 import threading
 import time
 
@@ -10,7 +11,8 @@ import pytest
 from harness import books
 from harness.client import Client
 from harness.cluster import Cluster
-from harness.node import Node, free_port, run_program
+from harness.namespaces import Namespace, namespace_error
+from harness.node import Node, binary, clean_environment, free_port, run_program
 from harness.s3 import Bucket
 from harness.story import Market
 from harness.waiting import TIMEOUT_FACTOR, wait_until
@@ -24,16 +26,19 @@ class Backups:
     def __init__(self, location):
         self.options = {"backup.secret": SECRET, "backup.location": str(location)}
 
+    def variables(self):
+        return {"RESALEHUB_" + name.upper().replace(".", "_"): value
+                for name, value in self.options.items()}
+
     def run(self, *words, status=0):
-        variables = {"RESALEHUB_" + name.upper().replace(".", "_"): value
-                     for name, value in self.options.items()}
-        ended, printed, error = run_program("backup", *words, seconds=120, environment=variables)
+        ended, printed, error = run_program("backup", *words, seconds=120,
+                                            environment=self.variables())
         assert ended == status, error
         return error if status else printed
 
-    def create(self, node):
+    def create(self, node, *words):
         """Returns the moment, the size and the newly stored bytes."""
-        moment, size, added = self.run("create", "--admin", node.admin).split()[-3:]
+        moment, size, added = self.run("create", "--admin", node.admin, *words).split()[-3:]
         return moment, int(size), int(added)
 
     def restore(self, *words):
@@ -114,6 +119,67 @@ def test_a_restore_erases_people_again(backups, node, market, buyer):
         assert buyer.email not in str(stored.expect(200))
 
 
+def test_an_erasure_outlives_a_backup_of_a_cluster_that_lacks_it(backups, start_node):
+    node = start_node(OPTIONS)
+    person = Market(node.http).person()
+    backups.create(node)
+    behind = backups.restore()
+    Client(node.admin).post("/admin/erasures", {"user_id": person.id}).expect(202)
+    backups.create(node)
+    with behind.restart({"backup.secret": SECRET}):
+        for _ in range(2):
+            backups.create(behind, "--keep", 1)
+    with backups.restore() as restored:
+        wait_until(lambda: person.id in str(Client(restored.admin).get_all("/admin/erasures")),
+                   "the account is erased again", 30)
+
+
+def test_a_damaged_backup_blocks_neither_older_nor_later_ones(backups, node, buyer, tmp_path):
+    moment, _, _ = backups.create(node)
+    older = set(tmp_path.iterdir())
+    backups.create(node)
+    for file in set(tmp_path.iterdir()) - older:
+        file.write_bytes(b"damaged")
+    backups.run("restore", "--data-dir", tmp_path / "new", status=1)
+    with backups.restore("--at", moment) as restored:
+        Client(restored.http, buyer.api.token).get("/v1/me").expect(200)
+    backups.create(node, "--keep", 1)
+    backups.run("verify")
+
+
+def test_old_backups_are_deleted_but_shared_files_stay(backups, node, seller, tmp_path):
+    moments = []
+    for _ in range(3):
+        seller.sell()
+        moments.append(backups.create(node, "--keep", 2)[0])
+    assert backups.run("list").split()[3::3] == moments[1:]
+    for moment in moments[1:]:
+        backups.run("verify", "--at", moment)
+    backups.create(node, "--keep", 1)
+    for file in list(tmp_path.iterdir()):
+        hidden = file.rename(tmp_path / "hidden")
+        assert file.name in backups.run("verify", status=1)
+        hidden.rename(file)
+
+
+def test_a_restore_fills_a_mount_point(backups, node, buyer):
+    restored = Node()
+    restored.data.mkdir()
+    mount = f"mount -t tmpfs tmpfs {restored.data}"
+    if error := namespace_error("mount", mount):
+        pytest.skip(error)
+    backups.create(node)
+    namespace = Namespace("mount")
+    namespace.run(mount)
+    namespace.run(f"mkdir {restored.data}/lost+found")
+    subprocess.run(namespace.command(binary(), "backup", "restore", "--data-dir", restored.data),
+                   env=clean_environment(backups.variables()), check=True)
+    restored.data = namespace.path(restored.data)
+    with restored:
+        Client(restored.http, buyer.api.token).get("/v1/me").expect(200)
+    namespace.close()
+
+
 def test_damage_and_mistakes_are_reported(backups, node, seller, tmp_path):
     assert "missing" in backups.run("list", status=1)
     moment, _, _ = backups.create(node)
@@ -135,7 +201,9 @@ def test_a_bucket_stores_backups(node, buyer):
     bucket, backups = Bucket("backups"), Backups("s3:shop")
     backups.options |= bucket.options
     backups.create(node)
-    assert "shop/catalog" in bucket.sizes()
+    first = bucket.sizes().keys()
+    backups.create(node, "--keep", 1)
+    assert "shop/catalog" in first and first - bucket.sizes().keys()
     with backups.restore() as restored:
         assert Client(restored.http, buyer.api.token).get("/v1/me").expect(200)["id"] == buyer.id
     bucket.close()
