@@ -101,6 +101,10 @@ void controller_actor::tick() {
   if (++ticks_ % report_ticks != 0) return;
   send_node_report();
   if (!node_.registered.load(std::memory_order_relaxed)) announce_this_node();
+  read_record();
+}
+
+void controller_actor::read_record() {
   if (is_active_controller())  // the controller's response starts a round of placement
     send_to_controller_entity(reading_record, request_mode::query,
                               packed_as<controller::query>(controller::read{}));
@@ -178,6 +182,8 @@ void controller_actor::on_controller_response(const response_envelope& answer) {
       log_event(log_level::error, "node_refused", {{"why", answer.outcome.problem().detail}});
       node_.ports.on_refused(answer.outcome.problem());
     }
+  } else if (answer.ticket == recording_members && answer.outcome) {
+    read_record();
   } else if (answer.ticket == reading_record && answer.outcome && is_active_controller()) {
     controller::view record;
     if (unpack(answer.outcome->bytes, record)) run_placement_round(record);
@@ -192,7 +198,9 @@ void controller_actor::on_controller_response(const response_envelope& answer) {
 void controller_actor::run_placement_round(const controller::view& record) {
   publish_roster(record);
   open_format_gate(record);
-  record_members(record);
+  // Only a recorded learner is promoted. So once the record shows no replica on a draining node, a
+  // late command can give it at most a learner. The round starts again after the recording.
+  if (record_members(record)) return;
   const auto reports = newest_report_by_partition();
   for (const auto& action : placement::next_actions(cluster_view_of(record)))
     if (const auto found = reports.find(action.partition); found != reports.end())
@@ -238,7 +246,8 @@ void controller_actor::open_format_gate(const controller::view& record) {
                               packed_as<controller::command>(*opening));
 }
 
-void controller_actor::record_members(const controller::view& record) {
+/// Returns false if the record has the reported members already.
+bool controller_actor::record_members(const controller::view& record) {
   std::map<keys::partition_number, std::uint64_t> recorded;
   for (const auto& one : record.partitions) recorded[one.partition] = one.index;
   controller::record_members command;
@@ -247,9 +256,10 @@ void controller_actor::record_members(const controller::view& record) {
         command.changed.size() < controller::recorded_partitions_max)
       command.changed.push_back(
           {.partition = partition, .members = group->members, .index = group->index});
-  if (!command.changed.empty())
-    send_to_controller_entity(recording_members, request_mode::command,
-                              packed_as<controller::command>(command));
+  if (command.changed.empty()) return false;
+  send_to_controller_entity(recording_members, request_mode::command,
+                            packed_as<controller::command>(command));
+  return true;
 }
 
 /// Returns the state of the cluster for placement::next_actions. A node that has not reported yet

@@ -51,7 +51,8 @@ class controller_actor : public caf::event_based_actor {
   void run_placement_round(const controller::view& record);
   void publish_roster(const controller::view& record);
   void open_format_gate(const controller::view& record);
-  void record_members(const controller::view& record);
+  void read_record();
+  bool record_members(const controller::view& record);
   placement::cluster_view cluster_view_of(const controller::view& record) const;
   std::map<keys::partition_number, const group_report*> newest_report_by_partition() const;
   void send_replica_command(const placement::action& action, const group_report& group);

@@ -70,13 +70,13 @@ bool has_same_addresses(const node& known, const Command& c) {
          known.admin == c.admin;
 }
 
-bool holds_replica(const state& s, node_number number) {
+bool holds_voter(const state& s, node_number number) {
   const auto there = [&](const std::vector<member_number>& members) {
     return std::any_of(members.begin(), members.end(),
                        [&](member_number one) { return node_of(one) == number; });
   };
   return std::any_of(s.partitions.begin(), s.partitions.end(), [&](const partition_members& p) {
-    return there(p.members.voters) || there(p.members.learners) || there(p.members.outgoing);
+    return there(p.members.voters) || there(p.members.outgoing);
   });
 }
 
@@ -177,7 +177,7 @@ decision_result on(const state& s, const remove& c) {
   if (is_removed(*known)) return decision_with_empty_reply({});
   if (known->standing != node_standing::draining)
     return problem{code::invalid_transition, "a node must be drained before it can be removed"};
-  if (holds_replica(s, c.node))
+  if (holds_voter(s, c.node))
     return problem{code::invalid_transition, "this node still has replicas"};
   return decision_with_empty_reply({removed{c.node}});
 }

@@ -98,8 +98,8 @@ struct drain {
 struct cancel_drain {
   node_number node = 0;
 };
-/// Sent by an operator to remove a drained node that has no replicas left. The reply is empty. The
-/// node can never return.
+/// Sent by an operator to remove a drained node that has no voters left. The reply is empty. The
+/// node can never return. A learner is no obstacle: a command from before the drain may add one.
 struct remove {
   node_number node = 0;
 };

@@ -171,9 +171,7 @@ def test_a_node_can_be_drained_undrained_and_removed(cluster, ctl, ctl_json):
     assert drained["state"] == "draining"
     assert drained["leaders"] == drained["replicas"] == 0
     wait_until(lambda: not added.ready(), "the node knows that it is drained", 5)
-    # A move that began after `keep` may be recorded only now; the drain then undoes it.
-    removed = wait_until(lambda: ctl("remove", added.name, "--json")[1], "it is removed", 60, 0.2)
-    assert json.loads(removed)["state"] == "removed"
+    assert ctl_json("remove", added.name)["state"] == "removed"
 
 
 # -- the document ----------------------------------------------------------------------------------

@@ -143,7 +143,7 @@ TEST_CASE("a node can replace only the node that it names") {
   replaced.when(system, replacing(9, "dan", "k10")).then(one_joined(5, "dan", "k10"));
 }
 
-TEST_CASE("a node that has replicas or is not drained cannot be removed") {
+TEST_CASE("a node that has voters or is not drained cannot be removed") {
   trio().when(system, remove{2}).refused(code::invalid_transition);
   auto holding = draining();
   holding.after(system, record_members{{members_on(5, {1, 2}, 9)}});
@@ -155,8 +155,6 @@ TEST_CASE("a node that has replicas or is not drained cannot be removed") {
   left = members_on(5, {1}, 11);
   left.members.learners = {make_member_number(2, 7)};
   holding.after(system, record_members{{left}});
-  holding.when(system, remove{2}).refused(code::invalid_transition);
-  holding.after(system, record_members{{members_on(5, {1}, 12)}});
   holding.when(system, remove{2}).then(removed{2});
 }
 
