@@ -26,7 +26,7 @@ constexpr milliseconds backup_retry_pause{2000};
 
 struct backup_manifest {
   started_backup source;
-  std::vector<std::string> chunks;  ///< names of files that each hold a write_list
+  std::vector<std::string> chunks;    ///< names of files that each hold a write_list
   std::vector<deletion_id> erasures;  ///< the erasures that the chunks contain
   /// Erasures of earlier backups that the chunks lack, because a restore is still repeating them.
   std::vector<deletion_id> pending_erasures = {};
@@ -136,7 +136,8 @@ class backup_command {
  private:
   result<backup_manifest> load_newest_intact_manifest();
   result<std::string> create(std::size_t keep);
-  result<backup_summary> copy_snapshots(const backup_manifest& previous, std::set<std::string>& stored);
+  result<backup_summary> copy_snapshots(const backup_manifest& previous,
+                                        std::set<std::string>& stored);
   result<done> prune(std::size_t keep, std::set<std::string> unused);
   result<std::string> restore(const backup_manifest& manifest);
   result<done> fill_data_directory(const std::string& path, const backup_manifest& manifest);
@@ -225,7 +226,8 @@ result<std::string> backup_command::create(std::size_t keep) {
 }
 
 /// Writes the manifest of a new backup, and those of its chunks that are not in `stored`.
-result<backup_summary> backup_command::copy_snapshots(const backup_manifest& previous, std::set<std::string>& stored) {
+result<backup_summary> backup_command::copy_snapshots(const backup_manifest& previous,
+                                                      std::set<std::string>& stored) {
   admin_client node{{.addresses = {host_and_port(*options_.admin_address, options_.admin_port)},
                      .token = *options_.admin_token}};
   const auto source = decrypt<started_backup>(node.start_backup());

@@ -16,7 +16,7 @@ enum class backup_subcommand { create, list, verify, restore };
 struct backup_options {
   backup_subcommand chosen = backup_subcommand::list;
   std::optional<instant> at;  ///< use the newest backup that is not after this time
-  std::size_t keep = 0;  ///< `create` deletes all but so many backups; 0: it deletes none
+  std::size_t keep = 0;       ///< `create` deletes all but so many backups; 0: it deletes none
 };
 
 struct backup_ports {

@@ -139,3 +139,16 @@ set_up() {
   configure "$1"
   compile "$1" "$2"
 }
+
+# Builds the commit of tests/previous_version in build/previous/COMMIT/, with its own scripts.
+build_previous_version() {
+  local commit folder
+  commit=$(<tests/previous_version)
+  folder=build/previous/$commit
+  [ -x "$folder/build/resalehub" ] && return
+  git cat-file -e "$commit" || fail "The commit $commit is missing: run git fetch --unshallow"
+  print_step "building the previous version, $commit"
+  mkdir -p "$folder"
+  git archive "$commit" | tar -x -C "$folder"
+  (cd "$folder" && source deploy/setup.sh && set_up build resalehub)
+}

@@ -85,6 +85,8 @@ class simulated_cluster {
   // -- for workloads and checks -------------------------------------------------------------------
   timeline& time() { return time_; }
   const run_options& options() const { return options_; }
+  /// Changes take effect when a node starts.
+  node_actors_options& options_of_nodes() { return environment_.options; }
   trace& log() { return log_; }
   std::uint32_t machines() const { return options_.machines; }
   simulated_machine& at(machine_number number) { return *machines_.at(number - 1); }

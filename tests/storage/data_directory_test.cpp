@@ -67,6 +67,17 @@ TEST_CASE("a newer format is refused whatever else the directory contains", "[da
         std::string::npos);
 }
 
+TEST_CASE("the previous format stays until it is upgraded", "[data_directory]") {
+  temporary_directory temporary;
+  write(temporary.in("identity"), R"({"format": 5, "cluster": "a", "node": 3, "partitions": 4})");
+  const auto reopen = [&] { return *data_directory::open(temporary.path, {.partitions = 1}); };
+  reopen();
+  CHECK(reopen()->identity().format == 5);
+  REQUIRE(reopen()->upgrade_format());
+  CHECK(reopen()->identity().format == 6);
+  CHECK(reopen()->identity().node == 3);
+}
+
 TEST_CASE("an older format is refused and left unchanged", "[data_directory]") {
   const temporary_directory temporary;
   REQUIRE(open(temporary.path).ok());

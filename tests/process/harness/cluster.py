@@ -143,7 +143,8 @@ class Member:
 class Cluster:
     """A cluster on this machine. `options` apply to all nodes."""
 
-    def __init__(self, nodes=3, options=None, partitions=16):
+    def __init__(self, nodes=3, options=None, partitions=16, program=None):
+        self.program = program or binary()
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="resalehub-test-"))
         self.dir = self.folder / "cluster"
         self.base = reserve_ports()
@@ -164,7 +165,7 @@ class Cluster:
         """Runs `resalehub up` until it has printed its nodes, and adds them to `members`."""
         log = open(self.folder / "up.log", "ab")
         process = subprocess.Popen(
-            [binary(), "up", "--dir", str(self.dir), "--config", str(self.config), "--json",
+            [self.program, "up", "--dir", str(self.dir), "--config", str(self.config), "--json",
              *map(str, words)],
             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=log, text=True,
             env=clean_environment())

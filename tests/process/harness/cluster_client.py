@@ -17,11 +17,13 @@ class ClusterClient:
         if token:
             self.fields["Authorization"] = f"Bearer {token}"
 
-    def call(self, method, path, body=None):
+    def call(self, method, path, body=None, key=None):
+        fields = self.fields | ({"Idempotency-Key": key} if key else {})
+
         def attempt():
             try:
                 response = random.choice(self.clients).exchange(
-                    method, path, body and json.dumps(body).encode(), self.fields)
+                    method, path, body and json.dumps(body).encode(), fields)
             except (OSError, http.client.HTTPException):
                 return None
             return response.status < 500 and response

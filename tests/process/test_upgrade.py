@@ -1,0 +1,139 @@
+"""Upgrades from the commit that tests/previous_version names, and rollbacks to it."""
+
+import contextlib
+import json
+import os
+
+import pytest
+
+from harness import books, document
+from harness.chat_load import Background, ChatLoad
+from harness.client import Client, fresh_key
+from harness.cluster import Cluster
+from harness.cluster_client import ClusterClient
+from harness.load import LONG_TOKENS, Load
+from harness.node import ROOT, Node, binary, free_port, run_program
+from harness.story import CARD, PASSWORD, Market, bicycle
+from harness.waiting import wait_until
+
+
+@pytest.fixture
+def previous(monkeypatch):
+    """The previous program. Responses of both versions must conform to its API document."""
+    monkeypatch.setattr(document, "known", {})
+    commit = (ROOT / "tests" / "previous_version").read_text().strip()
+    built = ROOT / "build" / "previous" / commit / "build" / "resalehub"
+    if given := os.environ.get("RESALEHUB_PREVIOUS_BINARY"):
+        return given
+    if not built.exists():
+        pytest.skip("the previous version is not built: run ./test upgrade")
+    return str(built)
+
+
+def ctl_format(node, *words):
+    return run_program("ctl", "--admin", node.admin, "format", *words)
+
+
+class Trader(Background):
+    """Repeats a trade from the sign-up to the review, with each request at a random node."""
+
+    def __init__(self, cluster):
+        super().__init__()
+        self.addresses = [one.http for one in cluster.members]
+        self.person = cluster[0].market().seller()
+        self.seller = ClusterClient(self.addresses, self.person.api.token)
+        self.orders = []
+
+    def step(self):
+        def post(client, path, **body):
+            return client.call("POST", f"/v1/{path}", body or None, fresh_key()).expect(200, 201)
+
+        session = post(ClusterClient(self.addresses), "auth/signup", display_name="Bea",
+                       email=f"{fresh_key()}@example.org", password=PASSWORD)
+        buyer = ClusterClient(self.addresses, session["access_token"])
+        listing = post(self.seller, "listings", **bicycle())["id"]
+        post(self.seller, f"listings/{listing}/publish")
+        for path in ("/v1/search?q=bicycle", "/v1/listings", "/v1/notifications"):
+            self.seller.call("GET", path).expect(200)
+        checkout = post(buyer, "checkouts", listing_id=listing, quantity=1)["id"]
+        [order] = post(buyer, f"checkouts/{checkout}/complete", payment_method=CARD)["order_ids"]
+        post(self.seller, f"orders/{order}/ship", carrier="DHL")
+        post(buyer, f"orders/{order}/confirm-receipt")
+        for one in (buyer, self.seller):
+            post(one, f"orders/{order}/reviews", rating=5, text="Fine.")
+        self.orders.append(order)
+        self.stopped.wait(0.1)
+
+    def wait_for_more(self):
+        wanted = len(self.orders) + 2
+        wait_until(lambda: self.error or len(self.orders) >= wanted, "people trade", 60)
+        assert self.error is None
+
+    def close(self):
+        self.person.close()
+
+
+@contextlib.contextmanager
+def trading(cluster):
+    trader = Trader(cluster)
+    trader.thread.start()
+    try:
+        yield trader
+    finally:
+        trader.end()
+    books.verify(cluster[0].admin)
+    assert sorted(one["id"] for one in trader.person.orders("seller")) == sorted(trader.orders)
+
+
+def test_a_rolling_upgrade_and_its_rollback_lose_no_request(previous, figure):
+    def install(program, members):
+        for one in members:
+            one.stop()
+            one.command[0] = program
+            one.start()
+            cluster.wait_until_fully_replicated()
+            wait_until(lambda: cluster.partitions_led_by(one), f"{one.name} leads again", 30, 0.2)
+            load.wait_for_more()
+            trader.wait_for_more()
+
+    with Cluster(3, LONG_TOKENS, partitions=6, program=previous) as cluster:
+        cluster.wait_until_fully_replicated()
+        with ChatLoad(cluster, rooms=2) as chat, Load(cluster, listings=4) as load:
+            with trading(cluster) as trader:
+                install(binary(), cluster[:2])
+                assert "n3 is unreachable or runs an older" in ctl_format(cluster[0], "--open")[2]
+                install(binary(), cluster[2:])
+                assert "is shut" in ctl_format(cluster[0])[1]
+                install(previous, cluster[::-1])
+            with trading(cluster) as trader:
+                install(binary(), cluster[::-1])
+                assert "is open" in ctl_format(cluster[1], "--open")[1]
+                trader.wait_for_more()
+        endings = [one for subscriber in chat.subscribers for one in subscriber.endings]
+        figure(f"9 restarts: {len(load.response_times)} requests, retried {dict(load.refusals())}, "
+               f"{len(endings)} WebSockets resumed")
+        assert load.refusals().keys() <= {0}, load.retried
+        assert set(endings) == {(True, 1012)}
+
+
+def test_the_open_gate_keeps_the_previous_version_out(previous, start_node):
+    node = start_node({"links.port": free_port()}, program=previous)
+    person = Market(node.http).person()
+    node.stop()
+    node.program = binary()
+    node.restart({"cluster.format_delay_ms": 1})
+    wait_until(lambda: "is open" in ctl_format(node)[1], "the gate opens", 20, 0.2)
+    Client(node.http, person.api.token).get("/v1/me").expect(200)
+    joiner = Node({"node.name": "n2", "join": f"127.0.0.1:{node.options['links.port']}"},
+                  program=previous)
+    assert joiner.launch().wait() == 2 and "upgrade this node" in joiner.log_text()
+    node.stop()
+    node.program = previous
+    del node.options["cluster.format_delay_ms"]
+    assert node.launch().wait() == 2 and "only a newer version" in node.log_tail()
+
+
+def test_a_new_cluster_needs_no_upgrade(node):
+    wait_until(lambda: "is open" in ctl_format(node)[1], "the cluster is founded", 10, 0.2)
+    status = Client(node.admin).post("/admin/format/open", {}).expect(202)
+    assert status["data_format"] == json.loads((node.data / "identity").read_text())["format"]
