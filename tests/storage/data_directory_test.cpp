@@ -70,7 +70,7 @@ TEST_CASE("a newer format is refused whatever else the directory contains", "[da
 TEST_CASE("the previous format stays until it is upgraded", "[data_directory]") {
   temporary_directory temporary;
   write(temporary.in("identity"), R"({"format": 5, "cluster": "a", "node": 3, "partitions": 4})");
-  const auto reopen = [&] { return *data_directory::open(temporary.path, {.partitions = 1}); };
+  const auto reopen = [&] { return *open(temporary.path); };
   reopen();
   CHECK(reopen()->identity().format == 5);
   REQUIRE(reopen()->upgrade_format());
