@@ -32,6 +32,7 @@
 #include "base/id.hpp"
 #include "base/message_pack.hpp"
 #include "base/result.hpp"
+#include "actors/entity/market_parts.hpp"
 #include "base/time.hpp"
 
 namespace resalehub {
@@ -49,6 +50,7 @@ struct context {
   /// The version in the client's If-Match header.
   std::optional<std::uint64_t> expected_version = {};
   std::uint32_t format = data_format;  ///< the data format of the cluster
+  market_parts parts = {};
 
   /// Makes a new id in this slot. A decision that makes several ids must pass a different `number`
   /// for each.

@@ -112,6 +112,8 @@ struct scan {
   std::uint32_t from_node = 0;  ///< the node that forwarded this scan, or 0
   /// If not empty, the nodes answer from their search indexes instead (search/client.hpp).
   std::string search = {};
+  /// Leaves out the partitions that are set aside for chat, so that the scan does not wait for them.
+  bool skips_chat = false;
   /// In a cluster with homes, the nearest replica may answer (cluster/node/replica_age.hpp).
   bool accepts_stale = false;
   /// Instead of an index, reads the state of this entity as one row. Only for a scan with its
@@ -126,6 +128,7 @@ class entity_router {
   virtual ~entity_router() = default;
   virtual void send(request_envelope request) = 0;
   virtual void list(scan request) = 0;
+  virtual market_parts parts() const { return {}; }
   /// Returns the newest data format that may be written and sent (base/data_format.hpp).
   virtual std::uint32_t cluster_format() const { return data_format; }
 };

@@ -28,6 +28,8 @@ struct runtime_metrics {
                            "Entities that were evicted to free memory."};
   counter actor_failures{all, "resalehub_entity_failures_total",
                          "Entities whose code threw an exception: a bug."};
+  counter requests_paused{all, "resalehub_entity_requests_paused_total",
+                          "Requests that were refused because their entities keep failing."};
   counter deliveries{
       all, "resalehub_deliveries_total",
       "Messages between entities, and calls of external services, that are complete."};

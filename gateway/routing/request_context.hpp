@@ -38,6 +38,7 @@ struct request_context {
   bool is_version_exact = true;
 
   gateway_services& services() const { return loop.shared; }
+  market_parts parts() const { return services().ports.entities.parts(); }
   entity_id caller_id() const {
     return caller ? static_cast<entity_id>(caller->user) : entity_id{};
   }
