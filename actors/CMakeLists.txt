@@ -19,6 +19,7 @@ target_link_libraries(resalehub_entity PUBLIC resalehub_base)
 add_library(resalehub_runtime STATIC
   runtime/audit_log.cpp
   runtime/causal_trace.cpp
+  runtime/circuit_breaker.cpp
   runtime/commit_rows.cpp
   runtime/disk_space.cpp
   runtime/entity_actor.cpp

@@ -148,7 +148,8 @@ void entity_host::accept_request(request_envelope request) {
     if (request.sink) requests_.respond(make_waiter(request), std::move(why));
   };
   if (!leading_) return refuse({code::shard_unavailable, "this node does not lead the partition"});
-  if (request.deadline <= ports_.clock->steady_now())
+  const auto now = ports_.clock->steady_now();
+  if (request.deadline <= now)
     return refuse(
         {code::deadline_exceeded, "the deadline passed before the request was processed"});
   if (is_too_busy_for(request))
@@ -157,6 +158,11 @@ void entity_host::accept_request(request_envelope request) {
     return refuse({code::not_found, "there is no entity of this kind"});
   const bool is_keyed = request.mode == request_mode::keyed;
   if (is_keyed && try_join_first_attempt(request)) return;
+  const bool runs_rules = is_command(request) || request.mode == request_mode::query;
+  if (runs_rules && request.trigger_key.empty() && breaker_.is_paused(request.to, now)) {
+    count(ports_.metrics, &runtime_metrics::requests_paused);
+    return refuse({code::overloaded, "this entity is paused after repeated failures"});
+  }
   if (request.id.is_none()) request.id = ports_.entropy->random_request_id();
   const auto number = requests_.add(std::move(request));
   auto& entry = *requests_.find(number);
@@ -181,6 +187,7 @@ bool entity_host::is_too_busy_for(const request_envelope& request) const {
   const bool is_own =
       !request.trigger_key.empty() || (request.record_refusal && request.by == request.to);
   if (is_own || requests_.size() < limits_.pending_requests_max) return false;
+  if (requests_.shares().is_below_share(request.to.kind, limits_.pending_requests_max)) return false;
   if (requests_.size() - requests_.abandoned_request_count() >= limits_.pending_requests_max)
     return true;
   return is_command(request) && requests_.size() >= abandoned_factor * limits_.pending_requests_max;
@@ -327,6 +334,7 @@ void entity_host::on_entity_response(entity_response response) {
   --slot.outstanding;
   if (is_command(entry->envelope)) --slot.outstanding_commands;
   ++slot.responses_received;
+  if (std::holds_alternative<packed_decision>(response.content)) breaker_.on_success(response.entity.kind);
   entry->awaiting_entity = false;
   if (is_log_level_enabled(log_level::debug)) log_entity_response(number_, *entry, response);
   if (auto outcome = take_chain_outcome(response, *entry)) {
@@ -661,6 +669,7 @@ std::optional<request_envelope> entity_host::make_chain_request(const outgoing_d
   const bool must_wait =
       receiver != nullptr && (receiver->is_locked || (!receiver->actor && !receiver->is_loading));
   if (is_retry || must_wait || ports_.kinds(request->to.kind) == nullptr) return std::nullopt;
+  if (breaker_.has_failures() && breaker_.is_paused(request->to, ports_.clock->steady_now())) return std::nullopt;
   return request;
 }
 
@@ -751,6 +760,7 @@ void entity_host::report_outcome_to_sender(const std::string& key, const std::st
 
 void entity_host::tick() {
   requests_.time_out_waiters(ports_.clock->steady_now());
+  breaker_.forget_old_failures(ports_.clock->steady_now());
   move_chains_to_outbox();  // so that a slow receiver cannot keep the batch open
   if (!leading_ || draining_) return;
   const auto now = ports_.clock->now();
@@ -843,6 +853,7 @@ void entity_host::on_actor_down(const caf::actor_addr& actor) {
   if (!id) return;
   log_event(log_level::error, "entity_failed", {{"entity", to_text(*id)}});
   const auto now = ports_.clock->steady_now();
+  breaker_.on_failure(*id, now);
   for (auto number : requests_.request_numbers_awaiting(*id)) {
     auto* entry = requests_.find(number);
     entry->awaiting_entity = false;

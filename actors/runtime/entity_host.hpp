@@ -52,6 +52,7 @@
 #include "actors/runtime/partition_feed.hpp"
 #include "actors/runtime/request_table.hpp"
 #include "actors/runtime/scan_queue.hpp"
+#include "actors/runtime/circuit_breaker.hpp"
 #include "actors/runtime/timers.hpp"
 
 namespace resalehub {
@@ -173,6 +174,7 @@ class entity_host {
   background_reads reads_;
   entity_cache entities_;
   request_table requests_;
+  circuit_breaker breaker_;
   scan_queue scans_;
   outbox outbox_;
   timers timers_;

@@ -73,7 +73,7 @@ void outbox::enqueue(std::string key, queued_effect effect) {
 
 outbox::delivery_queue& outbox::queue_for(const queued_effect& effect) {
   const auto* call = std::get_if<queued_call>(&effect);
-  return call != nullptr ? calls_[call->port] : sends_;
+  return call != nullptr ? calls_[call->port] : sends_[std::get<queued_send>(effect).to.kind];
 }
 
 void outbox::start_deliveries(steady_instant now) {
@@ -81,7 +81,7 @@ void outbox::start_deliveries(steady_instant now) {
     mark_ready_to_send(retries_.begin()->second);
     retries_.erase(retries_.begin());
   }
-  start_ready_deliveries(sends_, now);
+  for (auto& [kind, sends] : sends_) start_ready_deliveries(sends, now);
   for (auto& [port, calls] : calls_) start_ready_deliveries(calls, now);
 }
 
@@ -161,7 +161,7 @@ void outbox::remove(const std::string& key) { items_.erase(key); }
 
 void outbox::clear() {
   items_.clear();
-  sends_ = {};
+  sends_.clear();
   calls_.clear();
   retries_.clear();
   in_flight_.clear();

@@ -86,8 +86,8 @@ class outbox {
   std::shared_ptr<response_sink> sink_;
   /// All unfinished deliveries, by the key of the row that stores each.
   std::unordered_map<std::string, pending_delivery> items_;
-  delivery_queue sends_;
-  /// One queue for each port, so that a slow external service delays only its own calls.
+  /// Each entity kind and each port has a queue, so that a slow one delays only its own deliveries.
+  std::map<kind_prefix, delivery_queue> sends_;
   std::map<std::string, delivery_queue> calls_;
   std::multimap<steady_instant, std::string> retries_;
   /// The deliveries that wait for a response, by the ticket of their request or call.

@@ -22,6 +22,7 @@ std::uint64_t request_table::add(request_envelope request) {
   const auto number = next_number_++;
   auto& entry = requests_[number];
   if (request.sink) entry.waiters.push_back(make_waiter(request));
+  entry.share = shares_.add(request.to.kind);
   entry.envelope = std::move(request);
   entry.envelope.sink = nullptr;
   return number;

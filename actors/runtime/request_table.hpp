@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "actors/runtime/host_ports.hpp"
+#include "actors/runtime/queue_shares.hpp"
 #include "actors/runtime/response_batches.hpp"
 
 namespace resalehub {
@@ -53,6 +54,7 @@ struct pending_request {
   std::uint64_t after_batch = 0;  ///< the response may be sent once this batch is committed
   std::optional<result<answer>> outcome;
   std::vector<waiter> waiters;
+  queue_shares::entry share;
 };
 
 class request_table {
@@ -83,12 +85,14 @@ class request_table {
 
   /// True if a request is in the phase `processing` or `confirming`.
   bool has_active_requests() const;
+  const queue_shares& shares() const { return shares_; }
   std::size_t size() const { return requests_.size(); }
   /// The number of deferred requests without a waiter, as of the last `time_out_waiters`.
   std::size_t abandoned_request_count() const { return std::min(abandoned_, requests_.size()); }
 
  private:
   runtime_metrics* metrics_;
+  queue_shares shares_;
   std::unordered_map<std::uint64_t, pending_request> requests_;
   std::unordered_map<request_id, std::uint64_t> by_request_id_;
   response_batches responses_;
