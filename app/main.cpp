@@ -11,6 +11,7 @@
 #include "app/system_ports.hpp"
 #include "cluster/node/node.hpp"
 #include "config/explain.hpp"
+#include "cluster/node/node_settings.hpp"
 #include "config/load.hpp"
 
 namespace resalehub {
@@ -18,7 +19,7 @@ namespace {
 
 int init_cluster(const options& set, entropy_port& entropy) {
   const auto partitions = static_cast<std::uint32_t>(*set.cluster_partitions);
-  const auto created = node::init_cluster(*set.data_dir, partitions, entropy);
+  const auto created = node::init_cluster(*set.data_dir, partitions, new_cluster_parts(set), entropy);
   if (!created) return print_error(created.problem().detail);
   return print("created the cluster " + created->cluster + " of " +
                std::to_string(created->partitions) +

@@ -20,6 +20,7 @@
 #include "base/described.hpp"
 #include "base/json.hpp"
 #include "cluster/node/node.hpp"
+#include "cluster/node/node_settings.hpp"
 #include "config/load.hpp"
 
 namespace resalehub {
@@ -126,6 +127,7 @@ class up_command {
   std::string program_;
   std::string config_file_;  ///< absolute path of the nodes' TOML file; empty if there is none
   std::uint32_t partitions_ = 0;
+  market_parts parts_;
   std::size_t replication_ = 0;
   std::optional<local_cluster> cluster_;
   std::vector<node_process> processes_;
@@ -172,6 +174,7 @@ result<done> up_command::read_node_options() {
                                     ports_.environment))
     return problem{code::internal, *std::move(wrong)};
   partitions_ = static_cast<std::uint32_t>(*node_options.cluster_partitions);
+  parts_ = new_cluster_parts(node_options);
   replication_ = static_cast<std::size_t>(*node_options.cluster_replication);
   return done{};
 }
@@ -206,7 +209,7 @@ result<done> up_command::init_first_node() {
     if (!is_initialised) return is_initialised.problem();
     if (*is_initialised) return done{};
   }
-  const auto created = node::init_cluster(nodes.front().dir, partitions_, ports_.entropy);
+  const auto created = node::init_cluster(nodes.front().dir, partitions_, parts_, ports_.entropy);
   if (!created) return created.problem();
   return done{};
 }

@@ -31,6 +31,7 @@ class results_sink final : public scan_sink {
 scan make_scan(const request& wanted) {
   scan out;
   out.limit = slots_max;  // at most one row for each partition
+  out.skips_chat = true;
   out.search = packed(wanted);
   return out;
 }

@@ -13,6 +13,7 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
+#include "base/id.hpp"
 #include "base/check.hpp"
 
 namespace resalehub {
@@ -109,7 +110,7 @@ std::string identity_to_json(const directory_identity& identity) {
   return nlohmann::ordered_json{{"format", identity.format},
                                 {"cluster", identity.cluster},
                                 {"node", identity.node},
-                                {"partitions", identity.partitions}}
+                                {"partitions", identity.partitions}, {"chat_slots", identity.chat_slots}}
              .dump(2) +
          "\n";
 }
@@ -136,13 +137,15 @@ result<directory_identity> parse_identity(const std::string& path, const std::st
   const auto cluster = json.find("cluster");
   const auto node = number("node");
   const auto partitions = number("partitions");
+  const auto chat_slots = number("chat_slots").value_or(0);
   if (cluster == json.end() || !cluster->is_string() || !node || !partitions ||
-      *partitions > UINT32_MAX)
+      *partitions > UINT32_MAX || chat_slots >= slots_max)
     return damaged();
   return directory_identity{.cluster = cluster->get<std::string>(),
                             .node = *node,
                             .partitions = static_cast<std::uint32_t>(*partitions),
-                            .format = static_cast<std::uint32_t>(*format)};
+                            .format = static_cast<std::uint32_t>(*format),
+.chat_slots = static_cast<std::uint32_t>(chat_slots)};
 }
 
 // -- the directory --------------------------------------------------------------------------------

@@ -77,8 +77,8 @@ result<std::string> normalize_email(std::string_view written) {
   return mail;
 }
 
-email_claim_id derive_id(std::string_view normalized) {
-  return {derive_slot("email", normalized), derive_ulid("email", normalized)};
+email_claim_id derive_id(std::string_view normalized, market_parts parts) {
+  return {parts.trade_slot(derive_slot("email", normalized)), derive_ulid("email", normalized)};
 }
 
 // -- decide ---------------------------------------------------------------------------------------

@@ -16,7 +16,7 @@ namespace resalehub::email_claim {
 /// at /email: addresses that are not ASCII, longer than 254 characters, or without a domain that
 /// has a dot.
 result<std::string> normalize_email(std::string_view written);
-email_claim_id derive_id(std::string_view normalized);
+email_claim_id derive_id(std::string_view normalized, market_parts parts);
 
 // -- state ----------------------------------------------------------------------------------------
 

@@ -8,8 +8,8 @@
 namespace resalehub::quota {
 
 using quota_id = id<kind_prefix{"quo"}.packed>;
-inline quota_id derive_id(std::string_view name) {
-  return {derive_slot("quota", name), derive_ulid("quota", name)};
+inline quota_id derive_id(std::string_view name, market_parts parts) {
+  return {parts.trade_slot(derive_slot("quota", name)), derive_ulid("quota", name)};
 }
 
 enum class phase { active };

@@ -104,7 +104,7 @@ decision_result handle(const state& s, const sign_up& c, const context& ctx) {
                                                   .name_screening = c.name_screening},
                                       .sign_in = c.sign_in}},
       .reply = {.content = reply_deferred{}},
-      .effects = {send_to<email_claim::command>(email_claim::derive_id(email),
+      .effects = {send_to<email_claim::command>(email_claim::derive_id(email, ctx.parts),
                                                 email_claim::claim{s.version}, tag)}};
 }
 
@@ -126,7 +126,7 @@ decision_result handle(const state& s, const receive_answer& c, const context& c
   const registered e{ctx.now};
   if (auto to = table.next(s.phase, e, role::system); !to) return to.problem();
   const auto number = s.sessions_started + 1;
-  const auto claim = email_claim::derive_id(s.profile.email.value);
+  const auto claim = email_claim::derive_id(s.profile.email.value, ctx.parts);
   decision<event> d{
       .events = {e, session_opened{.session = number, .at = ctx.now, .client = s.waiting.client}},
       .reply = empty_reply(),
@@ -134,7 +134,7 @@ decision_result handle(const state& s, const receive_answer& c, const context& c
                   report_contact(s, {})}};
   // If another account has claimed this identity meanwhile, sign-ins reach that account.
   if (const auto& identity = s.sign_in.provider)
-    d.effects.push_back(send_to<email_claim::command>(email_claim::derive_id(*identity),
+    d.effects.push_back(send_to<email_claim::command>(email_claim::derive_id(*identity, ctx.parts),
                                                       email_claim::claim{s.version}));
   submit_name(s, s.profile.display_name.value, s.waiting.name_screening, d);
   if (s.waiting.merge) start_merge(s, *s.waiting.merge, ctx, d);

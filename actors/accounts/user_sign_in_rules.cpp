@@ -25,10 +25,10 @@ const passkey* find_passkey(const state& s, const passkey_id& id) {
   return nullptr;
 }
 
-void release_identifier(const state& s, identifier which, decision<event>& d) {
+void release_identifier(const state& s, identifier which, const context& ctx, decision<event>& d) {
   const auto value = value_of(s, which);
   if (value.empty()) return;
-  d.effects.push_back(send_to<email_claim::command>(email_claim::derive_id(value),
+  d.effects.push_back(send_to<email_claim::command>(email_claim::derive_id(value, ctx.parts),
                                                     email_claim::release{s.version}));
 }
 
@@ -42,7 +42,7 @@ void hold_payouts(const state& s, milliseconds time, const context& ctx, decisio
 void change_identifier(const state& s, const identifier_changed& e, milliseconds payout_hold,
                        const context& ctx, decision<event>& d) {
   d.events.push_back(e);
-  release_identifier(s, e.which, d);
+  release_identifier(s, e.which, ctx, d);
   if (e.which == identifier::provider) return;
   d.effects.push_back(report_contact(s, d.events));
   if (!value_of(s, e.which).empty()) hold_payouts(s, payout_hold, ctx, d);
@@ -57,7 +57,7 @@ result<decision<event>> decide_sign_in(const state& s, const set_identifier& c,
   if (s.sign_in.pending)
     return problem{code::overloaded, "another change of this account is still running"};
   if (value_of(s, c.which) == c.value) return decision<event>{};
-  const auto claim = email_claim::derive_id(c.value);
+  const auto claim = email_claim::derive_id(c.value, ctx.parts);
   d.events = {claim_started{.change = c, .claim = claim, .request = ctx.request}};
   d.effects = {send_to<email_claim::command>(claim, email_claim::claim{s.version}, to_text(claim))};
   return d;
@@ -106,8 +106,8 @@ result<decision<event>> decide_sign_in(const state& s, const reset_password& c,
   if (c.email != s.profile.email.value) return one_time_code::invalid_code_problem();
   decision<event> d{.events = {password_reset{c.password_hash}}, .reply = empty_reply()};
   if (!s.sign_in.is_email_verified) d.events.push_back(email_verified{});
-  release_identifier(s, identifier::phone, d);
-  release_identifier(s, identifier::provider, d);
+  release_identifier(s, identifier::phone, ctx, d);
+  release_identifier(s, identifier::provider, ctx, d);
   d.effects.push_back(report_contact(s, d.events));
   hold_payouts(s, c.payout_hold_ms, ctx, d);
   return d;

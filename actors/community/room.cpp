@@ -14,8 +14,8 @@
 
 namespace resalehub::room {
 
-room_id derive_id(const user_id& buyer, const entity_id& about) {
-  return {buyer.slot, derive_ulid("room", to_text(buyer), to_text(about))};
+room_id derive_id(const user_id& buyer, const entity_id& about, market_parts parts) {
+  return {parts.chat_slot(buyer.slot), derive_ulid("room", to_text(buyer), to_text(about))};
 }
 
 std::string messages_index(const room_id& room) { return "messages/" + to_text(room); }

@@ -31,8 +31,8 @@ inline constexpr milliseconds change_period{900'000};
 inline constexpr std::size_t changeable_messages_max = 50;
 
 /// Returns the id of the room for this buyer and this listing or order. There is one room for each
-/// pair; it is stored in the slot of the buyer.
-room_id derive_id(const user_id& buyer, const entity_id& about);
+/// pair; it is stored in the slot of the buyer, unless chat has slots of its own.
+room_id derive_id(const user_id& buyer, const entity_id& about, market_parts parts);
 
 /// Returns the name of the index that contains the messages of a room. The key of a row is
 /// `row_key::ascending(seq)`, its value the JSON of a `message`.

@@ -238,7 +238,7 @@ class charge_decision {
                             .payment_reference = reference};
     made_.effects.insert(
         made_.effects.end(), is(behaviour::webhooks_thrice) ? 3 : 1,
-        send_to<std::variant<psp::webhook>>(psp::inbox_id_of(provider_name, hook), hook));
+        send_to<std::variant<psp::webhook>>(psp::inbox_id_of(provider_name, hook, ctx_.parts), hook));
   }
 
   void send_report(const psp::report& extra) {

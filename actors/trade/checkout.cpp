@@ -37,11 +37,11 @@ std::map<std::uint32_t, coupon_limit> coupon_limits_of(const purchase& contents)
   for (const auto& [rules, seller] : contents.coupons) {
     const auto& name = rules.code.value;
     limits[++line] = {.code = name,
-                      .counter = coupon::derive_id(name),
+                      .is_per_person = false,
                       .uses_max = rules.uses_max.value_or(coupon::uses_limit_max).value};
     if (rules.uses_per_person_max)
       limits[++line] = {.code = name,
-                        .counter = coupon_counter::derive_id(name, contents.buyer),
+                        .is_per_person = true,
                         .uses_max = rules.uses_per_person_max->value};
   }
   return limits;

@@ -146,7 +146,7 @@ pricing::purchase_price price_of(const purchase& contents);
 /// after those of the real lines.
 struct coupon_limit {
   std::string code;
-  entity_id counter;  ///< the coupon, or the buyer's coupon_counter
+  bool is_per_person;  ///< the buyer's coupon_counter counts the uses, instead of the coupon
   std::int64_t uses_max;
 };
 std::map<std::uint32_t, coupon_limit> coupon_limits_of(const purchase& contents);

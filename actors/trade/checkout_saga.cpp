@@ -34,25 +34,31 @@ const line_item* item_of_line(const state& s, std::uint32_t line) {
   return line <= s.purchase.lines.size() ? &s.purchase.lines.at(line - 1).item : nullptr;
 }
 
+entity_id counter_of_line(const state& s, const context& ctx, std::uint32_t line) {
+  const auto limit = coupon_limits_of(s.purchase).at(line);
+  if (limit.is_per_person) return coupon_counter::derive_id(limit.code, s.purchase.buyer);
+  return coupon::derive_id(limit.code, ctx.parts);
+}
+
 /// Sends a command to the entity at which a line is reserved: a listing, an offer or the counter of
 /// a coupon. Commands are encoded by name, so all three read it.
 template <class Command>
-send send_for_line(const state& s, std::uint32_t line, Command c, std::string tag = {}) {
+send send_for_line(const state& s, const context& ctx, std::uint32_t line, Command c, std::string tag = {}) {
   entity_id to;
   if (const auto* item = item_of_line(s, line); !item)
-    to = coupon_limits_of(s.purchase).at(line).counter;
+    to = counter_of_line(s, ctx, line);
   else if (s.purchase.offer) to = *s.purchase.offer;
   else to = item->listing_id;
   return send_to<std::variant<Command>>(to, std::move(c), std::move(tag));
 }
 
-send make_hold_effect(const state& s, const step& which) {
+send make_hold_effect(const state& s, const context& ctx, const step& which) {
   const auto* item = item_of_line(s, which.number);
   if (!item) {
     const coupon_counter::hold use{.round = which.attempt,
                                    .buyer = s.purchase.buyer,
                                    .limit = coupon_limits_of(s.purchase).at(which.number).uses_max};
-    return send_for_line(s, which.number, use, packed(which));
+    return send_for_line(s, ctx, which.number, use, packed(which));
   }
   listing::hold stock{.round = which.attempt,
                       .buyer = s.purchase.buyer,
@@ -60,7 +66,7 @@ send make_hold_effect(const state& s, const step& which) {
                       .unit_price = item->unit_price};
   const auto& shipping = s.purchase.line_shipping;
   if (shipping.contains(which.number)) stock.shipping_options = shipping.at(which.number);
-  return send_for_line(s, which.number, std::move(stock), packed(which));
+  return send_for_line(s, ctx, which.number, std::move(stock), packed(which));
 }
 
 /// Adds to a refusal which listing or coupon it concerns.
@@ -125,15 +131,15 @@ payment::command make_charge_command(const state& s) {
 
 /// Returns the command to another entity that carries out a step. A retry sends the same, because
 /// the command depends only on facts that do not change while the step is pending.
-effect make_step_effect(const state& s, const step& which) {
+effect make_step_effect(const state& s, const context& ctx, const step& which) {
   const auto tag = packed(which);
   const auto to_cart = [&](auto command) {
     return send_to<cart::command>(*s.purchase.cart, std::move(command), tag);
   };
   switch (which.kind) {
-    case step_kind::hold: return make_hold_effect(s, which);
+    case step_kind::hold: return make_hold_effect(s, ctx, which);
     case step_kind::release:
-      return send_for_line(s, which.number, listing::release{which.attempt}, tag);
+      return send_for_line(s, ctx, which.number, listing::release{which.attempt}, tag);
     case step_kind::claim_cart:
       return to_cart(cart::claim{.attempt = which.attempt, .wanted = bought_lines(s)});
     case step_kind::complete_cart: return to_cart(cart::complete{bought_lines(s)});
@@ -178,7 +184,7 @@ void saga::send_pending_steps() {
   // Send the steps in reverse order, so that the line that was reserved last is released first.
   const auto& steps = current_.pending_steps;
   for (auto one = steps.rbegin(); one != steps.rend(); ++one)
-    add_effect(make_step_effect(current_, *one));
+    add_effect(make_step_effect(current_, ctx_, *one));
 }
 
 void saga::reply_to(const deferred_request& asked, reply_content what) {
@@ -272,7 +278,7 @@ void saga::on_unexpected_answer(const step& done, const receive_answer& c) {
         (current_.held_lines.contains(done.number) || current_.phase == phase::completed);
     if (is_needed) return;
     add_event(orphan_reservation_released{.round = done.attempt, .line = done.number});
-    add_effect(send_for_line(current_, done.number, listing::release{done.attempt}));
+    add_effect(send_for_line(current_, ctx_, done.number, listing::release{done.attempt}));
   } else if (done.kind == step_kind::claim_cart) {
     const bool is_needed =
         done.attempt == current_.attempt &&
@@ -314,7 +320,7 @@ bool saga::take_over_buyers_other_reservation(const step& refused, const problem
   const auto asked = current_.taken_over.find(refused.number);
   if (!other || (asked != current_.taken_over.end() && asked->second == *other)) return false;
   add_event(take_over_started{.line = refused.number, .other = *other});
-  add_effect(make_step_effect(current_,
+  add_effect(make_step_effect(current_, ctx_,
                               current_.make_step_for_line(step_kind::take_over, refused.number)));
   return true;
 }
@@ -323,7 +329,7 @@ bool saga::take_over_buyers_other_reservation(const step& refused, const problem
 /// refuses again.
 void saga::on_take_over_answer(const step& done) {
   add_event(take_over_finished{done.number});
-  add_effect(make_step_effect(current_, current_.make_step_for_line(step_kind::hold, done.number)));
+  add_effect(make_step_effect(current_, ctx_, current_.make_step_for_line(step_kind::hold, done.number)));
 }
 
 void saga::on_claim_cart_answer(const receive_answer& c) {
@@ -386,7 +392,7 @@ void saga::resume_payment() {
 
 void saga::drop_payment() {
   if (!current_.charge) return;
-  add_effect(make_step_effect(current_, {.kind = step_kind::cancel_charge}));
+  add_effect(make_step_effect(current_, ctx_, {.kind = step_kind::cancel_charge}));
   add_event(payment_dropped{});
 }
 
@@ -397,7 +403,7 @@ void saga::on_complete_cart_answer(const step& done, const receive_answer& c) {
   add_event(step_finished{done});
   if (response.emptied) {
     add_event(cart_emptied{});
-    add_effect(make_step_effect(current_, {.kind = step_kind::close_cart}));
+    add_effect(make_step_effect(current_, ctx_, {.kind = step_kind::close_cart}));
   }
   continue_if_all_answered();
 }
@@ -453,7 +459,7 @@ void saga::on_payment_captured() {
   // The buyer does not wait for the listings: only this checkout can end its reservations, so they
   // cannot refuse, and the outbox delivers the commands in any case.
   for (const auto& [line, round] : current_.holds)
-    add_effect(send_for_line(current_, line, listing::convert{round}));
+    add_effect(send_for_line(current_, ctx_, line, listing::convert{round}));
   send_pending_steps();
 }
 
@@ -511,7 +517,7 @@ void saga::retry_step_later(const step& refused, code why) {
 void saga::handle(const retry_step& c) {
   if (!current_.pending_steps.contains(c.step)) return;
   add_event(step_retried{c.step});
-  add_effect(make_step_effect(current_, c.step));
+  add_effect(make_step_effect(current_, ctx_, c.step));
 }
 
 }  // namespace resalehub::checkout

@@ -14,9 +14,9 @@ std::string normalize_code(std::string_view written) {
   return out;
 }
 
-coupon_id derive_id(std::string_view written_code) {
+coupon_id derive_id(std::string_view written_code, market_parts parts) {
   const auto normal = normalize_code(written_code);
-  return {derive_slot("coupon", normal), derive_ulid("coupon", normal)};
+  return {parts.trade_slot(derive_slot("coupon", normal)), derive_ulid("coupon", normal)};
 }
 
 std::string issuer_index(const entity_id& issuer) { return "coupons/" + to_text(issuer); }
@@ -70,7 +70,7 @@ result<decision<event>> handle(const state& s, const create& c, const context& c
   if (auto refusal = check_rules(wanted.rules, ctx.now)) return *refusal;
   if (!table.next(s.phase, c, role::owner))
     return problem{code::already_exists, "this code is taken"};
-  return decision<event>{.events = {created{.terms = std::move(wanted), .at = ctx.now}},
+  return decision<event>{.events = {created{.terms = std::move(wanted), .at = ctx.now, .id = coupon_id{ctx.self}}},
                          .reply = {.created = true}};
 }
 
@@ -93,6 +93,7 @@ result<decision<event>> handle(const state& s, const coupon_counter::command& c,
 }
 
 void apply_event(state& s, const created& e) {
+  s.id = e.id;
   s.terms = e.terms;
   s.created_at = e.at;
   s.phase = phase::active;
@@ -132,8 +133,9 @@ result<answer> ask(const state& s, const query& q, const context& ctx) {
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
   if (s.phase == phase::absent) return;
+  const auto id = s.id.is_none() ? derive_id(s.terms.rules.code.value, {}) : s.id;
   rows.push_back({.index = issuer_index(issuer_of(s)),
-                  .key = row_key::newest_first(s.created_at, derive_id(s.terms.rules.code.value)),
+                  .key = row_key::newest_first(s.created_at, id),
                   .value = {}});
 }
 

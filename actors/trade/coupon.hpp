@@ -18,7 +18,7 @@ using code_text = text<3, 32, text_form::printable_ascii>;
 
 /// Returns a code in capital letters, as it is stored.
 std::string normalize_code(std::string_view written);
-coupon_id derive_id(std::string_view written_code);
+coupon_id derive_id(std::string_view written_code, market_parts parts);
 
 /// Returns the name of the index that lists the coupons of a seller, or those of the marketplace
 /// for the id "none", newest first. Its rows are spread over all partitions and have no value.
@@ -52,13 +52,14 @@ enum class phase { absent, active, disabled };
 BOOST_DESCRIBE_ENUM(phase, absent, active, disabled)
 
 struct state {
+  coupon_id id;
   coupon::terms terms;
   coupon::phase phase = phase::absent;
   coupon_counter::state uses;
   instant created_at;
   std::uint64_t version = 0;
 };
-RESALEHUB_DESCRIBE(state, terms, phase, uses, created_at, version)
+RESALEHUB_DESCRIBE(state, id, terms, phase, uses, created_at, version)
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -79,6 +80,7 @@ RESALEHUB_DESCRIBE(disable)
 struct created {
   coupon::terms terms;
   instant at;
+  coupon_id id = {};  ///< none in data of format 5
 };
 struct disabled {};
 struct counted {
@@ -86,7 +88,7 @@ struct counted {
   static constexpr bool changes_index_rows = false;
 };
 using event = std::variant<created, disabled, counted>;
-RESALEHUB_DESCRIBE(created, terms, at)
+RESALEHUB_DESCRIBE(created, terms, at, id)
 RESALEHUB_DESCRIBE(disabled)
 RESALEHUB_DESCRIBE(counted, change)
 

@@ -9,7 +9,7 @@
 namespace resalehub {
 
 BOOST_DESCRIBE_STRUCT(join_response, (),
-                      (refused, replaces, cluster, secret, node, partitions, known))
+                      (refused, replaces, cluster, secret, node, partitions, chat_slots, known))
 
 namespace {
 

@@ -29,6 +29,7 @@ struct join_response {
   std::string secret;        ///< the cluster's secret, which signs access tokens
   node_number node = 0;      ///< the number that the joining node gets
   std::uint32_t partitions = 0;
+  std::uint32_t chat_slots = 0;
   roster known;  ///< the other nodes of the cluster
 };
 

@@ -49,10 +49,13 @@ std::string random_bytes(entropy_port& entropy, std::size_t count) {
 }
 
 /// The identity of the first node of a new cluster.
-directory_identity make_first_node_identity(std::uint32_t partitions, entropy_port& entropy) {
+result<directory_identity> make_first_node_identity(std::uint32_t partitions, market_parts parts, entropy_port& entropy) {
+  if (parts.chat_slots >= slots_max)
+    return problem{code::validation_failed, "cluster.chat_partitions must be less than cluster.partitions."};
   directory_identity identity;
   identity.cluster = bytes_to_hexadecimal(random_bytes(entropy, 16));
   identity.partitions = partitions;
+  identity.chat_slots = parts.chat_slots;
   return identity;
 }
 
@@ -183,9 +186,9 @@ result<done> real_node::open() {
   const auto is_initialised = data_directory::is_initialised(options_.directory);
   if (!is_initialised) return is_initialised.problem();
   const bool joins = !*is_initialised && !options_.join.empty();
-  auto opened = joins ? join()
-                      : open_data_directory(
-                            make_first_node_identity(options_.actors.partitions, *ports_.entropy));
+  const auto first = make_first_node_identity(options_.actors.partitions, options_.actors.parts, *ports_.entropy);
+  if (!first) return first.problem();
+  auto opened = joins ? join() : open_data_directory(*first);
   if (!opened) return opened;
   auto start_count = directory_->increment_start_count();
   if (!start_count) return std::move(start_count).problem();
@@ -232,6 +235,7 @@ result<done> real_node::join() {
   identity.cluster = response->cluster;
   identity.node = response->node;
   identity.partitions = response->partitions;
+  identity.chat_slots = response->chat_slots;
   identity.format = response->known.format;
   identity.secrets = {{"node", key}, {"cluster", response->secret}};
   if (auto opened = open_data_directory(identity); !opened) return opened;
@@ -254,6 +258,7 @@ result<done> real_node::load_identity() {
   actors.founder = identity.node == 1;
   actors.cluster = identity.cluster;
   actors.partitions = identity.partitions;
+  actors.parts = {identity.chat_slots};
   actors.join_request.partitions = identity.partitions;
   auto key = directory_->load_or_create_secret("node", random_bytes(*ports_.entropy, 32));
   if (!key) return std::move(key).problem();
@@ -432,13 +437,15 @@ result<std::unique_ptr<node>> node::start(const node_options& options, const nod
 }
 
 result<directory_identity> node::init_cluster(const std::string& directory,
-                                              std::uint32_t partitions, entropy_port& entropy) {
+                                              std::uint32_t partitions, market_parts parts, entropy_port& entropy) {
   const auto is_initialised = data_directory::is_initialised(directory);
   if (!is_initialised) return is_initialised.problem();
   if (*is_initialised)
     return problem{code::already_exists,
                    "The directory " + directory + " belongs to a node already."};
-  auto made = data_directory::open(directory, make_first_node_identity(partitions, entropy));
+  auto identity = make_first_node_identity(partitions, parts, entropy);
+  if (!identity) return identity;
+  auto made = data_directory::open(directory, *identity);
   if (!made) return std::move(made).problem();
   return (*made)->identity();
 }

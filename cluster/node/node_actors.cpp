@@ -23,7 +23,7 @@ constexpr milliseconds join_deadline{5000};
 class join_response_sink final : public response_sink {
  public:
   join_response_sink(const node_actors_options& options, std::function<void(std::string)> reply)
-      : cluster_(options.cluster), secret_(options.secret), reply_(std::move(reply)) {}
+      : cluster_(options.cluster), secret_(options.secret), parts_(options.parts), reply_(std::move(reply)) {}
 
   void deliver(std::vector<response_envelope> batch) override {
     for (auto& one : batch) reply_(encoded(response_of(std::move(one.outcome))));
@@ -43,6 +43,7 @@ class join_response_sink final : public response_sink {
     } else {
       response.cluster = cluster_;
       response.secret = secret_;
+      response.chat_slots = parts_.chat_slots;
       response.node = join_outcome.number;
       response.partitions = join_outcome.partitions;
       response.known.format = join_outcome.format;
@@ -61,6 +62,7 @@ class join_response_sink final : public response_sink {
 
   const std::string cluster_;
   const std::string secret_;
+  const market_parts parts_;
   const std::function<void(std::string)> reply_;
 };
 

@@ -41,6 +41,7 @@ class node_actors : public entity_router, public cluster_admin, public link_list
   // -- entity_router ------------------------------------------------------------------------------
   void send(request_envelope request) override;
   void list(scan request) override;
+  market_parts parts() const override { return context_.options.parts; }
   std::uint32_t cluster_format() const override { return context_.cluster_format; }
   push_sink& broadcast() const { return *context_.host.pushes; }
 

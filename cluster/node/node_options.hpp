@@ -24,6 +24,7 @@ struct node_actors_options {
   std::string cluster = {};  ///< the cluster's id
   std::string secret = {};   ///< the secret with which all nodes sign access tokens
   std::uint32_t partitions;  ///< number of partitions of the cluster; fixed when it is created
+  market_parts parts = {};
   /// The name and addresses of this node, and the key of its data directory.
   controller::join join_request = {};
 

@@ -18,6 +18,7 @@ host_limits host_limits_of(const options& set) {
 node_actors_options actors_options_of(const options& set) {
   return {
       .partitions = set.cluster_partitions,
+.parts = new_cluster_parts(set),
       .tick = *set.cluster_tick_ms,
       .raft = {.election_ticks = set.cluster_election_ticks,
                .heartbeat_ticks = set.cluster_heartbeat_ticks},
@@ -41,6 +42,10 @@ std::string host_and_port(const std::string& address, std::uint16_t port) {
   if (port == 0) return {};
   const bool is_v6 = address.find(':') != std::string::npos;
   return (is_v6 ? "[" + address + "]" : address) + ":" + std::to_string(port);
+}
+
+market_parts new_cluster_parts(const options& set) {
+  return market_parts::of_partitions(set.cluster_chat_partitions, set.cluster_partitions);
 }
 
 node_options node_options_of(const options& set) {

@@ -14,4 +14,7 @@ node_options node_options_of(const options& set);
 /// because the real port is not known before the listener is open.
 std::string host_and_port(const std::string& address, std::uint16_t port);
 
+/// Returns the parts for a new cluster. An existing one has them in its data directories.
+market_parts new_cluster_parts(const options& set);
+
 }  // namespace resalehub

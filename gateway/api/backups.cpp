@@ -40,7 +40,8 @@ handler_result start_backup(request_context& context) {
       .moment = services.ports.clock.now(),
       .format = services.ports.entities.cluster_format(),
       .partitions = services.ports.partitions,
-      .cluster_secret = {services.keys.cluster.begin(), services.keys.cluster.end()}};
+      .cluster_secret = {services.keys.cluster.begin(), services.keys.cluster.end()},
+.chat_slots = context.parts().chat_slots};
   for (std::size_t i = 0; i < paused.size(); ++i)
     if (backup_step resume{}; paused[i] && unpack(paused[i]->bytes, resume))
       resumes.push_back(make_backup_request(context, i, resume));

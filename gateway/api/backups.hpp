@@ -16,8 +16,9 @@ struct started_backup {
   std::uint32_t partitions;
   /// A restored cluster needs it to accept API keys and sessions, and to sign webhooks.
   std::string cluster_secret;
+  std::uint32_t chat_slots = 0;
 };
-RESALEHUB_DESCRIBE(started_backup, backup, moment, format, partitions, cluster_secret)
+RESALEHUB_DESCRIBE(started_backup, backup, moment, format, partitions, cluster_secret, chat_slots)
 
 struct backup_read_body {
   backup_number backup;

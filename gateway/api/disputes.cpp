@@ -19,10 +19,10 @@ constexpr std::size_t evidence_bytes_max = 128 * 1024;
 task<result<std::vector<dispute::statement>>> copy_conversation(const request_context& context,
                                                                 const order::view& sold) {
   std::vector<room_id> rooms;
-  rooms.push_back(room::derive_id(sold.buyer_id, sold.id));
+  rooms.push_back(room::derive_id(sold.buyer_id, sold.id, context.parts()));
   for (const auto& line : sold.lines)
     if (rooms.size() < evidence_rooms_max)
-      rooms.push_back(room::derive_id(sold.buyer_id, line.item.listing_id));
+      rooms.push_back(room::derive_id(sold.buyer_id, line.item.listing_id, context.parts()));
   std::vector<dispute::statement> copies;
   for (const auto& id : rooms) {
     scan latest;

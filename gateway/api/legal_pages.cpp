@@ -11,7 +11,7 @@ handler_result forward_legal_request(const request_context& context, request_env
 }
 
 request_envelope legal_pages_query(const request_context& context) {
-  return context.query<legal_pages::query>(legal_pages::market_pages_id(), legal_pages::read{});
+  return context.query<legal_pages::query>(legal_pages::market_pages_id(context.parts()), legal_pages::read{});
 }
 
 handler_result list_legal_pages(request_context& context) {
@@ -24,7 +24,7 @@ handler_result read_legal_page(request_context& context) {
   if (!page) co_return missing;
   list_query revisions{.index = legal_pages::revisions_index(*page),
                        .descending = true,
-                       .slot = legal_pages::market_pages_id().slot};
+                       .slot = legal_pages::market_pages_id(context.parts()).slot};
   if (const auto revision = context.query_parameters.integer_value("revision")) {
     revisions.from = row_key::ascending(static_cast<std::uint64_t>(*revision));
     revisions.to = revisions.from + '\0';
@@ -38,7 +38,7 @@ handler_result read_legal_page(request_context& context) {
 
 handler_result publish_legal_page(request_context& context) {
   return forward_legal_request(
-      context, context.command<legal_pages::command>(legal_pages::market_pages_id(),
+      context, context.command<legal_pages::command>(legal_pages::market_pages_id(context.parts()),
                                                      context.body<legal_pages::publish>()));
 }
 

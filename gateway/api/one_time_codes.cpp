@@ -40,14 +40,14 @@ BOOST_DESCRIBE_STRUCT(reset_password_body, (), (entry, new_password))
 
 /// An address has three entities with separate limits, so that requests which anybody can make do
 /// not use up the codes that the owner needs to sign in.
-one_time_code::recipient_id recipient_of(const secrets& keys, const code_request& request) {
+one_time_code::recipient_id recipient_of(const request_context& context, const code_request& request) {
   using enum code_purpose;
   std::string group = "new ";
   if (request.purpose == reset_password) group = "reset ";
   for (const auto own : {sign_in, verify_email, reauthenticate})
     if (request.purpose == own) group = "own ";
-  const auto name = mac_of(keys.code, group + request.address);
-  return {derive_slot(name), derive_ulid(name)};
+  const auto name = mac_of(context.services().keys.code, group + request.address);
+  return {context.parts().trade_slot(derive_slot(name)), derive_ulid(name)};
 }
 
 std::uint64_t hash_of_code(const secrets& keys, const code_request& request,
@@ -66,7 +66,7 @@ std::vector<request_envelope> quota_commands(const request_context& context,
   std::vector<request_envelope> commands;
   const auto take = [&](const std::string& name, std::int64_t permits, milliseconds window) {
     commands.push_back(
-        context.command<quota::command>(quota::derive_id(mac_of(shared.keys.code, name)),
+        context.command<quota::command>(quota::derive_id(mac_of(shared.keys.code, name), context.parts()),
                                         quota::take{.permits = permits, .window_ms = window}));
   };
   constexpr std::chrono::days day{1};
@@ -86,7 +86,7 @@ handler_result send_code(const request_context& context, code_request& request,
                          const user::credentials& account) {
   const auto& shared = context.services();
   auto& random = shared.ports.entropy;
-  const auto recipient = recipient_of(shared.keys, request);
+  const auto recipient = recipient_of(context, request);
   const bool is_sms = messaging::is_phone_number(request.address);
   request.id = {recipient.slot, make_ulid(shared.now(), random.next(), random.next())};
   request.expires_at = shared.now() + one_time_code::lifetime;
@@ -240,7 +240,7 @@ task<result<code_request>> redeem_code(const request_context& context, const cod
   const auto sent = read_signed_value<code_request>(shared.keys, entry.otp_id.value, shared.now());
   if (!sent || sent->purpose != purpose) co_return one_time_code::invalid_code_problem();
   auto request = context.command<one_time_code::command>(
-      recipient_of(shared.keys, *sent),
+      recipient_of(context, *sent),
       one_time_code::verify{.id = sent->id,
                             .hash = hash_of_code(shared.keys, *sent, entry.code.value)});
   request.by = {};

@@ -14,7 +14,7 @@ handler_result receive_provider_event(request_context& context) {
   if (!event) co_return event.problem();
   if (event->entity || !event->payment_reference.empty()) {
     auto request =
-        context.command<provider_event::command>(psp::inbox_id_of(reader.provider, *event), *event);
+        context.command<provider_event::command>(psp::inbox_id_of(reader.provider, *event, context.parts()), *event);
     const auto stored = co_await context.send(std::move(request));
     if (!stored) co_return stored.problem();
   }

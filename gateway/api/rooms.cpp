@@ -40,7 +40,7 @@ task<result<room::subject>> room_subject_for_listing(request_context& context,
   const auto listing = parse_id<listing_id>(written);
   if (!listing) co_return listing.problem();
   room::subject subject{.listing = *listing, .buyer = context.user(), .seller = {}};
-  const auto id = room::derive_id(context.user(), *listing);
+  const auto id = room::derive_id(context.user(), *listing, context.parts());
   auto existing = co_await context.send(context.query<room::query>(id, room::read{}));
   if (existing) co_return subject;
   if (existing.problem().code != code::not_found) co_return std::move(existing).problem();
@@ -76,8 +76,8 @@ handler_result open_room(request_context& context) {
   if (body.order_id) subject = co_await room_subject_for_order(context, *body.order_id);
   else subject = co_await room_subject_for_listing(context, *body.listing_id);
   if (!subject) co_return std::move(subject).problem();
-  const auto id = subject->order ? room::derive_id(subject->buyer, *subject->order)
-                                 : room::derive_id(subject->buyer, *subject->listing);
+  const auto id = subject->order ? room::derive_id(subject->buyer, *subject->order, context.parts())
+                                 : room::derive_id(subject->buyer, *subject->listing, context.parts());
   auto request = context.command<room::command>(id, room::open{*subject});
   co_return to_http_response(co_await context.send(std::move(request)));
 }

@@ -153,7 +153,7 @@ result<http_response> refuse_refresh_token(const request_context& context, probl
 handler_result start_as_guest(request_context& context) {
   const auto& shared = context.services();
   auto& random = shared.ports.entropy;
-  const user_id guest{static_cast<slot_number>(random.next() % slots_max),
+  const user_id guest{static_cast<slot_number>(random.next() % context.parts().trade_slots()),
                       make_ulid(shared.now(), random.next(), random.next())};
   const guest_view view{.access_token = issue_guest_token(shared.keys.guest, guest,
                                                           shared.now() + cart::guest_lifetime),
@@ -291,7 +291,7 @@ handler_result start_first_session(const request_context& context, const user_id
   command.name_screening = *screened;
   // A refused registration would store the profile in an account that nobody can delete.
   auto lookup = context.internal_query<email_claim::query>(
-      email_claim::derive_id(command.profile.email.value), email_claim::read_owner{});
+      email_claim::derive_id(command.profile.email.value, context.parts()), email_claim::read_owner{});
   const auto owner = unpack_answer<email_claim::owner>(co_await context.send(std::move(lookup)));
   if (owner && owner->user_id != account)
     co_return problem{code::already_exists, "An account with this e-mail address exists already."};

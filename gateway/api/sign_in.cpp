@@ -13,12 +13,13 @@ namespace resalehub {
 
 task<result<user::credentials>> find_account(const request_context& context,
                                              const std::string& identifier) {
-  auto request = context.internal_query<email_claim::query>(email_claim::derive_id(identifier),
+  const auto claim = email_claim::derive_id(identifier, context.parts());
+  auto request = context.internal_query<email_claim::query>(claim,
                                                             email_claim::read_owner{});
   const auto owner = unpack_answer<email_claim::owner>(co_await context.send(std::move(request)));
   if (!owner && owner.problem().code != code::not_found) co_return owner.problem();
   // Without an owner, an absent user is read, which takes as many steps.
-  const auto id = owner ? owner->user_id : user::id_for_signup({}, identifier);
+  const auto id = owner ? owner->user_id : user_id{claim.slot, claim.unique};
   const auto device = client_info_of_request(context).device;
   auto found = co_await fetch_credentials(context, id, device);
   // A claim starts before the account has the identifier, and ends after that.

@@ -101,7 +101,7 @@ handler_result create_invitation(request_context& context) {
   const auto& shared = context.services();
   auto& random = shared.ports.entropy;
   const signup_invitation invitation{
-      .account = {static_cast<slot_number>(random.next() % slots_max),
+      .account = {static_cast<slot_number>(random.next() % context.parts().trade_slots()),
                   make_ulid(shared.now(), random.next(), random.next())},
       .expires_at = shared.now() + std::chrono::days{14}};
   const auto token = sign_value(shared.keys, invitation);
@@ -128,6 +128,7 @@ task<result<user_id>> admit_account(request_context& context, std::string_view k
   const auto& rules = shared.options.sign_in;
   if (auto refusal = check_email_domain(rules, profile.email.value)) co_return *std::move(refusal);
   auto account = user::id_for_signup(key, profile.email.value);
+  account.slot = context.parts().trade_slot(account.slot);
   if (rules.requires_invitation) {
     const auto invited = read_signed_value<signup_invitation>(
         shared.keys, invitation.value_or("").value, shared.now());

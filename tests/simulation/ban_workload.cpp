@@ -61,7 +61,7 @@ class ban_workload final : public client_workload {
   void open_room(std::uint32_t client, const std::string& key) {
     const user_id buyer{derive_slot(key), derive_ulid("buyer", key)};
     const listing_id about{person_.slot, derive_ulid("listing", key)};
-    const auto id = room::derive_id(buyer, about);
+    const auto id = room::derive_id(buyer, about, {});
     send(command_of<room::command>(
              id, buyer, room::open{{.listing = about, .buyer = buyer, .seller = person_}}, key),
          [this, client, id](const client_response& response) {

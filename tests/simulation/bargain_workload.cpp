@@ -25,7 +25,7 @@ class bargain_workload final : public client_workload {
     send_in_turn(
         {command_of<listing::command>(quote_.listing_id, seller_, what, "create"),
          command_of<listing::command>(quote_.listing_id, seller_, listing::publish{}, "publish"),
-         command_of<coupon::command>(coupon::derive_id(name), seller_, coupon::create{terms_.rules},
+         command_of<coupon::command>(coupon::derive_id(name, {}), seller_, coupon::create{terms_.rules},
                                      "create")},
         [this] { client_workload::start(); }, setup_retries);
   }
@@ -121,7 +121,7 @@ class bargain_workload final : public client_workload {
         return to_text(counter) + " has not counted the paid uses";
     }
     const auto counted = from_own_json<coupon::view>(
-        read(query_of<coupon::query>(coupon::derive_id(name), seller_, coupon::read{})));
+        read(query_of<coupon::query>(coupon::derive_id(name, {}), seller_, coupon::read{})));
     if (!counted || counted->used != used || counted->reserved != 0)
       return "the coupon has other uses than the " + std::to_string(used) + " paid ones";
     const auto left = from_own_json<listing::view>(

@@ -49,7 +49,7 @@ class erasure_workload final : public client_workload {
     return {.canary = "canary-" + key + "-text",
             .person = user::id_for_signup(key, {}),
             .partner = partner,
-            .room = room::derive_id(partner, {})};
+            .room = room::derive_id(partner, {}, {})};
   }
 
   request_envelope next_request(const life& one) {

@@ -47,7 +47,7 @@ class history_workload final : public client_workload {
         quotes_[unit].push_back(quote);
       }
     for (const auto& one : coupons_)
-      setup.push_back(step(coupon::derive_id(one.rules.code.value),
+      setup.push_back(step(coupon::derive_id(one.rules.code.value, {}),
                            one.seller_id.value_or(user_id{}), coupon::create{one.rules}));
     play(
         setup, [this] { client_workload::start(); }, setup_retries);

@@ -33,7 +33,7 @@ class room_workload final : public client_workload {
       one.sides[1] = user_id{static_cast<slot_number>(random_.below(slots_max)),
                              derive_ulid("room seller", name)};
       one.about = listing_id{one.sides[1].slot, derive_ulid("room listing", name)};
-      one.id = room::derive_id(one.sides[0], one.about);
+      one.id = room::derive_id(one.sides[0], one.about, {});
       rooms_.push_back(std::move(one));
     }
   }

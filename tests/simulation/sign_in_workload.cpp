@@ -22,7 +22,7 @@ class sign_in_workload final : public client_workload {
     check_eventually("U1", delivery_limit_ns, [this] {
       for (const std::string phone : phones) {
         const auto claim = fetch<email_claim::owner>(query_of<email_claim::query>(
-            email_claim::derive_id(phone), {}, email_claim::read_owner{}));
+            email_claim::derive_id(phone, {}), {}, email_claim::read_owner{}));
         for (const auto* email : emails) {
           const auto id = user::id_for_signup("", email);
           const auto account =

@@ -13,7 +13,7 @@ namespace {
 using given_claim = given<state, command, event, query>;
 
 const std::string mail = "ann@example.org";
-const auto self = derive_id(mail);
+const auto self = derive_id(mail, {});
 const auto ann = nth<user_id>(1);
 const auto bob = nth<user_id>(2);
 
@@ -62,8 +62,8 @@ TEST_CASE("an invalid e-mail address is refused at /email") {
 TEST_CASE("the whole e-mail address is converted to lower case") {
   CHECK(normalize_email("Ann.Lee+shop@Example.ORG").value() == "ann.lee+shop@example.org");
   CHECK(normalize_email(" \tann@example.org\u00a0 \r\n").value() == "ann@example.org");
-  CHECK(derive_id("a@example.org") == derive_id("a@example.org"));
-  CHECK(derive_id("a@example.org") != derive_id("b@example.org"));
+  CHECK(derive_id("a@example.org", {}) == derive_id("a@example.org", {}));
+  CHECK(derive_id("a@example.org", {}) != derive_id("b@example.org", {}));
 }
 
 TEST_CASE("a claimed address is refused to other accounts") {

@@ -61,7 +61,7 @@ DECLARE_RULES()
 TEST_CASE("a quota has its permits again when its window ends", "[sign_in]") {
   using namespace given_words;
   const take one{.permits = 2, .window_ms = std::chrono::hours{1}};
-  given<state, command, event, query> limit{derive_id("sms")};
+  given<state, command, event, query> limit{derive_id("sms", {})};
   limit.after({}, one).after({}, one).when({}, one).refused(code::rate_limited);
   CHECK(limit.at(noon + one.window_ms).when({}, one).state().used == 1);
 }

@@ -33,7 +33,7 @@ registration_started registration(const std::string& tag) {
 const auto begun = registration("claim/0");
 
 const set_identifier new_phone{.session = 1, .which = identifier::phone, .value = "+4915112345678"};
-const auto phone_claim = email_claim::derive_id(new_phone.value);
+const auto phone_claim = email_claim::derive_id(new_phone.value, {});
 const receive_answer accepted{.tag = "claim/0", .value = {}};
 const receive_answer refused{
     .tag = "claim/0", .value = {}, .refused = problem{code::already_exists, "no"}};
@@ -121,7 +121,7 @@ TEST_CASE("an account is created when its e-mail address is claimed") {
   const auto start = absent().when({}, of_ann()).then(begun).is_deferred();
   const auto sends = start.effects<send>();
   REQUIRE(sends.size() == 1);
-  CHECK(sends[0].to == email_claim::derive_id(mail));
+  CHECK(sends[0].to == email_claim::derive_id(mail, {}));
   CHECK(sends[0].tag == "claim/0");
   registering().when({}, of_ann()).then().is_deferred();
 

@@ -19,7 +19,7 @@ const auto ann = nth<user_id>(1);  // sells
 const auto bob = nth<user_id>(2);  // asks
 const auto eve = nth<user_id>(3);
 const auto bike = nth<listing_id>(1);
-const auto self = derive_id(bob, bike);
+const auto self = derive_id(bob, bike, {});
 
 const subject about_bike{.listing = bike, .buyer = bob, .seller = ann};
 const subject about_order{.order = nth<order_id>(1), .buyer = bob, .seller = ann};
@@ -100,8 +100,8 @@ TEST_CASE("an invalid chat room is refused") {
 }
 
 TEST_CASE("there is one room for each buyer and listing") {
-  CHECK(derive_id(bob, bike) == derive_id(bob, bike));
-  CHECK(derive_id(eve, bike) != derive_id(bob, bike));
+  CHECK(derive_id(bob, bike, {}) == derive_id(bob, bike, {}));
+  CHECK(derive_id(eve, bike, {}) != derive_id(bob, bike, {}));
   CHECK(self.slot == bob.slot);
   CHECK(absent().when(bob, open{about_bike}).then(bob_has_opened).made().reply.created);
   CHECK(!quiet().when(bob, open{about_bike}).then().made().reply.created);

@@ -15,7 +15,7 @@ struct erasure_fixture : marketplace_fixture {
   user_id seller = sign_up_seller("leaving");
   user_id buyer = sign_up("staying");
   listing_id bicycle = publish(seller, "Bicycle", 5);
-  room_id chat = room::derive_id(buyer, bicycle);
+  room_id chat = room::derive_id(buyer, bicycle, {});
 
   /// The events and rows of the room are too large for one step.
   void chat_at_length() {

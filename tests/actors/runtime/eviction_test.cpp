@@ -227,7 +227,7 @@ class random_marketplace {
   }
   void accept_new_terms(const user_id& who) {
     const auto terms = legal_pages::page::terms;
-    send<legal_pages::command>(legal_pages::market_pages_id(), {},
+    send<legal_pages::command>(legal_pages::market_pages_id({}), {},
                                legal_pages::publish{terms, {"Be fair"}, true});
     send<consents::command>(consents::derive_id(who), who, consents::accept{{terms, 1}, 1});
   }
@@ -246,7 +246,7 @@ class random_marketplace {
   void guess_code(const user_id& who) {
     const one_time_code::recipient_id recipient{who.slot, who.unique};
     const one_time_code::code_id id{who.slot, who.unique};
-    send<quota::command>(quota::derive_id("codes"), {}, quota::take{9, hold_for});
+    send<quota::command>(quota::derive_id("codes", {}), {}, quota::take{9, hold_for});
     send<one_time_code::command>(recipient, {}, one_time_code::issue{id, 1});
     send<one_time_code::command>(recipient, {}, one_time_code::verify{id, 2});
   }
@@ -289,7 +289,7 @@ class random_marketplace {
     const coupon::terms terms{{.code = name, .percent_off = 5, .uses_per_person_max = 1}, seller};
     const offer_id agreed{seller.slot, derive_ulid(name)};
     const checkout_id id{buyer.slot, derive_ulid(name)};
-    send<coupon::command>(coupon::derive_id(name), seller, coupon::create{terms.rules});
+    send<coupon::command>(coupon::derive_id(name, {}), seller, coupon::create{terms.rules});
     send<offer::command>(agreed, buyer,
                          offer::make{{facts.unit_price}, facts, {hold_for, hold_for}});
     send<offer::command>(agreed, seller, offer::accept{});
@@ -301,7 +301,7 @@ class random_marketplace {
     const auto about = any(listings_);
     const auto facts = market_.quote(about);
     if (!facts) return;
-    rooms_.push_back(room::derive_id(who, about));
+    rooms_.push_back(room::derive_id(who, about, {}));
     send<room::command>(rooms_.back(), who,
                         room::open{{.listing = about, .buyer = who, .seller = facts->seller_id}});
   }

@@ -33,7 +33,7 @@ struct traded_market {
     for (const auto& one : {sample_review(order, bob, ann, trade_side::seller),
                             sample_review(order, ann, bob, trade_side::buyer)})
       market.send<review::command>(one.details.id, one.details.author.id, one);
-    const auto chat = room::derive_id(bob, bike);
+    const auto chat = room::derive_id(bob, bike, {});
     market.send<room::command>(chat, bob,
                                room::open{{.listing = bike, .buyer = bob, .seller = ann}});
     market.send<room::command>(chat, bob, room::post{"1", "Thanks"});

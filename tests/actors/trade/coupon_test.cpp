@@ -19,7 +19,7 @@ const auto first = nth<checkout_id>(1);
 const auto second = nth<checkout_id>(2);
 const create once{{.code = "Once", .percent_off = 10, .uses_max = 1, .expires_at = noon + 1h}};
 
-given_coupon absent() { return {derive_id("ONCE")}; }
+given_coupon absent() { return {derive_id("ONCE", {})}; }
 given_coupon active() { return absent().after(ann, once); }
 coupon_counter::hold use_in(std::uint32_t round) { return {round, bob, 1}; }
 
