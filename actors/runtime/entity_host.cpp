@@ -776,6 +776,8 @@ void entity_host::fire_timer(std::string key, std::string command) {
   if (draining_) return timers_.retry_later(key);
   request_envelope request;
   request.to = request.by = keys::parse_timer(key).entity;
+  if (breaker_.is_paused(request.to, ports_.clock->steady_now()))
+    return timers_.postpone(std::move(key), ports_.clock->now() + circuit_breaker::pause);
   request.id = derive_request_id("timer", key);
   request.body = std::move(command);
   request.deadline = no_request_deadline;
@@ -867,7 +869,7 @@ void entity_host::on_actor_down(const caf::actor_addr& actor) {
     const auto trigger = entry->envelope.trigger_key;
     respond_and_erase(number, problem{code::internal, "the entity failed; nothing was changed"});
     if (trigger.empty()) continue;
-    if (keys::is_timer(trigger)) timers_.retry_later(trigger);
+    if (keys::is_timer(trigger)) timers_.postpone(trigger, ports_.clock->now());
     else outbox_.retry_later(trigger, now);
   }
   reload_failed_entities();

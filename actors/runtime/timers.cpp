@@ -49,6 +49,8 @@ void timers::on_armed(instant due) { next_due_ = std::min(next_due_, due); }
 /// Only one read runs at a time, and it skips the timers that are firing at its start. So it cannot
 /// return a timer that has fired meanwhile.
 void timers::fire_due(instant now) {
+  if (!has_backlog_ && !is_reading_ && now >= postponed_until_)
+    for (const auto& key : std::exchange(postponed_, {})) retry_later(key);
   if (is_reading_ || (now < next_due_ && !has_bug(bug::timer_early))) return;
   is_reading_ = true;
   next_due_ = no_timer_due;  // timers that are armed during the read lower it again
@@ -58,6 +60,7 @@ void timers::fire_due(instant now) {
       },
       [this, now](due_timers due) {
         is_reading_ = false;
+        has_backlog_ = due.rows.size() == fired_max;
         next_due_ = std::min(next_due_, due.rows.empty() ? due.following : now);
         for (auto& [key, command] : due.rows) {
           firing_.insert(key);
@@ -74,7 +77,13 @@ void timers::retry_later(const std::string& key) {
   next_due_ = {};
 }
 
+void timers::postpone(std::string key, instant until) {
+  if (postponed_.empty()) postponed_until_ = until;
+  postponed_.push_back(std::move(key));
+}
+
 void timers::clear() {
+  postponed_.clear();
   is_reading_ = false;
   firing_.clear();
   next_due_ = {};

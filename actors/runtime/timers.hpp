@@ -7,6 +7,7 @@
 #include <functional>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "actors/runtime/host_ports.hpp"
 #include "storage/background_reads.hpp"
@@ -31,6 +32,8 @@ class timers {
   void on_erased(const std::string& key);
   /// Call this when the command of a firing timer failed: the timer fires again.
   void retry_later(const std::string& key);
+  /// Fires the timer again after `until`, and after all other due timers, which it must not starve.
+  void postpone(std::string key, instant until);
   /// Clears what is kept in memory, so that the next `fire_due` reads the timers from the store.
   /// Call this after a change of leadership, when the reads are cancelled.
   void clear();
@@ -45,6 +48,9 @@ class timers {
   bool is_reading_ = false;
   instant next_due_{};  ///< no timer is due before this time, so the store is not read until then
   std::set<std::string> firing_;
+  bool has_backlog_ = false;  ///< the last read has left due timers for the next one
+  std::vector<std::string> postponed_;  ///< they stay in `firing_`, so reads skip them
+  instant postponed_until_{};
 };
 
 }  // namespace resalehub
