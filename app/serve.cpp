@@ -203,6 +203,7 @@ void server::start_gateway(const secret_key& key) {
 }
 
 result<done> server::open_public_listener() {
+  if (*options_.node_role == "data") return done{};
   public_server_ = std::make_unique<http_server>(
       http_server_parts{.loops = *loops_,
                         .application = gateway_->public_application(),
@@ -233,15 +234,16 @@ result<done> server::open_admin_listener() {
 /// Closes both listeners at the same time, so that this takes at most `server.stop_ms`.
 void server::close_listeners() {
   std::promise<void> public_stopped, admin_stopped;
-  public_server_->stop(*options_.server_stop_ms, [&] { public_stopped.set_value(); });
+  if (public_server_) public_server_->stop(*options_.server_stop_ms, [&] { public_stopped.set_value(); });
   admin_server_->stop(*options_.server_stop_ms, [&] { admin_stopped.set_value(); });
-  public_stopped.get_future().wait();
+  if (public_server_) public_stopped.get_future().wait();
   admin_stopped.get_future().wait();
 }
 
 std::string server::listener_urls() const {
   const std::string scheme = options_.http_certificate->empty() ? "http://" : "https://";
-  return scheme + host_and_port(*options_.http_address, public_port_) + " (admin: http://" +
+  const auto url = scheme + host_and_port(*options_.http_address, public_port_);
+  return (public_server_ ? url : "only other nodes") + " (admin: http://" +
          host_and_port(*options_.admin_address, admin_port_) + ")";
 }
 

@@ -155,7 +155,8 @@ void controller_actor::announce_this_node() {
                                       .region = join.region,
                                       .address = join.address,
                                       .http = join.http,
-                                      .admin = join.admin};
+                                      .admin = join.admin,
+.profile = join.profile};
   send_to_controller_entity(registering, request_mode::command,
                             packed_as<controller::command>(announce));
 }
@@ -271,15 +272,18 @@ placement::cluster_view controller_actor::cluster_view_of(const controller::view
     const auto found = reports_.find(node.number);
     const bool reported = found != reports_.end();
     const auto silent_ms = (now_us() - (reported ? found->second.at_us : runs_since_us_)) / 1000;
+    // A gateway node is permanently drained: it gets no replicas and gives up those that it has.
+    const bool is_gateway = node.profile.role == controller::node_role::gateway;
     view.nodes.push_back({.number = node.number,
                           .region = node.region,
-                          .standing = node.standing,
+                          .standing = is_gateway ? node_standing::draining : node.standing,
                           .reachable = reported &&
                                        silent_ms <= node_.options.unreachable_after.count() &&
                                        !found->second.report.stopping,
                           .dead = silent_ms > node_.options.replace_after.count(),
                           .disk_low = reported && found->second.report.disk_low,
-                          .indexing = reported && found->second.report.indexing});
+                          .indexing = reported && found->second.report.indexing,
+.labels = node.profile.labels});
   }
   const auto reports = newest_report_by_partition();
   for (const auto& [partition, group] : reports) view.groups.push_back(group_view_of(*group));

@@ -193,6 +193,10 @@ result<done> real_node::open() {
   auto start_count = directory_->increment_start_count();
   if (!start_count) return std::move(start_count).problem();
   if (auto loaded = load_identity(); !loaded) return loaded;
+  auto& preferences = options_.actors.placement.preferences;
+  auto combined = placement::combine_preferences(preferences, options_.label_rules, options_.actors.parts);
+  if (!combined) return std::move(combined).problem();
+  preferences = *std::move(combined);
   auto links = open_links({.cluster = options_.actors.cluster,
                            .name = options_.name,
                            .node = options_.actors.self,
@@ -285,6 +289,7 @@ result<std::unique_ptr<tls_links>> real_node::open_links(link_identity identity)
   auto& request = options_.actors.join_request;
   request.format = data_format;
   request.name = options_.name;
+  request.profile = options_.profile;
   request.region = options_.region;
   request.address = options_.links_advertise.empty() ? host_and_port(options_.links_address, *port)
                                                      : options_.links_advertise;

@@ -54,6 +54,8 @@ struct node_options {
   std::string directory;
   std::string name;  ///< the node's name, which must be the one in its certificate
   std::string region;
+  controller::node_profile profile;
+  std::vector<std::string> label_rules;  ///< the node adds them to the placement preferences
   std::string http;               ///< host:port of the public listener, as other nodes show it
   std::string admin;              ///< host:port of the admin listener
   std::vector<std::string> join;  ///< addresses of nodes to join, if the directory is empty

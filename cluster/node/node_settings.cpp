@@ -49,10 +49,13 @@ market_parts new_cluster_parts(const options& set) {
 }
 
 node_options node_options_of(const options& set) {
+  const auto role = *enum_from_name<controller::node_role>(*set.node_role);
   return {.directory = *set.data_dir,
           .name = *set.node_name,
           .region = *set.node_region,
-          .http = host_and_port(*set.http_address, set.http_port),
+.profile = {.role = role, .labels = *set.node_labels},
+.label_rules = *set.cluster_placement,
+.http = role == controller::node_role::data ? "" : host_and_port(*set.http_address, set.http_port),
           .admin = host_and_port(*set.admin_address, set.admin_port),
           .join = *set.join,
           .links = link_options_of(set),

@@ -36,6 +36,10 @@ std::optional<problem> check_fields(const Command& c) {
   if (!refused) refused = check_field("address", c.address, 1, address_bytes_max);
   if (!refused) refused = check_field("http", c.http, 0, address_bytes_max);
   if (!refused) refused = check_field("admin", c.admin, 0, address_bytes_max);
+  if (c.profile.labels.size() > labels_max)
+    return invalid_field("/labels", code::out_of_range, "too many labels");
+  for (const auto& label : c.profile.labels)
+    if (!refused) refused = check_field("labels", label, 1, label_bytes_max);
   if constexpr (requires { c.name; })
     if (!refused) refused = check_field("name", c.name, 1, name_bytes_max);
   return refused;
@@ -65,9 +69,9 @@ const node* find_node_by_number(const state& s, node_number number) {
 bool is_removed(const node& one) { return one.standing == node_standing::removed; }
 
 template <class Command>
-bool has_same_addresses(const node& known, const Command& c) {
+bool is_unchanged(const node& known, const Command& c) {
   return known.region == c.region && known.address == c.address && known.http == c.http &&
-         known.admin == c.admin;
+         known.admin == c.admin && known.profile == c.profile;
 }
 
 bool holds_voter(const state& s, node_number number) {
@@ -80,11 +84,21 @@ bool holds_voter(const state& s, node_number number) {
   });
 }
 
-std::size_t count_other_nodes_with_standing(const state& s, node_number number,
-                                            node_standing standing) {
-  return static_cast<std::size_t>(std::count_if(
-      s.nodes.begin(), s.nodes.end(),
-      [&](const node& one) { return one.number != number && one.standing == standing; }));
+bool accepts_replicas(const node& one) {
+  return one.standing == node_standing::active && one.profile.role != node_role::gateway;
+}
+
+bool can_another_node_take_over(const state& s, node_number number) {
+  return std::ranges::any_of(s.nodes, [&](const node& one) { return one.number != number && accepts_replicas(one); });
+}
+
+std::optional<problem> check_profile(const state& s, const std::string& key, const node_profile& profile) {
+  const auto could_hold_data = [&](const node& one) { return one.key != key && accepts_replicas(one); };
+  if (profile.role == node_role::gateway && std::ranges::none_of(s.nodes, could_hold_data))
+    return problem{code::invalid_transition, "a gateway node needs another node that holds data"};
+  // The previous version would drop the profile from the record.
+  if (!s.nodes.empty() && profile != node_profile{}) return require_format(s.format, 6);
+  return std::nullopt;
 }
 
 std::string join_outcome_of(const state& s, node_number number) {
@@ -108,6 +122,7 @@ decision<event> decision_with_join_outcome(state s, node_number number, std::vec
 /// returns the reply to the joiner (`join_cluster` in cluster/node/joining.cpp).
 decision_result on(const state& s, const join& c) {
   if (auto refused = check_fields(c)) return *std::move(refused);
+  if (auto refused = check_profile(s, c.key, c.profile)) return *std::move(refused);
   if (c.format < s.format)
     return problem{code::invalid_transition,
                    "the cluster has data format " + std::to_string(s.format) +
@@ -116,9 +131,9 @@ decision_result on(const state& s, const join& c) {
     if (is_removed(*known)) return node_removed_problem();
     if (known->name != c.name)
       return problem{code::already_exists, "this data directory joined under another name"};
-    if (has_same_addresses(*known, c)) return decision_with_join_outcome(s, known->number, {});
+    if (is_unchanged(*known, c)) return decision_with_join_outcome(s, known->number, {});
     return decision_with_join_outcome(
-        s, known->number, {addresses_changed{known->number, c.region, c.address, c.http, c.admin}});
+        s, known->number, {addresses_changed{known->number, c.region, c.address, c.http, c.admin, c.profile}});
   }
   if (s.nodes.size() == nodes_max)
     return problem{code::limit_exceeded,
@@ -137,20 +152,21 @@ decision_result on(const state& s, const join& c) {
   if (lost != nullptr && lost->number != c.replaces)
     return decision<event>{{}, {reply_bytes{packed(join_outcome{0, lost->number, 0, {}})}}, {}, {}};
   if (lost != nullptr) events.push_back(removed{lost->number});
-  events.push_back(joined{s.next_number, c.key, c.name, c.region, c.address, c.http, c.admin});
+  events.push_back(joined{s.next_number, c.key, c.name, c.region, c.address, c.http, c.admin, c.profile});
   return decision_with_join_outcome(s, s.next_number, std::move(events));
 }
 
 decision_result on(const state& s, const announce& c) {
   if (auto refused = check_fields(c)) return *std::move(refused);
+  if (auto refused = check_profile(s, c.key, c.profile)) return *std::move(refused);
   const auto* known = find_node_by_number(s, c.number);
   if (known == nullptr) return unknown_node_problem();
   if (known->key != c.key)
     return problem{code::forbidden, "this number belongs to another data directory"};
   if (is_removed(*known)) return node_removed_problem();
-  if (has_same_addresses(*known, c)) return decision_with_empty_reply({});
+  if (is_unchanged(*known, c)) return decision_with_empty_reply({});
   return decision_with_empty_reply(
-      {addresses_changed{c.number, c.region, c.address, c.http, c.admin}});
+      {addresses_changed{c.number, c.region, c.address, c.http, c.admin, c.profile}});
 }
 
 decision_result on(const state& s, const drain& c) {
@@ -158,7 +174,7 @@ decision_result on(const state& s, const drain& c) {
   if (known == nullptr) return unknown_node_problem();
   if (is_removed(*known)) return node_removed_problem();
   if (known->standing == node_standing::draining) return decision_with_empty_reply({});
-  if (count_other_nodes_with_standing(s, c.node, node_standing::active) == 0)
+  if (!can_another_node_take_over(s, c.node))
     return problem{code::invalid_transition, "no other node could take over"};
   return decision_with_empty_reply({drain_begun{c.node}});
 }
@@ -186,7 +202,7 @@ decision_result on(const state& s, const remove_dead& c) {
   const auto* known = find_node_by_number(s, c.node);
   if (known == nullptr) return unknown_node_problem();
   if (is_removed(*known)) return decision_with_empty_reply({});
-  if (count_other_nodes_with_standing(s, c.node, node_standing::active) == 0)
+  if (!can_another_node_take_over(s, c.node))
     return problem{code::invalid_transition, "no other node could take over"};
   return decision_with_empty_reply({removed{c.node}});
 }
@@ -267,7 +283,7 @@ void apply_event(state& s, const founded& e) {
 void apply_event(state& s, const format_opened& e) { s.format = e.format; }
 void apply_event(state& s, const joined& e) {
   s.nodes.push_back(
-      {e.number, e.name, e.key, e.region, e.address, e.http, e.admin, node_standing::active});
+      {e.number, e.name, e.key, e.region, e.address, e.http, e.admin, node_standing::active, e.profile});
   s.next_number = e.number + 1;
 }
 void apply_event(state& s, const addresses_changed& e) {
@@ -277,6 +293,7 @@ void apply_event(state& s, const addresses_changed& e) {
     one.address = e.address;
     one.http = e.http;
     one.admin = e.admin;
+    one.profile = e.profile;
   }
 }
 void apply_event(state& s, const drain_begun& e) {
@@ -301,7 +318,7 @@ view view_of(const state& s) {
   made.format = s.format;
   for (const auto& one : s.nodes)
     made.nodes.push_back(
-        {one.number, one.name, one.region, one.address, one.http, one.admin, one.standing});
+        {one.number, one.name, one.region, one.address, one.http, one.admin, one.standing, one.profile});
   return made;
 }
 

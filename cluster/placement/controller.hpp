@@ -31,9 +31,21 @@ inline constexpr std::size_t members_max = 32;
 inline constexpr std::size_t key_bytes_max = 64;
 inline constexpr std::size_t name_bytes_max = 253;
 inline constexpr std::size_t region_bytes_max = 64;
+inline constexpr std::size_t labels_max = 16;
+inline constexpr std::size_t label_bytes_max = 64;
 inline constexpr std::size_t address_bytes_max = 300;
 
 // -- state ----------------------------------------------------------------------------------------
+
+enum class node_role { all, gateway, data };
+BOOST_DESCRIBE_ENUM(node_role, all, gateway, data)
+
+/// The options of a node that determine which replicas it gets (docs/operations/roles.md).
+struct node_profile {
+  node_role role = node_role::all;
+  std::vector<std::string> labels = {};
+};
+RESALEHUB_DESCRIBE(node_profile, role, labels)
 
 struct node {
   node_number number = 0;
@@ -45,8 +57,9 @@ struct node {
   std::string http;     ///< host:port of the node's public listener
   std::string admin;    ///< host:port of the node's admin listener
   node_standing standing = node_standing::active;
+  node_profile profile = {};
 };
-RESALEHUB_DESCRIBE(node, number, name, key, region, address, http, admin, standing)
+RESALEHUB_DESCRIBE(node, number, name, key, region, address, http, admin, standing, profile)
 
 struct partition_members {
   placement::partition_number partition = 0;
@@ -83,12 +96,14 @@ struct join {
   std::uint32_t partitions = 0;
   node_number replaces = 0;  ///< the old node to remove, as named in an earlier reply
   std::uint32_t format = oldest_data_format;  ///< the newest data format that the node reads
+  node_profile profile = {};
 };
 /// Sent by a node that has started again, perhaps with other addresses. The reply is empty. Refused
 /// with `gone` if the node was removed, and with `forbidden` if the key is not the node's.
 struct announce {
   node_number number = 0;
   std::string key, region, address, http, admin;
+  node_profile profile = {};
 };
 /// Sent by an operator to move all replicas off a node. The reply is empty. Refused for the last
 /// active node.
@@ -121,8 +136,8 @@ struct open_format {
 };
 using command = std::variant<join, announce, drain, cancel_drain, remove, remove_dead,
                              record_members, open_format>;
-RESALEHUB_DESCRIBE(join, key, name, region, address, http, admin, partitions, replaces, format)
-RESALEHUB_DESCRIBE(announce, number, key, region, address, http, admin)
+RESALEHUB_DESCRIBE(join, key, name, region, address, http, admin, partitions, replaces, format, profile)
+RESALEHUB_DESCRIBE(announce, number, key, region, address, http, admin, profile)
 RESALEHUB_DESCRIBE(drain, node)
 RESALEHUB_DESCRIBE(cancel_drain, node)
 RESALEHUB_DESCRIBE(remove, node)
@@ -139,10 +154,12 @@ struct founded {
 struct joined {
   node_number number = 0;
   std::string key, name, region, address, http, admin;
+  node_profile profile = {};
 };
 struct addresses_changed {
   node_number number = 0;
   std::string region, address, http, admin;
+  node_profile profile = {};
 };
 struct drain_begun {
   node_number node = 0;
@@ -162,8 +179,8 @@ struct format_opened {
 using event = std::variant<founded, joined, addresses_changed, drain_begun, drain_cancelled,
                            removed, members_recorded, format_opened>;
 RESALEHUB_DESCRIBE(founded, partitions, format)
-RESALEHUB_DESCRIBE(joined, number, key, name, region, address, http, admin)
-RESALEHUB_DESCRIBE(addresses_changed, number, region, address, http, admin)
+RESALEHUB_DESCRIBE(joined, number, key, name, region, address, http, admin, profile)
+RESALEHUB_DESCRIBE(addresses_changed, number, region, address, http, admin, profile)
 RESALEHUB_DESCRIBE(drain_begun, node)
 RESALEHUB_DESCRIBE(drain_cancelled, node)
 RESALEHUB_DESCRIBE(removed, node)
@@ -197,6 +214,7 @@ struct node_summary {
   node_number number = 0;
   std::string name, region, address, http, admin;
   node_standing standing = node_standing::active;
+  node_profile profile = {};
 };
 struct view {
   std::uint32_t partitions_count = 0;
@@ -207,7 +225,7 @@ struct view {
 };
 RESALEHUB_DESCRIBE(peer_node, number, name, address)
 RESALEHUB_DESCRIBE(join_outcome, number, replaces, partitions, peers, format)
-RESALEHUB_DESCRIBE(node_summary, number, name, region, address, http, admin, standing)
+RESALEHUB_DESCRIBE(node_summary, number, name, region, address, http, admin, standing, profile)
 RESALEHUB_DESCRIBE(view, partitions_count, nodes, partitions, version, format)
 
 // -- rules ----------------------------------------------------------------------------------------

@@ -16,8 +16,9 @@ struct movable_leadership {
 };
 
 /// Returns how badly a leader of the group on this node is placed; 0 is best.
-int leader_misplacement(const group_view& group, const node_view& node) {
-  return group.preferred.home.empty() || node.region == group.preferred.home ? 0 : 1;
+int leader_misplacement(const group_view& group, const node_view& node, const slot_preferences& all) {
+  const bool is_at_home = group.preferred.home.empty() || node.region == group.preferred.home;
+  return (fits_labels(group, node, all) ? 0 : 2) + (is_at_home ? 0 : 1);
 }
 
 struct node_leaderships {
@@ -74,7 +75,7 @@ class leadership_balancer {
   }
 
   int misplacement_of(const group_view& group, member_number leader) const {
-    return leader_misplacement(group, *nodes_.at(node_of(leader)).node);
+    return leader_misplacement(group, *nodes_.at(node_of(leader)).node, view_.options.preferences);
   }
 
   /// Returns the best placed of the voters that could take over at once.

@@ -23,6 +23,14 @@ bool group_view::has_caught_up(member_number member) const {
   });
 }
 
+bool fits_labels(const group_view& group, const node_view& node, const slot_preferences& all) {
+  const auto has_label = [&](const preference& wanted) {
+    return std::ranges::find(node.labels, wanted.label) != node.labels.end();
+  };
+  if (!group.preferred.label.empty()) return has_label(group.preferred);
+  return node.labels.empty() || std::ranges::none_of(all, has_label, &slot_preference::preferred);
+}
+
 namespace {
 
 using members = std::vector<member_number>;
@@ -80,7 +88,7 @@ class placement_planner {
   std::vector<action> plan_actions() {
     for (const auto& group : view_.groups)
       if (may_change_members(group)) plan_membership_change(group, assess_group(group));
-    for (const auto* group : complete_groups_) spread_voters_over_regions(*group);
+    for (const auto* group : complete_groups_) move_misplaced_voter(*group);
     balance_replicas();
     std::stable_sort(prioritized_actions_.begin(), prioritized_actions_.end(),
                      [](const auto& a, const auto& b) { return a.first < b.first; });
@@ -123,7 +131,7 @@ class placement_planner {
   }
 
   /// Returns how badly these members of the group are placed; 0 is best. A pair of members in the
-  /// same region is worse than a home without a member.
+  /// same region is worst, because it risks data; then wrong labels; then a home without a member.
   std::size_t misplacement(const group_view& group, const members& all) const {
     std::size_t pairs = 0;
     for (std::size_t i = 0; i < all.size(); ++i)
@@ -132,7 +140,10 @@ class placement_planner {
     const bool is_at_home = std::ranges::any_of(all, [&](member_number member) {
       return node_hosting(member).region == group.preferred.home;
     });
-    return 2 * pairs + (group.preferred.home.empty() || is_at_home ? 0 : 1);
+    std::size_t wrong_labels = 0;
+    for (const auto member : all)
+      wrong_labels += !fits_labels(group, node_hosting(member), options_.preferences);
+    return 2 * (pairs * (all.size() + 1) + wrong_labels) + (group.preferred.home.empty() || is_at_home ? 0 : 1);
   }
 
   static bool has_member_on_node(const members& all, node_number node) {
@@ -288,7 +299,7 @@ class placement_planner {
     plan_new_learner(group, to, why);
   }
 
-  void spread_voters_over_regions(const group_view& group) {
+  void move_misplaced_voter(const group_view& group) {
     const auto& voters = group.members.voters;
     if (!may_move_replica(group) || misplacement(group, voters) == 0) return;
     // A possible move: the misplacement after it, replicas on the new

@@ -39,6 +39,7 @@ struct node_view {
   /// replicas.
   bool disk_low = false;
   bool indexing = false;  ///< it cannot answer searches yet, so it is treated like `disk_low`
+  std::vector<std::string> labels = {};
 
   bool usable() const {
     return standing == node_standing::active && reachable && !dead && !disk_low && !indexing;
@@ -81,6 +82,10 @@ struct placement_options {
   slot_preferences preferences = {};
 };
 
+/// Returns true if the node has the group's label. A group without a label fits the nodes that no
+/// preference reserves through one of their labels.
+bool fits_labels(const group_view& group, const node_view& node, const slot_preferences& all);
+
 struct cluster_view {
   std::vector<node_view> nodes;
   std::vector<group_view> groups;
@@ -117,7 +122,7 @@ RESALEHUB_DESCRIBE(action, partition, index, what)
 /// Returns the next steps, the most urgent first, at most one for each partition. The order is:
 ///   1. finish the changes that have begun;
 ///   2. grow groups to `replication` voters, and replace those on dead or leaving nodes;
-///   3. spread the voters of each group over regions, with one at its home;
+///   3. spread the voters of each group over regions, on nodes with its label, one at its home;
 ///   4. even out the number of replicas on the nodes;
 ///   5. move leaderships to their homes, and even out their number, then the leaders' load.
 /// If there are not enough nodes, a group shrinks for a node that is drained or removed, never for

@@ -6,7 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "base/id.hpp"
+#include "actors/entity/market_parts.hpp"
+#include "base/result.hpp"
 
 namespace resalehub::placement {
 
@@ -34,5 +35,9 @@ slot_preferences divide_into_homes(const std::vector<std::string>& regions);
 /// Maps an evenly distributed `slot` to one whose home is `region`. Returns `slot` itself if the
 /// region is no home.
 slot_number slot_at_home(const slot_preferences& all, std::string_view region, slot_number slot);
+
+/// Returns the preferences of a cluster: `homes`, scaled into each part as the slots of people and
+/// rooms are, and the labels of `rules` (the option cluster.placement).
+result<slot_preferences> combine_preferences(const slot_preferences& homes, const std::vector<std::string>& rules, market_parts parts);
 
 }  // namespace resalehub::placement

@@ -124,7 +124,10 @@ node_summary summarize_node(const cluster_state& cluster, const controller::node
       .admin = node.admin,
       .leaders =
           static_cast<std::uint64_t>(std::count(leaders.begin(), leaders.end(), node.number)),
-      .replicas = replicas};
+      .replicas = replicas,
+.role = std::string{name_of(node.profile.role)},
+.labels = node.profile.labels,
+.links = node.address};
 }
 
 partition_summary summarize_partition(const cluster_state& cluster, std::uint32_t partition) {
@@ -325,6 +328,7 @@ api_resource cluster_admin_routes() {
         "node": "n1", "state": "active", "reachable": true, "region": "eu-north",
         "http": "10.0.0.1:8080", "admin": "10.0.0.1:8081", "leaders": 22, "replicas": 64,
         "data_format": 5, "program_format": 6, "directory_format": 5,
+        "role": "all", "labels": ["ssd"], "links": "10.0.0.1:7080",
         "leader": "n1", "learners": [], "to": "n2"
       })",
       .routes = {

@@ -21,8 +21,12 @@ struct node_summary {
   std::string admin;       ///< address of the admin listener
   std::uint64_t leaders;   ///< number of partitions that the node leads
   std::uint64_t replicas;  ///< number of replicas on the node, including learners
+  // Nodes of the previous version do not send these members.
+  std::optional<std::string> role = {};  ///< all, gateway or data
+  std::optional<std::vector<std::string>> labels = {};
+  std::optional<std::string> links = {};  ///< address at which other nodes join and connect
 };
-RESALEHUB_DESCRIBE(node_summary, node, state, reachable, region, http, admin, leaders, replicas)
+RESALEHUB_DESCRIBE(node_summary, node, state, reachable, region, http, admin, leaders, replicas, role, labels, links)
 
 struct partition_summary {
   std::uint32_t partition;
