@@ -23,6 +23,7 @@
 #include "gateway/api/node_monitor.hpp"
 #include "gateway/routing/gateway_settings.hpp"
 #include "gateway/server/http_server.hpp"
+#include "app/up_command.hpp"
 #include "gateway/server/http_server_settings.hpp"
 
 namespace resalehub {
@@ -164,7 +165,8 @@ result<done> server::start_node() {
        .external_ports = services_.ports(),
        .pause = [this](milliseconds time) { return signals_.pause(time); },
        .notify_operator = [](const std::string& sentence) { print("resalehub " + sentence); },
-       .on_removed = [this](const std::string& reason) { removal_.set_reason(reason); }});
+       .on_removed = [this](const std::string& reason) { removal_.set_reason(reason); },
+.api_durations = &monitor_.api_durations()});
   if (!started) return std::move(started).problem();
   node_ = *std::move(started);
   monitor_.attach_node(*node_);
@@ -194,7 +196,8 @@ void server::start_gateway(const secret_key& key) {
                             .cluster = &node_->admin(),
                             .partitions = node_->partitions(),
                             .broadcast = &node_->broadcast(),
-                            .fetch = services_.make_sign_in_client()};
+                            .fetch = services_.make_sign_in_client(),
+.start_node = [this] { return ask_up_for_node(*options_.node_up_pid); }};
   auto settings = gateway_options_of(options_);
   if (auto reader = services_.provider_webhooks()) settings.psp_webhooks = *std::move(reader);
   gateway_ = std::make_unique<gateway>(std::move(settings), ports, key, executors);

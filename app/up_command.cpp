@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <atomic>
 #include <cstdio>
 #include <cstring>
 #include <filesystem>
@@ -29,6 +30,8 @@ namespace {
 constexpr milliseconds poll_interval{100};
 constexpr milliseconds response_timeout{1000};
 constexpr milliseconds stop_timeout{30'000};
+
+std::atomic<bool> is_node_requested{false};  ///< set by SIGUSR1
 
 // -- processes ------------------------------------------------------------------------------------
 
@@ -106,6 +109,7 @@ class up_command {
   // -- start --------------------------------------------------------------------------------------
   result<done> start_nodes();
   result<done> read_node_options();
+  result<done> add_node();
   result<done> open_or_create_cluster();
   result<done> init_first_node();
   result<done> start_node(const local_node& node);
@@ -134,13 +138,18 @@ class up_command {
 };
 
 int up_command::run() {
+  std::signal(SIGUSR1, [](int) { is_node_requested = true; });
   if (const auto started = start_nodes(); !started) {
     stop_nodes();
     return print_error(started.problem().detail);
   }
   if (wait_until_ready()) {
     print_nodes();
-    while (is_any_node_running() && ports_.signals.pause(poll_interval)) report_ended_nodes();
+    while (is_any_node_running() && ports_.signals.pause(poll_interval)) {
+report_ended_nodes();
+if (!is_node_requested.exchange(false)) continue;
+if (const auto added = add_node(); !added) print_error(added.problem().detail);
+}
   }
   const bool all_failed = !is_any_node_running();
   stop_nodes();
@@ -151,12 +160,8 @@ int up_command::run() {
 
 result<done> up_command::start_nodes() {
   if (auto valid = read_node_options(); !valid) return valid;
+  if (options_.add) return add_node();
   if (auto opened = open_or_create_cluster(); !opened) return opened;
-  if (options_.add) {
-    const auto added = cluster_->add_node(ports_.clock.now(), ports_.entropy);
-    if (!added) return added.problem();
-    return start_node(*added);
-  }
   if (auto initialised = init_first_node(); !initialised) return initialised;
   for (const auto& node : cluster_->nodes())
     if (auto started = start_node(node); !started) return started;
@@ -177,6 +182,14 @@ result<done> up_command::read_node_options() {
   parts_ = new_cluster_parts(node_options);
   replication_ = static_cast<std::size_t>(*node_options.cluster_replication);
   return done{};
+}
+
+/// Reads the folder first, because another `resalehub up` may have added nodes.
+result<done> up_command::add_node() {
+  if (auto opened = open_or_create_cluster(); !opened) return opened;
+  const auto added = cluster_->add_node(ports_.clock.now(), ports_.entropy);
+  if (!added) return added.problem();
+  return start_node(*added);
 }
 
 result<done> up_command::open_or_create_cluster() {
@@ -216,7 +229,9 @@ result<done> up_command::init_first_node() {
 
 result<done> up_command::start_node(const local_node& node) {
   auto command = cluster_->serve_command_line(node, program_, config_file_);
-  const auto process = start_process(command, cluster_->log_path(node), ports_.environment);
+  auto as_child = command;
+  as_child.push_back("--node.up_pid=" + std::to_string(::getpid()));
+  const auto process = start_process(as_child, cluster_->log_path(node), ports_.environment);
   if (!process) return process.problem();
   processes_.push_back({.node = node, .command = std::move(command), .id = *process});
   return done{};
@@ -322,6 +337,11 @@ void up_command::stop_nodes() {
 
 int run_up(const up_options& options, const up_ports& ports) {
   return up_command{options, ports}.run();
+}
+
+bool ask_up_for_node(std::int64_t up_pid) {
+  const auto parent = ::getppid();
+  return up_pid != 0 && parent == up_pid && ::kill(parent, SIGUSR1) == 0;
 }
 
 }  // namespace resalehub

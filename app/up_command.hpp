@@ -31,4 +31,7 @@ struct up_ports {
 /// Runs until all nodes have ended. Returns the exit code.
 int run_up(const up_options& options, const up_ports& ports);
 
+/// Called by a node, on any thread. Returns false unless `up_pid` is the parent of this process.
+bool ask_up_for_node(std::int64_t up_pid);
+
 }  // namespace resalehub

@@ -26,7 +26,7 @@ BOOST_DESCRIBE_STRUCT(remote_scan, (),
                       (ticket, index, from, to, descending, limit, linearizable, partitions,
                        remaining_ms, search))
 BOOST_DESCRIBE_STRUCT(remote_rows, (), (ticket, rows, refused, redirect))
-BOOST_DESCRIBE_STRUCT(leadership_announcement, (), (partitions))
+BOOST_DESCRIBE_STRUCT(leadership_announcement, (), (partitions, load))
 BOOST_DESCRIBE_STRUCT(remote_pushes, (), (pushes, missed))
 BOOST_DESCRIBE_STRUCT(snapshot_part, (), (session, number, from, to, chunk))
 BOOST_DESCRIBE_STRUCT(snapshot_acknowledgement, (),

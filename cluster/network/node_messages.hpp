@@ -111,9 +111,20 @@ struct remote_rows {
   std::optional<leader_hint> redirect;
 };
 
-/// Tells a peer which partitions the sender leads.
+/// A reading of a node's counters, for the charts of the console.
+struct node_load {
+  std::string node;
+  instant at;
+  std::uint64_t decisions = 0;
+  std::uint64_t members_behind = 0;
+  std::vector<std::uint64_t> requests;  ///< API requests in each bucket of `duration_histogram`
+};
+BOOST_DESCRIBE_STRUCT(node_load, (), (node, at, decisions, members_behind, requests))
+
+/// Tells a peer which partitions the sender leads, and how busy it is.
 struct leadership_announcement {
   std::vector<leader_hint> partitions;
+  std::optional<node_load> load = {};
 };
 
 /// Entities' notifications for clients that are connected to the receiving node.

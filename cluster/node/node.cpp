@@ -333,6 +333,7 @@ node_actors_ports real_node::actor_ports() {
     return make_state_reader(store, options_.reader_threads);
   };
   ports.make_search_worker = [](const state_store& store) { return make_state_reader(store, 1); };
+  ports.api_durations = ports_.api_durations;
   ports.known = known_;
   ports.save_roster = [this](const roster& known) { on_roster(known); };
   ports.directory_format = [this] { return directory_format_.load(); };

@@ -34,6 +34,7 @@ struct node_ports {
   /// Called with the reason when this node was removed from its cluster or refused by it. Any
   /// thread; perhaps several times.
   std::function<void(const std::string&)> on_removed;
+  const duration_histogram* api_durations = nullptr;
 };
 
 struct disk_state {

@@ -56,6 +56,7 @@ struct node_actors_ports {
   std::function<std::uint32_t()> directory_format = [] { return data_format; };
   /// Starts to mark the data directory with `data_format`. Any thread; must not block.
   std::function<void()> mark_directory = [] {};
+  const duration_histogram* api_durations = nullptr;  ///< null: the node announces no load
   fatal_error_handler on_fatal_error;
   /// Called when the controller has refused this node for good, for example because it was removed.
   std::function<void(const problem&)> on_refused = [](const problem&) {};

@@ -20,6 +20,14 @@ remote_rows to_remote_rows(scan_response scan) {
   return rows;
 }
 
+std::optional<node_load> read_own_load(const node_context& node) {
+  if (node.ports.api_durations == nullptr) return std::nullopt;
+  node_load load{.node = node.options.join_request.name, .at = node.ports.clock->now(), .decisions = node.counters.commits, .members_behind = node.counters.members_behind, .requests = {}};
+  for (std::size_t bucket = 0; bucket <= duration_histogram::bounds_us.size(); ++bucket)
+    load.requests.push_back(node.ports.api_durations->count_in_bucket(bucket));
+  return load;
+}
+
 /// Sends the responses to requests of another node back to it.
 class peer_response_sink final : public response_sink, public scan_sink {
  public:
@@ -115,6 +123,7 @@ caf::behavior peer_router_actor::make_behavior() {
           },
           [this](peer_disconnected peer) {
             connected_.erase(peer.node);
+            peer_loads_.erase(peer.node);
             formats_.erase(peer.node);
             forwarder_.on_node_lost(peer.node);
             for (const auto& partition : node_.partitions)
@@ -177,6 +186,8 @@ cluster_status peer_router_actor::current_cluster_status() const {
                         .formats = formats_};
   for (keys::partition_number p = 0; p < leaders_.partition_count(); ++p)
     status.leaders.push_back(leaders_.leader(p));
+  if (auto own = read_own_load(node_)) status.loads.push_back(*std::move(own));
+  for (const auto& [peer, load] : peer_loads_) status.loads.push_back(load);
   return status;
 }
 
@@ -229,7 +240,8 @@ void peer_router_actor::announce_leaderships(node_number to) {
   for (keys::partition_number p = 0; p < leaders_.partition_count(); ++p)
     if (leaders_.leader(p) == node_.options.self)
       announcement.partitions.push_back(leaders_.hint(p));
-  if (!announcement.partitions.empty()) (void)send(to, announcement);
+  announcement.load = read_own_load(node_);
+  if (!announcement.partitions.empty() || announcement.load) (void)send(to, announcement);
 }
 
 void peer_router_actor::update_roster(roster newer) {
@@ -334,6 +346,7 @@ void peer_router_actor::handle_message(node_number, remote_rows& rows) {
 }
 
 void peer_router_actor::handle_message(node_number from, leadership_announcement& announcement) {
+  if (announcement.load) peer_loads_[from] = *std::move(announcement.load);
   for (const auto& hint : announcement.partitions)
     if (hint.node == from) learn_leader(hint);
 }

@@ -106,6 +106,7 @@ class peer_router_actor : public caf::event_based_actor, private request_forward
   node_context& node_;
   leader_directory leaders_;
   request_forwarder forwarder_;
+  std::map<node_number, node_load> peer_loads_;
   roster roster_;
   format_reports formats_;  ///< of this node and connected ones
   std::set<node_number> connected_;

@@ -49,6 +49,7 @@ void node_monitor::count_request(std::string_view method, std::string_view route
   }
   metrics.count->fetch_add(1, std::memory_order_relaxed);
   metrics.durations->record_us(took_us);
+  if (route.starts_with("/v1/")) api_durations_.record_us(took_us);
 }
 
 }  // namespace resalehub

@@ -17,6 +17,7 @@ class node_monitor final : public node_status {
   /// Starts reporting the node's readiness and metrics. The node must outlive the last request.
   void attach_node(const node& running);
   void add_metrics(const metric_list& more);
+  const duration_histogram& api_durations() const { return api_durations_; }
 
   /// Makes GET /readyz return 503, so that load balancers choose other nodes.
   void mark_not_ready() { marked_not_ready_ = true; }
@@ -37,6 +38,7 @@ class node_monitor final : public node_status {
                                 "resalehub_http_request_duration_seconds",
                                 "Time from receiving a whole request to sending its response.",
                                 {"route", "status"}};
+  duration_histogram api_durations_;
   std::atomic<const node*> node_{nullptr};
   std::atomic<bool> marked_not_ready_{false};
 };

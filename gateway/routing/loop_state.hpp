@@ -49,6 +49,8 @@ struct gateway_ports {
   push_sink* broadcast = nullptr;    ///< reaches the clients of all nodes; null: only of this one
   /// `async_client::send` for the sign-up hook and the OpenID Connect provider; empty without them.
   std::function<void(client_request, std::function<void(result<client_response>)>)> fetch = {};
+  /// Asks `resalehub up` for another node. Returns false if it does not run this node.
+  std::function<bool()> start_node = [] { return false; };
 };
 
 struct gateway_services {
