@@ -323,7 +323,8 @@ result<done> backup_command::fill_data_directory(const std::string& path,
                                                  const backup_manifest& manifest) {
   const auto erasures = make_later_erasures(manifest);
   if (!erasures) return erasures.problem();
-  const auto identity = node::init_cluster(path, manifest.source.partitions, {manifest.source.chat_slots}, ports_.entropy);
+  const auto identity = node::init_cluster(path, manifest.source.partitions,
+                                           {manifest.source.chat_slots}, ports_.entropy);
   if (!identity) return identity.problem();
   const auto directory = data_directory::open(path, *identity);
   if (!directory) return directory.problem();

@@ -38,11 +38,14 @@ std::string join_names(const std::vector<std::string>& names) {
 std::string format_nodes(const std::vector<node_summary>& nodes) {
   std::vector<text_row> rows;
   for (const auto& node : nodes)
-    rows.push_back({node.node, node.state, node.reachable ? "yes" : "no",
-                    node.region.empty() ? "none" : node.region, node.http, node.admin,
-                    std::to_string(node.leaders), std::to_string(node.replicas)});
-  return format_table(
-      {"NODE", "STATE", "REACHABLE", "REGION", "HTTP", "ADMIN", "LEADERS", "REPLICAS"}, rows);
+    rows.push_back(
+        {node.node, node.state, node.reachable ? "yes" : "no",
+         node.region.empty() ? "none" : node.region, node.http.empty() ? "none" : node.http,
+         node.admin, std::to_string(node.leaders), std::to_string(node.replicas),
+         node.role.value_or("all"), join_names(node.labels.value_or(std::vector<std::string>{}))});
+  return format_table({"NODE", "STATE", "REACHABLE", "REGION", "HTTP", "ADMIN", "LEADERS",
+                       "REPLICAS", "ROLE", "LABELS"},
+                      rows);
 }
 
 std::string format_gate(const format_status& status) {

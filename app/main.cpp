@@ -10,8 +10,8 @@
 #include "app/stop_signals.hpp"
 #include "app/system_ports.hpp"
 #include "cluster/node/node.hpp"
-#include "config/explain.hpp"
 #include "cluster/node/node_settings.hpp"
+#include "config/explain.hpp"
 #include "config/load.hpp"
 
 namespace resalehub {
@@ -19,7 +19,8 @@ namespace {
 
 int init_cluster(const options& set, entropy_port& entropy) {
   const auto partitions = static_cast<std::uint32_t>(*set.cluster_partitions);
-  const auto created = node::init_cluster(*set.data_dir, partitions, new_cluster_parts(set), entropy);
+  const auto created =
+      node::init_cluster(*set.data_dir, partitions, new_cluster_parts(set), entropy);
   if (!created) return print_error(created.problem().detail);
   return print("created the cluster " + created->cluster + " of " +
                std::to_string(created->partitions) +

@@ -15,6 +15,7 @@
 #include "app/console.hpp"
 #include "app/external_services.hpp"
 #include "app/system_ports.hpp"
+#include "app/up_command.hpp"
 #include "base/log.hpp"
 #include "cluster/node/node.hpp"
 #include "cluster/node/node_settings.hpp"
@@ -23,7 +24,6 @@
 #include "gateway/api/node_monitor.hpp"
 #include "gateway/routing/gateway_settings.hpp"
 #include "gateway/server/http_server.hpp"
-#include "app/up_command.hpp"
 #include "gateway/server/http_server_settings.hpp"
 
 namespace resalehub {
@@ -166,7 +166,7 @@ result<done> server::start_node() {
        .pause = [this](milliseconds time) { return signals_.pause(time); },
        .notify_operator = [](const std::string& sentence) { print("resalehub " + sentence); },
        .on_removed = [this](const std::string& reason) { removal_.set_reason(reason); },
-.api_durations = &monitor_.api_durations()});
+       .api_durations = &monitor_.api_durations()});
   if (!started) return std::move(started).problem();
   node_ = *std::move(started);
   monitor_.attach_node(*node_);
@@ -188,16 +188,17 @@ void server::start_gateway(const secret_key& key) {
   loops_ = std::make_unique<loop_group>(static_cast<std::size_t>(*options_.http_threads));
   std::vector<loop_executor> executors;
   for (std::size_t i = 0; i < loops_->size(); ++i) executors.push_back(loops_->executor(i));
-  const gateway_ports ports{.entities = node_->entities(),
-                            .clock = clock_,
-                            .entropy = entropy_,
-                            .node = monitor_,
-                            .bucket = services_.bucket(),
-                            .cluster = &node_->admin(),
-                            .partitions = node_->partitions(),
-                            .broadcast = &node_->broadcast(),
-                            .fetch = services_.make_sign_in_client(),
-.start_node = [this] { return ask_up_for_node(*options_.node_up_pid); }};
+  const gateway_ports ports{
+      .entities = node_->entities(),
+      .clock = clock_,
+      .entropy = entropy_,
+      .node = monitor_,
+      .bucket = services_.bucket(),
+      .cluster = &node_->admin(),
+      .partitions = node_->partitions(),
+      .broadcast = &node_->broadcast(),
+      .fetch = services_.make_sign_in_client(),
+      .start_node = [this] { return ask_up_for_node(*options_.node_up_pid); }};
   auto settings = gateway_options_of(options_);
   if (auto reader = services_.provider_webhooks()) settings.psp_webhooks = *std::move(reader);
   gateway_ = std::make_unique<gateway>(std::move(settings), ports, key, executors);
@@ -237,7 +238,8 @@ result<done> server::open_admin_listener() {
 /// Closes both listeners at the same time, so that this takes at most `server.stop_ms`.
 void server::close_listeners() {
   std::promise<void> public_stopped, admin_stopped;
-  if (public_server_) public_server_->stop(*options_.server_stop_ms, [&] { public_stopped.set_value(); });
+  if (public_server_)
+    public_server_->stop(*options_.server_stop_ms, [&] { public_stopped.set_value(); });
   admin_server_->stop(*options_.server_stop_ms, [&] { admin_stopped.set_value(); });
   if (public_server_) public_stopped.get_future().wait();
   admin_stopped.get_future().wait();

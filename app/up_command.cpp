@@ -146,10 +146,10 @@ int up_command::run() {
   if (wait_until_ready()) {
     print_nodes();
     while (is_any_node_running() && ports_.signals.pause(poll_interval)) {
-report_ended_nodes();
-if (!is_node_requested.exchange(false)) continue;
-if (const auto added = add_node(); !added) print_error(added.problem().detail);
-}
+      report_ended_nodes();
+      if (!is_node_requested.exchange(false)) continue;
+      if (const auto added = add_node(); !added) print_error(added.problem().detail);
+    }
   }
   const bool all_failed = !is_any_node_running();
   stop_nodes();

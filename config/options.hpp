@@ -37,11 +37,19 @@ struct options {
   option<std::string> node_region{
       all, "node.region", "",
       "Region or data centre of this node. The replicas of a partition are spread over regions."};
-  option<std::string> node_role{all, "node.role", "all", {"all", "gateway", "data"},
+  option<std::string> node_role{
+      all,
+      "node.role",
+      "all",
+      {"all", "gateway", "data"},
       "A gateway node serves clients and holds no replicas. A data node has no public listener."};
-  option<std::vector<std::string>> node_labels{all, "node.labels", {},
-      "Labels of this node, to which cluster.placement refers."};
-  option<std::int64_t> node_up_pid{all, "node.up_pid", 0, {0, no_limit},
+  option<std::vector<std::string>> node_labels{
+      all, "node.labels", {}, "Labels of this node, to which cluster.placement refers."};
+  option<std::int64_t> node_up_pid{
+      all,
+      "node.up_pid",
+      0,
+      {0, no_limit},
       "Set by `resalehub up` to its process id, so that the console can ask it for another node."};
   option<std::vector<std::string>> join{
       all,
@@ -478,9 +486,16 @@ struct options {
                                        50,
                                        {5, 10'000},
                                        "Length of a tick, the unit of time of the Raft groups."};
-  option<std::int64_t> cluster_chat_partitions{all, "cluster.chat_partitions", 0, {0, 32'767},
+  option<std::int64_t> cluster_chat_partitions{
+      all,
+      "cluster.chat_partitions",
+      0,
+      {0, 32'767},
       "Partitions of a new cluster that hold only chat rooms. 0: a room is stored with its buyer."};
-  option<std::vector<std::string>> cluster_placement{all, "cluster.placement", {},
+  option<std::vector<std::string>> cluster_placement{
+      all,
+      "cluster.placement",
+      {},
       "Rules that put slots on the nodes with a label: chat=LABEL, trade=LABEL or "
       "FIRST-LAST=LABEL. The first matching rule counts. Give all nodes the same rules."};
   option<std::int64_t> cluster_replication{

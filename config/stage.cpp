@@ -18,7 +18,7 @@ std::vector<std::string> find_unsafe_settings(const options& set) {
   report_if(is_test_key(*set.stripe_api_secret) || is_test_key(*set.stripe_publishable_key),
             "test_keys", "buyers pay nothing; use Stripe's live keys");
   report_if(set.mail_url->empty(), "sandbox_mail", "no e-mail is sent; set mail.url");
-  report_if(set.http_certificate->empty(), "plain_http",
+  report_if(set.http_certificate->empty() && *set.node_role != "data", "plain_http",
             "set http.certificate, unless TLS ends at a proxy");
   report_if(set.admin_token->empty(), "admin_without_token",
             "every user of this machine controls the market; set admin.token");

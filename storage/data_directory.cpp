@@ -13,8 +13,8 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
-#include "base/id.hpp"
 #include "base/check.hpp"
+#include "base/id.hpp"
 
 namespace resalehub {
 namespace {
@@ -110,7 +110,8 @@ std::string identity_to_json(const directory_identity& identity) {
   return nlohmann::ordered_json{{"format", identity.format},
                                 {"cluster", identity.cluster},
                                 {"node", identity.node},
-                                {"partitions", identity.partitions}, {"chat_slots", identity.chat_slots}}
+                                {"partitions", identity.partitions},
+                                {"chat_slots", identity.chat_slots}}
              .dump(2) +
          "\n";
 }
@@ -145,7 +146,7 @@ result<directory_identity> parse_identity(const std::string& path, const std::st
                             .node = *node,
                             .partitions = static_cast<std::uint32_t>(*partitions),
                             .format = static_cast<std::uint32_t>(*format),
-.chat_slots = static_cast<std::uint32_t>(chat_slots)};
+                            .chat_slots = static_cast<std::uint32_t>(chat_slots)};
 }
 
 // -- the directory --------------------------------------------------------------------------------

@@ -32,7 +32,7 @@ struct directory_identity {
   /// identity was read from an existing directory.
   std::map<std::string, std::string> secrets = {};
   std::uint32_t format = data_format;  ///< at the time when the directory was opened
-  std::uint32_t chat_slots = 0;  ///< see market_parts.hpp
+  std::uint32_t chat_slots = 0;        ///< see market_parts.hpp
 };
 
 class data_directory {

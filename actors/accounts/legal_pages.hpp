@@ -14,7 +14,9 @@
 namespace resalehub::legal_pages {
 
 using legal_pages_id = id<kind_prefix{"lgl"}.packed>;
-inline legal_pages_id market_pages_id(market_parts parts) { return {parts.trade_slot(derive_slot("legal")), derive_ulid("legal")}; }
+inline legal_pages_id market_pages_id(market_parts parts) {
+  return {parts.trade_slot(derive_slot("legal")), derive_ulid("legal")};
+}
 
 enum class page { terms, privacy, imprint };
 BOOST_DESCRIBE_ENUM(page, terms, privacy, imprint)

@@ -26,13 +26,13 @@
 #include <variant>
 #include <vector>
 
+#include "actors/entity/market_parts.hpp"
 #include "actors/entity/personal_data.hpp"
 #include "base/data_format.hpp"
 #include "base/described.hpp"
 #include "base/id.hpp"
 #include "base/message_pack.hpp"
 #include "base/result.hpp"
-#include "actors/entity/market_parts.hpp"
 #include "base/time.hpp"
 
 namespace resalehub {

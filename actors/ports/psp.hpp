@@ -15,8 +15,8 @@
 #include <vector>
 
 #include "actors/entity/ids.hpp"
-#include "base/described.hpp"
 #include "actors/entity/market_parts.hpp"
+#include "base/described.hpp"
 #include "base/money.hpp"
 
 namespace resalehub::psp {
@@ -150,7 +150,8 @@ RESALEHUB_DESCRIBE(webhook, id, type, payment_reference, entity)
 RESALEHUB_DESCRIBE(refresh)
 
 /// Returns the entity that stores this event (actors/money/provider_event.hpp).
-inline provider_event_id inbox_id_of(std::string_view provider, const webhook& event, market_parts parts) {
+inline provider_event_id inbox_id_of(std::string_view provider, const webhook& event,
+                                     market_parts parts) {
   return {parts.trade_slot(derive_slot(provider, event.id)), derive_ulid(provider, event.id)};
 }
 

@@ -236,9 +236,9 @@ class charge_decision {
     const psp::webhook hook{.id = reference + '/' + std::to_string(s_.version) + '/' + type,
                             .type = type,
                             .payment_reference = reference};
-    made_.effects.insert(
-        made_.effects.end(), is(behaviour::webhooks_thrice) ? 3 : 1,
-        send_to<std::variant<psp::webhook>>(psp::inbox_id_of(provider_name, hook, ctx_.parts), hook));
+    made_.effects.insert(made_.effects.end(), is(behaviour::webhooks_thrice) ? 3 : 1,
+                         send_to<std::variant<psp::webhook>>(
+                             psp::inbox_id_of(provider_name, hook, ctx_.parts), hook));
   }
 
   void send_report(const psp::report& extra) {

@@ -187,7 +187,8 @@ bool entity_host::is_too_busy_for(const request_envelope& request) const {
   const bool is_own =
       !request.trigger_key.empty() || (request.record_refusal && request.by == request.to);
   if (is_own || requests_.size() < limits_.pending_requests_max) return false;
-  if (requests_.shares().is_below_share(request.to.kind, limits_.pending_requests_max)) return false;
+  if (requests_.shares().is_below_share(request.to.kind, limits_.pending_requests_max))
+    return false;
   if (requests_.size() - requests_.abandoned_request_count() >= limits_.pending_requests_max)
     return true;
   return is_command(request) && requests_.size() >= abandoned_factor * limits_.pending_requests_max;
@@ -335,7 +336,8 @@ void entity_host::on_entity_response(entity_response response) {
   --slot.outstanding;
   if (is_command(entry->envelope)) --slot.outstanding_commands;
   ++slot.responses_received;
-  if (std::holds_alternative<packed_decision>(response.content)) breaker_.on_success(response.entity.kind);
+  if (std::holds_alternative<packed_decision>(response.content))
+    breaker_.on_success(response.entity.kind);
   entry->awaiting_entity = false;
   if (is_log_level_enabled(log_level::debug)) log_entity_response(number_, *entry, response);
   if (auto outcome = take_chain_outcome(response, *entry)) {
@@ -670,7 +672,8 @@ std::optional<request_envelope> entity_host::make_chain_request(const outgoing_d
   const bool must_wait =
       receiver != nullptr && (receiver->is_locked || (!receiver->actor && !receiver->is_loading));
   if (is_retry || must_wait || ports_.kinds(request->to.kind) == nullptr) return std::nullopt;
-  if (breaker_.has_failures() && breaker_.is_paused(request->to, ports_.clock->steady_now())) return std::nullopt;
+  if (breaker_.has_failures() && breaker_.is_paused(request->to, ports_.clock->steady_now()))
+    return std::nullopt;
   return request;
 }
 

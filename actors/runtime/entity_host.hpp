@@ -44,6 +44,7 @@
 #include <vector>
 
 #include "actors/runtime/audit_log.hpp"
+#include "actors/runtime/circuit_breaker.hpp"
 #include "actors/runtime/commit_rows.hpp"
 #include "actors/runtime/entity_actor.hpp"
 #include "actors/runtime/entity_cache.hpp"
@@ -52,7 +53,6 @@
 #include "actors/runtime/partition_feed.hpp"
 #include "actors/runtime/request_table.hpp"
 #include "actors/runtime/scan_queue.hpp"
-#include "actors/runtime/circuit_breaker.hpp"
 #include "actors/runtime/timers.hpp"
 
 namespace resalehub {

@@ -22,8 +22,8 @@ namespace resalehub {
 struct host_limits {
   std::size_t memory_bytes;  ///< estimated memory for the loaded entities
   std::size_t pending_requests_max;
-  /// Limit on concurrent deliveries to each entity kind; the same limit holds for concurrent calls of
-  /// each external service.
+  /// Limit on concurrent deliveries to each entity kind; the same limit holds for concurrent calls
+  /// of each external service.
   std::size_t outbox_in_flight;
   std::size_t chain_steps_max;    ///< deliveries and answers that one log entry decides at once
   milliseconds retry_join_wait;   ///< a retry waits this long for the running first attempt

@@ -1,7 +1,7 @@
 #pragma once
 /// Counts the entries of a queue by entity kind. A full queue still accepts the requests of a kind
-/// that has less than its share, so a kind that is stuck or flooded cannot lock the others out. Only
-/// the actor that owns the queue uses it.
+/// that has less than its share, so a kind that is stuck or flooded cannot lock the others out.
+/// Only the actor that owns the queue uses it.
 
 #include <map>
 #include <memory>

@@ -112,7 +112,8 @@ struct scan {
   std::uint32_t from_node = 0;  ///< the node that forwarded this scan, or 0
   /// If not empty, the nodes answer from their search indexes instead (search/client.hpp).
   std::string search = {};
-  /// Leaves out the partitions that are set aside for chat, so that the scan does not wait for them.
+  /// Leaves out the partitions that are set aside for chat, so that the scan does not wait for
+  /// them.
   bool skips_chat = false;
   /// In a cluster with homes, the nearest replica may answer (cluster/node/replica_age.hpp).
   bool accepts_stale = false;

@@ -48,7 +48,7 @@ class timers {
   bool is_reading_ = false;
   instant next_due_{};  ///< no timer is due before this time, so the store is not read until then
   std::set<std::string> firing_;
-  bool has_backlog_ = false;  ///< the last read has left due timers for the next one
+  bool has_backlog_ = false;            ///< the last read has left due timers for the next one
   std::vector<std::string> postponed_;  ///< they stay in `firing_`, so reads skip them
   instant postponed_until_{};
 };

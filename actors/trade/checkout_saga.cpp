@@ -43,10 +43,10 @@ entity_id counter_of_line(const state& s, const context& ctx, std::uint32_t line
 /// Sends a command to the entity at which a line is reserved: a listing, an offer or the counter of
 /// a coupon. Commands are encoded by name, so all three read it.
 template <class Command>
-send send_for_line(const state& s, const context& ctx, std::uint32_t line, Command c, std::string tag = {}) {
+send send_for_line(const state& s, const context& ctx, std::uint32_t line, Command c,
+                   std::string tag = {}) {
   entity_id to;
-  if (const auto* item = item_of_line(s, line); !item)
-    to = counter_of_line(s, ctx, line);
+  if (const auto* item = item_of_line(s, line); !item) to = counter_of_line(s, ctx, line);
   else if (s.purchase.offer) to = *s.purchase.offer;
   else to = item->listing_id;
   return send_to<std::variant<Command>>(to, std::move(c), std::move(tag));
@@ -329,7 +329,8 @@ bool saga::take_over_buyers_other_reservation(const step& refused, const problem
 /// refuses again.
 void saga::on_take_over_answer(const step& done) {
   add_event(take_over_finished{done.number});
-  add_effect(make_step_effect(current_, ctx_, current_.make_step_for_line(step_kind::hold, done.number)));
+  add_effect(
+      make_step_effect(current_, ctx_, current_.make_step_for_line(step_kind::hold, done.number)));
 }
 
 void saga::on_claim_cart_answer(const receive_answer& c) {

@@ -70,8 +70,9 @@ result<decision<event>> handle(const state& s, const create& c, const context& c
   if (auto refusal = check_rules(wanted.rules, ctx.now)) return *refusal;
   if (!table.next(s.phase, c, role::owner))
     return problem{code::already_exists, "this code is taken"};
-  return decision<event>{.events = {created{.terms = std::move(wanted), .at = ctx.now, .id = coupon_id{ctx.self}}},
-                         .reply = {.created = true}};
+  return decision<event>{
+      .events = {created{.terms = std::move(wanted), .at = ctx.now, .id = coupon_id{ctx.self}}},
+      .reply = {.created = true}};
 }
 
 result<decision<event>> handle(const state& s, const disable& c, const context& ctx) {

@@ -15,7 +15,7 @@ struct cluster_status {
   std::vector<node_number> leaders;    ///< the leader of each partition; 0 if it is unknown
   std::vector<node_number> connected;  ///< other nodes with a connection to this one
   format_reports formats = {};         ///< of this node and connected ones, while the gate is shut
-  std::vector<node_load> loads = {};  ///< of this node and connected ones
+  std::vector<node_load> loads = {};   ///< of this node and connected ones
 };
 
 class cluster_admin {

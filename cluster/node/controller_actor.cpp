@@ -156,7 +156,7 @@ void controller_actor::announce_this_node() {
                                       .address = join.address,
                                       .http = join.http,
                                       .admin = join.admin,
-.profile = join.profile};
+                                      .profile = join.profile};
   send_to_controller_entity(registering, request_mode::command,
                             packed_as<controller::command>(announce));
 }
@@ -283,7 +283,7 @@ placement::cluster_view controller_actor::cluster_view_of(const controller::view
                           .dead = silent_ms > node_.options.replace_after.count(),
                           .disk_low = reported && found->second.report.disk_low,
                           .indexing = reported && found->second.report.indexing,
-.labels = node.profile.labels});
+                          .labels = node.profile.labels});
   }
   const auto reports = newest_report_by_partition();
   for (const auto& [partition, group] : reports) view.groups.push_back(group_view_of(*group));

@@ -49,9 +49,11 @@ std::string random_bytes(entropy_port& entropy, std::size_t count) {
 }
 
 /// The identity of the first node of a new cluster.
-result<directory_identity> make_first_node_identity(std::uint32_t partitions, market_parts parts, entropy_port& entropy) {
+result<directory_identity> make_first_node_identity(std::uint32_t partitions, market_parts parts,
+                                                    entropy_port& entropy) {
   if (parts.chat_slots >= slots_max)
-    return problem{code::validation_failed, "cluster.chat_partitions must be less than cluster.partitions."};
+    return problem{code::validation_failed,
+                   "cluster.chat_partitions must be less than cluster.partitions."};
   directory_identity identity;
   identity.cluster = bytes_to_hexadecimal(random_bytes(entropy, 16));
   identity.partitions = partitions;
@@ -186,7 +188,8 @@ result<done> real_node::open() {
   const auto is_initialised = data_directory::is_initialised(options_.directory);
   if (!is_initialised) return is_initialised.problem();
   const bool joins = !*is_initialised && !options_.join.empty();
-  const auto first = make_first_node_identity(options_.actors.partitions, options_.actors.parts, *ports_.entropy);
+  const auto first =
+      make_first_node_identity(options_.actors.partitions, options_.actors.parts, *ports_.entropy);
   if (!first) return first.problem();
   auto opened = joins ? join() : open_data_directory(*first);
   if (!opened) return opened;
@@ -194,7 +197,8 @@ result<done> real_node::open() {
   if (!start_count) return std::move(start_count).problem();
   if (auto loaded = load_identity(); !loaded) return loaded;
   auto& preferences = options_.actors.placement.preferences;
-  auto combined = placement::combine_preferences(preferences, options_.label_rules, options_.actors.parts);
+  auto combined =
+      placement::combine_preferences(preferences, options_.label_rules, options_.actors.parts);
   if (!combined) return std::move(combined).problem();
   preferences = *std::move(combined);
   auto links = open_links({.cluster = options_.actors.cluster,
@@ -443,7 +447,8 @@ result<std::unique_ptr<node>> node::start(const node_options& options, const nod
 }
 
 result<directory_identity> node::init_cluster(const std::string& directory,
-                                              std::uint32_t partitions, market_parts parts, entropy_port& entropy) {
+                                              std::uint32_t partitions, market_parts parts,
+                                              entropy_port& entropy) {
   const auto is_initialised = data_directory::is_initialised(directory);
   if (!is_initialised) return is_initialised.problem();
   if (*is_initialised)

@@ -50,7 +50,8 @@ class node {
   /// Creates the data directory for the first node of a new cluster. Fails if the directory belongs
   /// to a node already.
   static result<directory_identity> init_cluster(const std::string& directory,
-                                                 std::uint32_t partitions, market_parts parts, entropy_port& entropy);
+                                                 std::uint32_t partitions, market_parts parts,
+                                                 entropy_port& entropy);
   virtual ~node() = default;
 
   /// Returns the router that sends requests to any entity of the cluster.

@@ -23,7 +23,10 @@ constexpr milliseconds join_deadline{5000};
 class join_response_sink final : public response_sink {
  public:
   join_response_sink(const node_actors_options& options, std::function<void(std::string)> reply)
-      : cluster_(options.cluster), secret_(options.secret), parts_(options.parts), reply_(std::move(reply)) {}
+      : cluster_(options.cluster),
+        secret_(options.secret),
+        parts_(options.parts),
+        reply_(std::move(reply)) {}
 
   void deliver(std::vector<response_envelope> batch) override {
     for (auto& one : batch) reply_(encoded(response_of(std::move(one.outcome))));

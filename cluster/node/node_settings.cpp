@@ -18,7 +18,7 @@ host_limits host_limits_of(const options& set) {
 node_actors_options actors_options_of(const options& set) {
   return {
       .partitions = set.cluster_partitions,
-.parts = new_cluster_parts(set),
+      .parts = new_cluster_parts(set),
       .tick = *set.cluster_tick_ms,
       .raft = {.election_ticks = set.cluster_election_ticks,
                .heartbeat_ticks = set.cluster_heartbeat_ticks},
@@ -53,9 +53,11 @@ node_options node_options_of(const options& set) {
   return {.directory = *set.data_dir,
           .name = *set.node_name,
           .region = *set.node_region,
-.profile = {.role = role, .labels = *set.node_labels},
-.label_rules = *set.cluster_placement,
-.http = role == controller::node_role::data ? "" : host_and_port(*set.http_address, set.http_port),
+          .profile = {.role = role, .labels = *set.node_labels},
+          .label_rules = *set.cluster_placement,
+          .http = role == controller::node_role::data
+                      ? ""
+                      : host_and_port(*set.http_address, set.http_port),
           .admin = host_and_port(*set.admin_address, set.admin_port),
           .join = *set.join,
           .links = link_options_of(set),

@@ -22,7 +22,11 @@ remote_rows to_remote_rows(scan_response scan) {
 
 std::optional<node_load> read_own_load(const node_context& node) {
   if (node.ports.api_durations == nullptr) return std::nullopt;
-  node_load load{.node = node.options.join_request.name, .at = node.ports.clock->now(), .decisions = node.counters.commits, .members_behind = node.counters.members_behind, .requests = {}};
+  node_load load{.node = node.options.join_request.name,
+                 .at = node.ports.clock->now(),
+                 .decisions = node.counters.commits,
+                 .members_behind = node.counters.members_behind,
+                 .requests = {}};
   for (std::size_t bucket = 0; bucket <= duration_histogram::bounds_us.size(); ++bucket)
     load.requests.push_back(node.ports.api_durations->count_in_bucket(bucket));
   return load;

@@ -89,11 +89,15 @@ bool accepts_replicas(const node& one) {
 }
 
 bool can_another_node_take_over(const state& s, node_number number) {
-  return std::ranges::any_of(s.nodes, [&](const node& one) { return one.number != number && accepts_replicas(one); });
+  return std::ranges::any_of(
+      s.nodes, [&](const node& one) { return one.number != number && accepts_replicas(one); });
 }
 
-std::optional<problem> check_profile(const state& s, const std::string& key, const node_profile& profile) {
-  const auto could_hold_data = [&](const node& one) { return one.key != key && accepts_replicas(one); };
+std::optional<problem> check_profile(const state& s, const std::string& key,
+                                     const node_profile& profile) {
+  const auto could_hold_data = [&](const node& one) {
+    return one.key != key && accepts_replicas(one);
+  };
   if (profile.role == node_role::gateway && std::ranges::none_of(s.nodes, could_hold_data))
     return problem{code::invalid_transition, "a gateway node needs another node that holds data"};
   // The previous version would drop the profile from the record.
@@ -133,7 +137,8 @@ decision_result on(const state& s, const join& c) {
       return problem{code::already_exists, "this data directory joined under another name"};
     if (is_unchanged(*known, c)) return decision_with_join_outcome(s, known->number, {});
     return decision_with_join_outcome(
-        s, known->number, {addresses_changed{known->number, c.region, c.address, c.http, c.admin, c.profile}});
+        s, known->number,
+        {addresses_changed{known->number, c.region, c.address, c.http, c.admin, c.profile}});
   }
   if (s.nodes.size() == nodes_max)
     return problem{code::limit_exceeded,
@@ -152,7 +157,8 @@ decision_result on(const state& s, const join& c) {
   if (lost != nullptr && lost->number != c.replaces)
     return decision<event>{{}, {reply_bytes{packed(join_outcome{0, lost->number, 0, {}})}}, {}, {}};
   if (lost != nullptr) events.push_back(removed{lost->number});
-  events.push_back(joined{s.next_number, c.key, c.name, c.region, c.address, c.http, c.admin, c.profile});
+  events.push_back(
+      joined{s.next_number, c.key, c.name, c.region, c.address, c.http, c.admin, c.profile});
   return decision_with_join_outcome(s, s.next_number, std::move(events));
 }
 
@@ -282,8 +288,8 @@ void apply_event(state& s, const founded& e) {
 }
 void apply_event(state& s, const format_opened& e) { s.format = e.format; }
 void apply_event(state& s, const joined& e) {
-  s.nodes.push_back(
-      {e.number, e.name, e.key, e.region, e.address, e.http, e.admin, node_standing::active, e.profile});
+  s.nodes.push_back({e.number, e.name, e.key, e.region, e.address, e.http, e.admin,
+                     node_standing::active, e.profile});
   s.next_number = e.number + 1;
 }
 void apply_event(state& s, const addresses_changed& e) {
@@ -317,8 +323,8 @@ view view_of(const state& s) {
   view made{s.partitions_count, {}, s.partitions, s.version};
   made.format = s.format;
   for (const auto& one : s.nodes)
-    made.nodes.push_back(
-        {one.number, one.name, one.region, one.address, one.http, one.admin, one.standing, one.profile});
+    made.nodes.push_back({one.number, one.name, one.region, one.address, one.http, one.admin,
+                          one.standing, one.profile});
   return made;
 }
 

@@ -136,7 +136,8 @@ struct open_format {
 };
 using command = std::variant<join, announce, drain, cancel_drain, remove, remove_dead,
                              record_members, open_format>;
-RESALEHUB_DESCRIBE(join, key, name, region, address, http, admin, partitions, replaces, format, profile)
+RESALEHUB_DESCRIBE(join, key, name, region, address, http, admin, partitions, replaces, format,
+                   profile)
 RESALEHUB_DESCRIBE(announce, number, key, region, address, http, admin, profile)
 RESALEHUB_DESCRIBE(drain, node)
 RESALEHUB_DESCRIBE(cancel_drain, node)

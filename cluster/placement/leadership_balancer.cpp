@@ -16,7 +16,8 @@ struct movable_leadership {
 };
 
 /// Returns how badly a leader of the group on this node is placed; 0 is best.
-int leader_misplacement(const group_view& group, const node_view& node, const slot_preferences& all) {
+int leader_misplacement(const group_view& group, const node_view& node,
+                        const slot_preferences& all) {
   const bool is_at_home = group.preferred.home.empty() || node.region == group.preferred.home;
   return (fits_labels(group, node, all) ? 0 : 2) + (is_at_home ? 0 : 1);
 }

@@ -143,7 +143,8 @@ class placement_planner {
     std::size_t wrong_labels = 0;
     for (const auto member : all)
       wrong_labels += !fits_labels(group, node_hosting(member), options_.preferences);
-    return 2 * (pairs * (all.size() + 1) + wrong_labels) + (group.preferred.home.empty() || is_at_home ? 0 : 1);
+    return 2 * (pairs * (all.size() + 1) + wrong_labels) +
+           (group.preferred.home.empty() || is_at_home ? 0 : 1);
   }
 
   static bool has_member_on_node(const members& all, node_number node) {

@@ -17,7 +17,8 @@ slot_preference parse_label_rule(std::string_view rule, market_parts parts) {
   auto last = slots_max;
   const auto* end = slots.data() + slots.size();
   const auto* dash = std::from_chars(slots.data(), end, first).ptr;
-  if (*dash != '-' || std::from_chars(dash + 1, end, last).ptr != end || last >= slots_max) return {};
+  if (*dash != '-' || std::from_chars(dash + 1, end, last).ptr != end || last >= slots_max)
+    return {};
   return {.from = first, .to = last + 1, .preferred = label};
 }
 
@@ -61,18 +62,24 @@ slot_number slot_at_home(const slot_preferences& all, std::string_view region, s
   return slot;
 }
 
-result<slot_preferences> combine_preferences(const slot_preferences& homes, const std::vector<std::string>& rules, market_parts parts) {
+result<slot_preferences> combine_preferences(const slot_preferences& homes,
+                                             const std::vector<std::string>& rules,
+                                             market_parts parts) {
   slot_preferences all;
   const auto add_homes = [&](std::uint32_t first, std::uint32_t slots) {
     for (const auto& home : homes)
-      all.push_back({.from = first + home.from * slots / slots_max, .to = first + home.to * slots / slots_max, .preferred = home.preferred});
+      all.push_back({.from = first + home.from * slots / slots_max,
+                     .to = first + home.to * slots / slots_max,
+                     .preferred = home.preferred});
   };
   add_homes(0, parts.trade_slots());
   if (parts.chat_slots > 0) add_homes(parts.trade_slots(), parts.chat_slots);
   for (const auto& rule : rules) {
     all.push_back(parse_label_rule(rule, parts));
     if (all.back().from >= all.back().to)
-      return problem{code::validation_failed, "cluster.placement: " + rule + " is not FIRST-LAST=LABEL, trade=LABEL or, in a cluster with chat partitions, chat=LABEL."};
+      return problem{code::validation_failed, "cluster.placement: " + rule +
+                                                  " is not FIRST-LAST=LABEL, trade=LABEL or, in a "
+                                                  "cluster with chat partitions, chat=LABEL."};
   }
   return all;
 }

@@ -38,6 +38,8 @@ slot_number slot_at_home(const slot_preferences& all, std::string_view region, s
 
 /// Returns the preferences of a cluster: `homes`, scaled into each part as the slots of people and
 /// rooms are, and the labels of `rules` (the option cluster.placement).
-result<slot_preferences> combine_preferences(const slot_preferences& homes, const std::vector<std::string>& rules, market_parts parts);
+result<slot_preferences> combine_preferences(const slot_preferences& homes,
+                                             const std::vector<std::string>& rules,
+                                             market_parts parts);
 
 }  // namespace resalehub::placement

@@ -41,7 +41,7 @@ handler_result start_backup(request_context& context) {
       .format = services.ports.entities.cluster_format(),
       .partitions = services.ports.partitions,
       .cluster_secret = {services.keys.cluster.begin(), services.keys.cluster.end()},
-.chat_slots = context.parts().chat_slots};
+      .chat_slots = context.parts().chat_slots};
   for (std::size_t i = 0; i < paused.size(); ++i)
     if (backup_step resume{}; paused[i] && unpack(paused[i]->bytes, resume))
       resumes.push_back(make_backup_request(context, i, resume));

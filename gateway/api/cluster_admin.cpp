@@ -11,9 +11,9 @@
 #include "actors/runtime/inspection.hpp"
 #include "cluster/node/leader_directory.hpp"
 #include "cluster/placement/controller.hpp"
+#include "config/metric.hpp"
 #include "gateway/api/cluster_admin_views.hpp"
 #include "gateway/api/entity_trace.hpp"
-#include "config/metric.hpp"
 #include "gateway/routing/route_templates.hpp"
 
 namespace resalehub {
@@ -126,9 +126,9 @@ node_summary summarize_node(const cluster_state& cluster, const controller::node
       .leaders =
           static_cast<std::uint64_t>(std::count(leaders.begin(), leaders.end(), node.number)),
       .replicas = replicas,
-.role = std::string{name_of(node.profile.role)},
-.labels = node.profile.labels,
-.links = node.address};
+      .role = std::string{name_of(node.profile.role)},
+      .labels = node.profile.labels,
+      .links = node.address};
 }
 
 partition_summary summarize_partition(const cluster_state& cluster, std::uint32_t partition) {
@@ -156,7 +156,8 @@ handler_result list_nodes(request_context& context) {
 
 handler_result start_another_node(request_context& context) {
   if (!context.services().ports.start_node())
-    co_return problem{code::invalid_transition, "Only a cluster that `resalehub up` runs can start nodes."};
+    co_return problem{code::invalid_transition,
+                      "Only a cluster that `resalehub up` runs can start nodes."};
   co_return json_response(202, "{}");
 }
 
@@ -169,7 +170,8 @@ BOOST_DESCRIBE_STRUCT(cluster_load, (), (bounds_us, nodes))
 handler_result read_cluster_load(request_context& context) {
   auto status = co_await read_cluster_status(context);
   const auto& bounds = duration_histogram::bounds_us;
-  const cluster_load load{.bounds_us = {bounds.begin(), bounds.end()}, .nodes = std::move(status.loads)};
+  const cluster_load load{.bounds_us = {bounds.begin(), bounds.end()},
+                          .nodes = std::move(status.loads)};
   co_return json_response(200, to_json(load));
 }
 
@@ -358,11 +360,20 @@ api_resource cluster_admin_routes() {
                        .description = "`reachable` is what the node that you ask sees.",
                        .handler = list_nodes,
                        .responses = {json_response_spec<std::vector<node_summary>>()}}),
-admin_route({.method = post, .pattern = "/admin/nodes", .summary = "Asks `resalehub up` to start another node on this machine.",
-.body = &json_body<empty_body>, .handler = start_another_node, .responses = {json_response_spec<empty_body>(202, "The node will join.")}, .problems = {code::invalid_transition}}),
-admin_route({.method = get, .pattern = "/admin/load", .summary = "Returns counters of this node and of the connected ones.",
-.description = "`requests` counts API requests by duration: one number for each of `bounds_us`, and one for slower requests.",
-.handler = read_cluster_load, .responses = {json_response_spec<cluster_load>()}}),
+          admin_route({.method = post,
+                       .pattern = "/admin/nodes",
+                       .summary = "Asks `resalehub up` to start another node on this machine.",
+                       .body = &json_body<empty_body>,
+                       .handler = start_another_node,
+                       .responses = {json_response_spec<empty_body>(202, "The node will join.")},
+                       .problems = {code::invalid_transition}}),
+          admin_route({.method = get,
+                       .pattern = "/admin/load",
+                       .summary = "Returns counters of this node and of the connected ones.",
+                       .description = "`requests` counts API requests by duration: one number for "
+                                      "each of `bounds_us`, and one for slower requests.",
+                       .handler = read_cluster_load,
+                       .responses = {json_response_spec<cluster_load>()}}),
           admin_route({.method = post,
                        .pattern = "/admin/nodes/{name}/drain",
                        .summary = "Moves all replicas from a node to others.",

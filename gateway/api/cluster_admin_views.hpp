@@ -26,7 +26,8 @@ struct node_summary {
   std::optional<std::vector<std::string>> labels = {};
   std::optional<std::string> links = {};  ///< address at which other nodes join and connect
 };
-RESALEHUB_DESCRIBE(node_summary, node, state, reachable, region, http, admin, leaders, replicas, role, labels, links)
+RESALEHUB_DESCRIBE(node_summary, node, state, reachable, region, http, admin, leaders, replicas,
+                   role, labels, links)
 
 struct partition_summary {
   std::uint32_t partition;

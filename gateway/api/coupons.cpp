@@ -17,8 +17,8 @@ handler_result create_coupon(request_context& context) {
       co_return problem{code::seller_not_ready, "Open your seller account first."};
   }
   const coupon::create command{context.body<coupon::create_body>()};
-  auto request =
-      context.command<coupon::command>(coupon::derive_id(command.body.code.value, context.parts()), command);
+  auto request = context.command<coupon::command>(
+      coupon::derive_id(command.body.code.value, context.parts()), command);
   co_return to_http_response(co_await context.send(std::move(request)));
 }
 
@@ -29,8 +29,8 @@ handler_result list_coupons(request_context& context) {
 }
 
 handler_result disable_coupon(request_context& context) {
-  auto request = context.command<coupon::command>(coupon::derive_id(context.path_parameters.at(0), context.parts()),
-                                                  coupon::disable{});
+  auto request = context.command<coupon::command>(
+      coupon::derive_id(context.path_parameters.at(0), context.parts()), coupon::disable{});
   co_return to_http_response(co_await context.send(std::move(request)));
 }
 

@@ -11,7 +11,8 @@ handler_result forward_legal_request(const request_context& context, request_env
 }
 
 request_envelope legal_pages_query(const request_context& context) {
-  return context.query<legal_pages::query>(legal_pages::market_pages_id(context.parts()), legal_pages::read{});
+  return context.query<legal_pages::query>(legal_pages::market_pages_id(context.parts()),
+                                           legal_pages::read{});
 }
 
 handler_result list_legal_pages(request_context& context) {

@@ -40,7 +40,8 @@ BOOST_DESCRIBE_STRUCT(reset_password_body, (), (entry, new_password))
 
 /// An address has three entities with separate limits, so that requests which anybody can make do
 /// not use up the codes that the owner needs to sign in.
-one_time_code::recipient_id recipient_of(const request_context& context, const code_request& request) {
+one_time_code::recipient_id recipient_of(const request_context& context,
+                                         const code_request& request) {
   using enum code_purpose;
   std::string group = "new ";
   if (request.purpose == reset_password) group = "reset ";
@@ -65,9 +66,9 @@ std::vector<request_envelope> quota_commands(const request_context& context,
   const auto& limits = shared.options.sign_in;
   std::vector<request_envelope> commands;
   const auto take = [&](const std::string& name, std::int64_t permits, milliseconds window) {
-    commands.push_back(
-        context.command<quota::command>(quota::derive_id(mac_of(shared.keys.code, name), context.parts()),
-                                        quota::take{.permits = permits, .window_ms = window}));
+    commands.push_back(context.command<quota::command>(
+        quota::derive_id(mac_of(shared.keys.code, name), context.parts()),
+        quota::take{.permits = permits, .window_ms = window}));
   };
   constexpr std::chrono::days day{1};
   take("client " + client_limit_key(context.request), limits.client_codes_per_h,

@@ -76,8 +76,9 @@ handler_result open_room(request_context& context) {
   if (body.order_id) subject = co_await room_subject_for_order(context, *body.order_id);
   else subject = co_await room_subject_for_listing(context, *body.listing_id);
   if (!subject) co_return std::move(subject).problem();
-  const auto id = subject->order ? room::derive_id(subject->buyer, *subject->order, context.parts())
-                                 : room::derive_id(subject->buyer, *subject->listing, context.parts());
+  const auto id = subject->order
+                      ? room::derive_id(subject->buyer, *subject->order, context.parts())
+                      : room::derive_id(subject->buyer, *subject->listing, context.parts());
   auto request = context.command<room::command>(id, room::open{*subject});
   co_return to_http_response(co_await context.send(std::move(request)));
 }

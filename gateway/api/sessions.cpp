@@ -291,7 +291,8 @@ handler_result start_first_session(const request_context& context, const user_id
   command.name_screening = *screened;
   // A refused registration would store the profile in an account that nobody can delete.
   auto lookup = context.internal_query<email_claim::query>(
-      email_claim::derive_id(command.profile.email.value, context.parts()), email_claim::read_owner{});
+      email_claim::derive_id(command.profile.email.value, context.parts()),
+      email_claim::read_owner{});
   const auto owner = unpack_answer<email_claim::owner>(co_await context.send(std::move(lookup)));
   if (owner && owner->user_id != account)
     co_return problem{code::already_exists, "An account with this e-mail address exists already."};

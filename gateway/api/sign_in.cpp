@@ -14,8 +14,7 @@ namespace resalehub {
 task<result<user::credentials>> find_account(const request_context& context,
                                              const std::string& identifier) {
   const auto claim = email_claim::derive_id(identifier, context.parts());
-  auto request = context.internal_query<email_claim::query>(claim,
-                                                            email_claim::read_owner{});
+  auto request = context.internal_query<email_claim::query>(claim, email_claim::read_owner{});
   const auto owner = unpack_answer<email_claim::owner>(co_await context.send(std::move(request)));
   if (!owner && owner.problem().code != code::not_found) co_return owner.problem();
   // Without an owner, an absent user is read, which takes as many steps.

@@ -44,7 +44,8 @@ scan make_scan_after_key(const request_context& context, const list_query& list,
   out.descending = list.descending;
   out.slot = list.slot;
   // The slots of chat hold rooms and their moderation cases.
-  out.skips_chat = list.kind != kind_prefix{} && list.kind != room_id::kind && list.kind != moderation::case_id::kind;
+  out.skips_chat = list.kind != kind_prefix{} && list.kind != room_id::kind &&
+                   list.kind != moderation::case_id::kind;
   out.limit = static_cast<std::uint32_t>(rows);
   out.deadline = context.deadline;
   if (last_key && list.descending) out.to = *last_key;

@@ -40,7 +40,8 @@ task<result<coupon::terms>> fetch_coupon(const request_context& context,
                                          std::string_view written_code) {
   const auto name = coupon::normalize_code(written_code);
   std::vector<request_envelope> queries;
-  queries.push_back(context.query<coupon::query>(coupon::derive_id(name, context.parts()), coupon::read_terms{}));
+  queries.push_back(
+      context.query<coupon::query>(coupon::derive_id(name, context.parts()), coupon::read_terms{}));
   queries.push_back(context.query<coupon_counter::query>(
       coupon_counter::derive_id(name, context.user()), coupon_counter::read_used{}));
   auto responses = co_await context.loop.entities->send_all(std::move(queries));

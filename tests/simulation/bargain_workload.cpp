@@ -25,8 +25,8 @@ class bargain_workload final : public client_workload {
     send_in_turn(
         {command_of<listing::command>(quote_.listing_id, seller_, what, "create"),
          command_of<listing::command>(quote_.listing_id, seller_, listing::publish{}, "publish"),
-         command_of<coupon::command>(coupon::derive_id(name, {}), seller_, coupon::create{terms_.rules},
-                                     "create")},
+         command_of<coupon::command>(coupon::derive_id(name, {}), seller_,
+                                     coupon::create{terms_.rules}, "create")},
         [this] { client_workload::start(); }, setup_retries);
   }
 

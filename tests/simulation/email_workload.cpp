@@ -113,8 +113,8 @@ class email_workload final : public client_workload {
 
   std::string find_problem_of(const std::string& address) {
     const auto claim =
-        response_of(any_machine(), query_of<email_claim::query>(email_claim::derive_id(address, {}), {},
-                                                                email_claim::read_owner{}));
+        response_of(any_machine(), query_of<email_claim::query>(email_claim::derive_id(address, {}),
+                                                                {}, email_claim::read_owner{}));
     email_claim::owner owner;
     const bool claimed = claim && *claim && unpack((*claim)->bytes, owner);
     std::size_t active = 0;

@@ -316,8 +316,8 @@ TEST_CASE("only one of several sign-ups with the same e-mail address succeeds") 
       else CHECK(came.problem().code == code::already_exists);
       CHECK((s.phase == user::phase::active) == came.ok());
       if (came.ok())
-        CHECK(world.state_of<email_claim::state>(email_claim::derive_id("ann@example.org", {})).owner ==
-              s.id);
+        CHECK(world.state_of<email_claim::state>(email_claim::derive_id("ann@example.org", {}))
+                  .owner == s.id);
     }
     CHECK(made == 1);
   }
