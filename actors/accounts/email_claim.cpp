@@ -119,17 +119,26 @@ decision_result handle(const state& s, const release& c, const context& ctx) {
   return decision<event>{.events = {released{}}, .reply = empty_reply()};
 }
 
+decision_result handle(const state&, const propose_slot& c, const context&) {
+  return decision<event>{.reply = {.content = reply_bytes{packed(c.slot)}}};
+}
+
 decision_result handle(const state& s, const erase_person& c, const context&) {
   decision<event> d{.reply = empty_reply()};
   if (s.owner == c.person) d.events = {released{}};
   return d;
 }
 
+bool is_permitted(const command& c, const context& ctx) {
+  if (std::holds_alternative<erase_person>(c)) return ctx.caller == ctx.self;
+  if (std::holds_alternative<propose_slot>(c)) return ctx.caller.is_none();
+  return user_id::has_same_kind(ctx.caller);
+}
+
 }  // namespace
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  const bool is_erasure = std::holds_alternative<erase_person>(c);
-  if (is_erasure ? ctx.caller != ctx.self : !user_id::has_same_kind(ctx.caller))
+  if (!is_permitted(c, ctx))
     return entity_not_found();
   return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
 }

@@ -43,10 +43,16 @@ struct confirm {};
 struct release {
   std::uint64_t owner_version = UINT64_MAX;
 };
-using command = std::variant<claim, confirm, release, erase_person>;
+/// Sent by the gateway, with an idempotency key. It changes nothing and replies with the packed
+/// `slot`, so all attempts of a sign-up agree on the slot that the first one has proposed.
+struct propose_slot {
+  slot_number slot;
+};
+using command = std::variant<claim, confirm, release, propose_slot, erase_person>;
 RESALEHUB_DESCRIBE(claim, owner_version)
 RESALEHUB_DESCRIBE(confirm)
 RESALEHUB_DESCRIBE(release, owner_version)
+RESALEHUB_DESCRIBE(propose_slot, slot)
 
 // -- events ---------------------------------------------------------------------------------------
 

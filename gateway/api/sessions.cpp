@@ -153,7 +153,7 @@ result<http_response> refuse_refresh_token(const request_context& context, probl
 handler_result start_as_guest(request_context& context) {
   const auto& shared = context.services();
   auto& random = shared.ports.entropy;
-  const user_id guest{static_cast<slot_number>(random.next() % context.parts().trade_slots()),
+  const user_id guest{context.home_slot(random.next() % slots_max),
                       make_ulid(shared.now(), random.next(), random.next())};
   const guest_view view{.access_token = issue_guest_token(shared.keys.guest, guest,
                                                           shared.now() + cart::guest_lifetime),

@@ -73,6 +73,19 @@ std::optional<problem> check_hook_response(const signup_hook_options& hook,
   return signup_denied_problem("hook", "The marketplace has declined this account.");
 }
 
+/// Proposes a slot in this node's region for the account. The address has the same partition
+/// everywhere, so a retry in another region gets the first proposal from the idempotency record.
+request_envelope make_home_choice(const request_context& context, std::string_view key,
+                                  std::string_view email, slot_number slot) {
+  auto request =
+      context.make_request(email_claim::derive_id(email, context.parts()), request_mode::keyed,
+                           packed_as<email_claim::command>(email_claim::propose_slot{slot}));
+  request.by = {};
+  request.id = derive_request_id("home", key, email);
+  request.fingerprint = 0;  // the sign-up itself compares the bodies
+  return request;
+}
+
 handler_result sign_up_with_password(request_context& context) {
   const auto& body = context.body<signup_body>();
   const auto email = email_claim::normalize_email(body.profile.email.value);
@@ -101,7 +114,7 @@ handler_result create_invitation(request_context& context) {
   const auto& shared = context.services();
   auto& random = shared.ports.entropy;
   const signup_invitation invitation{
-      .account = {static_cast<slot_number>(random.next() % context.parts().trade_slots()),
+      .account = {context.home_slot(random.next() % slots_max),
                   make_ulid(shared.now(), random.next(), random.next())},
       .expires_at = shared.now() + std::chrono::days{14}};
   const auto token = sign_value(shared.keys, invitation);
@@ -128,7 +141,7 @@ task<result<user_id>> admit_account(request_context& context, std::string_view k
   const auto& rules = shared.options.sign_in;
   if (auto refusal = check_email_domain(rules, profile.email.value)) co_return *std::move(refusal);
   auto account = user::id_for_signup(key, profile.email.value);
-  account.slot = context.parts().trade_slot(account.slot);
+  account.slot = context.home_slot(account.slot);
   if (rules.requires_invitation) {
     const auto invited = read_signed_value<signup_invitation>(
         shared.keys, invitation.value_or("").value, shared.now());
@@ -140,7 +153,11 @@ task<result<user_id>> admit_account(request_context& context, std::string_view k
     const auto response = co_await fetch_from_server(context, request);
     if (auto refusal = check_hook_response(*rules.hook, response)) co_return *std::move(refusal);
   }
-  co_return account;
+  if (!shared.options.has_homes() || rules.requires_invitation) co_return account;
+  auto choice = make_home_choice(context, key, profile.email.value, account.slot);
+  const auto slot = unpack_answer<slot_number>(co_await context.send(std::move(choice)));
+  if (!slot) co_return slot.problem();
+  co_return user_id(*slot, account.unique);
 }
 
 std::vector<route> sign_up_routes() {

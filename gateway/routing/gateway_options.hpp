@@ -10,6 +10,7 @@
 #include "actors/ports/psp.hpp"
 #include "actors/trade/order_terms.hpp"
 #include "base/money.hpp"
+#include "cluster/placement/preference.hpp"
 #include "gateway/auth/access_token.hpp"
 #include "gateway/auth/password_hasher.hpp"
 #include "gateway/auth/rate_limiter.hpp"
@@ -83,6 +84,10 @@ struct gateway_options {
   bool admin_moves_money;
   std::int64_t live_errors_max;  ///< invalid messages after which a live connection is closed
   std::string stripe_publishable_key = {};  ///< empty if the shop has no card form
+  std::string region = {};  ///< of this node
+  placement::slot_preferences homes = {};
+
+  bool has_homes() const { return !homes.empty(); }
 };
 
 }  // namespace resalehub

@@ -124,7 +124,9 @@ gateway_options gateway_options_of(const options& set) {
       .backup_secret = *set.backup_secret,
       .admin_moves_money = *set.admin_moves_money,
       .live_errors_max = *set.limits_websocket_errors,
-      .stripe_publishable_key = *set.stripe_publishable_key};
+      .stripe_publishable_key = *set.stripe_publishable_key,
+.region = *set.node_region,
+.homes = placement::divide_into_homes(*set.cluster_homes)};
 }
 
 }  // namespace resalehub

@@ -39,6 +39,11 @@ struct request_context {
 
   gateway_services& services() const { return loop.shared; }
   market_parts parts() const { return services().ports.entities.parts(); }
+  /// Returns the slot of a new person at this node, given an evenly distributed one.
+  slot_number home_slot(slot_number any) const {
+    const auto& settings = services().options;
+    return parts().trade_slot(placement::slot_at_home(settings.homes, settings.region, any));
+  }
   entity_id caller_id() const {
     return caller ? static_cast<entity_id>(caller->user) : entity_id{};
   }
