@@ -47,7 +47,9 @@ add_library(resalehub_cluster STATIC
   node/partition_actor.cpp
   node/partition_backup.cpp
   node/peer_router_actor.cpp
+  node/replica_age.cpp
   node/request_forwarder.cpp
+  node/stale_reads.cpp
   node/ticker_actor.cpp
   raft/raft_group.cpp
   raft/replica.cpp

@@ -146,6 +146,7 @@ add_library(resalehub_gateway STATIC
   routing/loop_state.cpp
   routing/message_renderer.cpp
   routing/message_texts.cpp
+  routing/nearest_reads.cpp
   routing/openapi.cpp
   routing/openapi_examples.cpp
   routing/parameters.cpp

@@ -1,6 +1,6 @@
 #pragma once
 /// Searches the whole cluster. A search travels as a scan of all partitions, so the
-/// request_forwarder asks the leader of each partition once and retries after a failover. Each node
+/// request_forwarder asks one replica of each partition and retries after a failover. Each node
 /// answers with one row that contains its packed `results`. Any thread.
 
 #include "actors/catalog/search.hpp"

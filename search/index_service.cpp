@@ -162,16 +162,17 @@ void index_service::respond_or_wait(waiting_search waiting) {
 }
 
 result<results> index_service::try_search(const local_search& part) {
-  const auto is_leader = [&] {
+  const auto& readable = part.readable != nullptr ? *part.readable : ports_.readable;
+  const auto is_readable = [&] {
     return std::ranges::all_of(part.partitions, [&](keys::partition_number partition) {
-      return partition < ports_.readable.size() && ports_.readable[partition];
+      return partition < readable.size() && readable[partition];
     });
   };
   const problem not_leading{code::shard_unavailable,
                             "this node does not lead a partition any more"};
   if (part.deadline <= ports_.clock.steady_now())
     return problem{code::deadline_exceeded, "the search was not served in time"};
-  if (!is_leader()) return not_leading;
+  if (!is_readable()) return not_leading;
   if (!is_built()) return building_problem();
   // Read the positions before taking the changes, which then reach at least as far.
   std::uint64_t index_seq = 0;
@@ -195,7 +196,7 @@ result<results> index_service::try_search(const local_search& part) {
       index_.search(part.wanted, part.partitions, [this](auto partition, const listing_id& id) {
         return read_document(document_key(partition, id));
       });
-  if (!is_leader()) return not_leading;  // a snapshot may have replaced some of the rows
+  if (!is_readable()) return not_leading;  // a snapshot may have replaced some of the rows
   found.index_seq = index_seq;
   return found;
 }

@@ -33,6 +33,8 @@ struct local_search {
   steady_instant deadline;
   std::uint64_t ticket;
   std::shared_ptr<scan_sink> sink;
+  /// If set, replaces `index_ports::readable` for this search.
+  const std::vector<std::atomic<bool>>* readable = nullptr;
 };
 
 class index_service {

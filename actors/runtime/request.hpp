@@ -37,12 +37,13 @@ struct listed_row {
   std::string key;
   std::string value;
 };
+/// Set for a read that accepts stale data: it has seen every write that was acknowledged this long
+/// before it began.
+using data_age = std::optional<milliseconds>;
 struct scan_response {
   std::uint64_t ticket = 0;  ///< the ticket of the scan that is answered
   result<std::vector<listed_row>> outcome;
-  /// Set for a read from the nearest replica: the rows contain every write that was acknowledged
-  /// this long before the scan began.
-  std::optional<milliseconds> age = {};
+  data_age age = {};
 };
 
 /// Receives the rows of scans. `deliver_scan` may be called on any thread and must not block.
@@ -95,6 +96,13 @@ struct request_envelope {
   std::string trigger_key;
 };
 
+/// A query that any replica can answer from its rows. The fields are those of `request_envelope`.
+struct replica_query {
+  entity_id to;
+  entity_id by;
+  std::string body;
+};
+
 /// A request for rows of one index. With a `slot`, it reads that slot's partition and sees
 /// everything acknowledged before; without one it merges the rows of all partitions in the order of
 /// their keys, and may miss changes of the last second.
@@ -117,9 +125,10 @@ struct scan {
   bool skips_chat = false;
   /// In a cluster with homes, the nearest replica may answer (cluster/node/replica_age.hpp).
   bool accepts_stale = false;
-  /// Instead of an index, reads the state of this entity as one row. Only for a scan with its
-  /// `slot` and `accepts_stale`, in a cluster with homes.
-  std::optional<entity_id> entity = {};
+  /// If set, the only row is the packed `answer` to this query. Needs `slot` and `accepts_stale`.
+  std::optional<replica_query> query = {};
+
+  bool is_linearizable() const { return slot && !accepts_stale; }
 };
 
 /// Sends requests and scans to entities anywhere in the cluster. Any thread may call it. It never

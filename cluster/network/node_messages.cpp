@@ -8,6 +8,7 @@ BOOST_DESCRIBE_ENUM(request_mode, command, keyed, query, inspect, erase, backup)
 BOOST_DESCRIBE_ENUM(replica_command_kind, change, lead)
 BOOST_DESCRIBE_ENUM(family, records, events, rows, requests, queue)
 BOOST_DESCRIBE_STRUCT(listed_row, (), (partition, key, value))
+BOOST_DESCRIBE_STRUCT(replica_query, (), (to, by, body))
 BOOST_DESCRIBE_STRUCT(push, (), (channel, sequence, type, body))
 BOOST_DESCRIBE_STRUCT(applied_position, (), (index, term, inconsistent_until))
 BOOST_DESCRIBE_STRUCT(snapshot_chunk, (),
@@ -24,9 +25,9 @@ BOOST_DESCRIBE_STRUCT(remote_response, (), (ticket, success, refused, redirect, 
 BOOST_DESCRIBE_STRUCT(remote_responses, (), (answers))
 BOOST_DESCRIBE_STRUCT(remote_scan, (),
                       (ticket, index, from, to, descending, limit, linearizable, partitions,
-                       remaining_ms, search))
-BOOST_DESCRIBE_STRUCT(remote_rows, (), (ticket, rows, refused, redirect))
-BOOST_DESCRIBE_STRUCT(leadership_announcement, (), (partitions, load))
+                       remaining_ms, search, accepts_stale, query))
+BOOST_DESCRIBE_STRUCT(remote_rows, (), (ticket, rows, refused, redirect, age))
+BOOST_DESCRIBE_STRUCT(leadership_announcement, (), (partitions, load, recent))
 BOOST_DESCRIBE_STRUCT(remote_pushes, (), (pushes, missed))
 BOOST_DESCRIBE_STRUCT(snapshot_part, (), (session, number, from, to, chunk))
 BOOST_DESCRIBE_STRUCT(snapshot_acknowledgement, (),

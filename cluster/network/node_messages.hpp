@@ -102,6 +102,8 @@ struct remote_scan {
   std::vector<keys::partition_number> partitions;
   std::int64_t remaining_ms = 0;
   std::string search = {};  ///< as in `scan`
+  bool accepts_stale = false;
+  std::optional<replica_query> query = {};
 };
 struct remote_rows {
   std::uint64_t ticket = 0;
@@ -109,6 +111,7 @@ struct remote_rows {
   std::optional<problem> refused;
   /// Set if the responding node does not lead the partition and has scanned nothing.
   std::optional<leader_hint> redirect;
+  data_age age = {};
 };
 
 /// A reading of a node's counters, for the charts of the console.
@@ -125,6 +128,8 @@ BOOST_DESCRIBE_STRUCT(node_load, (), (node, at, decisions, members_behind, reque
 struct leadership_announcement {
   std::vector<leader_hint> partitions;
   std::optional<node_load> load = {};
+  /// For a peer in the same region: the partitions whose stale reads the sender answers, sorted.
+  std::optional<std::vector<keys::partition_number>> recent = {};
 };
 
 /// Entities' notifications for clients that are connected to the receiving node.

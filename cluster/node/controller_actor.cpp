@@ -296,11 +296,7 @@ placement::cluster_view controller_actor::cluster_view_of(const controller::view
                              .index = recorded.index,
                              .progress = {},
                              .load = 0});
-  const auto count = node_.options.partitions;
-  for (auto& group : view.groups)
-    group.preferred =
-        placement::preference_of(view.options.preferences, first_slot_of(group.partition, count),
-                                 first_slot_of(group.partition + 1, count));
+  for (auto& group : view.groups) group.preferred = node_.preference_of(group.partition);
   return view;
 }
 

@@ -179,7 +179,7 @@ void node_actors::list(scan request) {
   if (request.index == search::verification_index)
     return context_.search_index->verify(std::move(request));
   const bool here =
-      request.slot && context_.leads[partition_of(*request.slot, context_.options.partitions)].load(
+      request.is_linearizable() && context_.leads[partition_of(*request.slot, context_.options.partitions)].load(
                           std::memory_order_relaxed);
   if (here) context_.send_to_partition(std::move(request));
   else context_.send_to_peer_router(std::move(request));

@@ -7,6 +7,7 @@
 #include "cluster/node/leader_directory.hpp"
 #include "cluster/node/local_list.hpp"
 #include "cluster/node/partition_actor.hpp"
+#include "cluster/node/stale_reads.hpp"
 #include "search/index_service.hpp"
 
 namespace resalehub {
@@ -92,6 +93,12 @@ format_report node_context::own_format_report() const {
                           ports.clock->steady_now() >= started_at + options.format_delay};
 }
 
+placement::preference node_context::preference_of(keys::partition_number partition) const {
+  return placement::preference_of(options.placement.preferences,
+                                  first_slot_of(partition, options.partitions),
+                                  first_slot_of(partition + 1, options.partitions));
+}
+
 void node_context::send_to_partition(request_envelope request) {
   const auto partition = partition_of(request.to.slot, options.partitions);
   send_or_refuse(partitions[partition], partition_queues[partition], limits.pending_requests_max,
@@ -113,6 +120,15 @@ void node_context::send_to_peer_router(scan request) {
 }
 
 void node_context::list_local_rows(remote_scan request, std::shared_ptr<scan_sink> sink) {
+  const bool is_stale = request.accepts_stale && ages.is_enabled();
+  const auto* usable = is_stale ? &ages.intact() : &readable;
+  if (is_stale) {
+    auto aged = with_age_of(ages, request.partitions, sink);
+    if (!aged)
+      return sink->deliver_scan(
+          {request.ticket, problem{code::shard_unavailable, "a replica of this node is too old"}});
+    sink = std::move(aged);
+  }
   if (!request.search.empty()) {
     search::request wanted;
     if (!unpack(request.search, wanted))
@@ -123,16 +139,17 @@ void node_context::list_local_rows(remote_scan request, std::shared_ptr<scan_sin
          .partitions = std::move(request.partitions),
          .deadline = ports.clock->steady_now() + milliseconds{request.remaining_ms},
          .ticket = request.ticket,
-         .sink = std::move(sink)});
+         .sink = std::move(sink),
+.readable = usable});
   }
   if (list_queue.load() >= limits.pending_requests_max)
     return sink->deliver_scan(
         {request.ticket, problem{code::overloaded, "too many lists wait for the disk"}});
   ++list_queue;
   reader->submit(
-      [this, request = std::move(request), sink = std::move(sink)](const state_store& store) {
+      [this, usable, request = std::move(request), sink = std::move(sink)](const state_store& store) {
         --list_queue;
-        sink->deliver_scan({request.ticket, merge_partition_rows(store, request, readable)});
+        sink->deliver_scan({request.ticket, request.query ? query_stored_entity(ports, request, *usable) : merge_partition_rows(store, request, *usable)});
       });
 }
 

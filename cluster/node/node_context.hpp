@@ -23,6 +23,7 @@
 #include "cluster/network/message_sender.hpp"
 #include "cluster/node/fatal_errors.hpp"
 #include "cluster/node/node_options.hpp"
+#include "cluster/node/replica_age.hpp"
 #include "storage/applier.hpp"
 #include "storage/log_writer.hpp"
 #include "storage/state_reader.hpp"
@@ -69,6 +70,7 @@ struct node_context {
 
   /// Creates the log writer, the applier, the state reader and the search index.
   void start_storage_workers();
+  placement::preference preference_of(keys::partition_number partition) const;
 
   // -- sending requests to actors of this node ----------------------------------------------------
   // CAF's mailboxes have no limit. So requests are counted when they are sent, and refused with
@@ -111,6 +113,7 @@ struct node_context {
   std::vector<std::atomic<bool>> leads;
   /// For each partition: true if its rows on this node are up to date.
   std::vector<std::atomic<bool>> readable;
+  replica_ages ages{readable.size(), options.read_age_max, *ports.clock};
   /// The number of partitions whose leader this node can reach.
   std::atomic<std::uint32_t> partitions_with_leader{0};
   /// True once the controller has answered this node's announcement of its current addresses.

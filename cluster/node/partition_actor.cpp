@@ -215,6 +215,7 @@ void partition_actor::flush() {
     confirm_leadership();
     transfer_leadership_if_drained();
     replica_.process_ready();
+    age_.publish(replica_.applied_index());
   }
   if (!replica_.is_leader()) handover_.reset();
   if (accepts_requests() || !replica_.is_leader()) process_queued_requests();
@@ -255,6 +256,8 @@ void partition_actor::propose_batch_if_full() {
 /// Asks the Raft group to confirm that this node still leads, once for all reads that wait for
 /// that. The group reports the confirmation to this actor later.
 void partition_actor::confirm_leadership() {
+  if (age_.needs_proof() && replica_.read_index(next_read_context_))
+    age_.on_proof_requested(next_read_context_++);
   if (backup_.needs_leadership_proof() && replica_.read_index(next_read_context_))
     backup_.on_proof_requested(next_read_context_++);
   if (!host_.needs_leadership_proof()) return;
@@ -267,9 +270,10 @@ void partition_actor::confirm_leadership() {
 
 // -- replica_owner --------------------------------------------------------------------------------
 
-void partition_actor::on_read_confirmed(std::uint64_t context) {
-  backup_.on_read_confirmed(context);
-  auto reads = unconfirmed_reads_.extract(context);
+void partition_actor::on_read_confirmed(const read_confirmation& read) {
+  age_.on_read_confirmed(read.context, read.index);
+  backup_.on_read_confirmed(read.context);
+  auto reads = unconfirmed_reads_.extract(read.context);
   if (!reads.empty()) host_.on_leadership_proved(reads.mapped());
 }
 
@@ -289,6 +293,7 @@ void partition_actor::on_stopped_leading(const problem& why) {
 }
 
 void partition_actor::on_leader_changed(const leader_hint& now) {
+  age_.on_leader_changed();
   caf::anon_send(node_.peer_router, now);
 }
 

@@ -105,7 +105,8 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
     host_.on_applied(index);
     backup_.on_applied(index);
   }
-  void on_read_confirmed(std::uint64_t context) override;
+  void on_read_confirmed(const read_confirmation& read) override;
+  void on_rows_invalidated() override { age_.invalidate(); }
   void on_started_leading() override;
   void on_stopped_leading(const problem& why) override;
   void on_leader_changed(const leader_hint& now) override;
@@ -124,6 +125,7 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   replica replica_;
   entity_host host_;
   partition_backup backup_;
+  replica_age_prover age_{number_, node_.ages};
   bool flush_requested_ = false;
   std::string unproposed_;  ///< a batch that the group did not accept yet
   /// The id of the next Raft ReadIndex request. It starts at a random number, so that ids do not

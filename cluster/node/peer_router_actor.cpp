@@ -1,11 +1,13 @@
 #include "cluster/node/peer_router_actor.hpp"
 
+#include <algorithm>
 #include <caf/actor_cast.hpp>
 #include <caf/send.hpp>
 #include <utility>
 
 #include "cluster/node/format_gate.hpp"
 #include "cluster/node/partition_actor.hpp"
+#include "search/index_service.hpp"
 
 namespace resalehub {
 namespace {
@@ -17,6 +19,7 @@ remote_rows to_remote_rows(scan_response scan) {
   remote_rows rows{.ticket = scan.ticket, .rows = {}, .refused = {}, .redirect = {}};
   if (scan.outcome) rows.rows = std::move(*scan.outcome);
   else rows.refused = std::move(scan.outcome).problem();
+  rows.age = scan.age;
   return rows;
 }
 
@@ -128,6 +131,7 @@ caf::behavior peer_router_actor::make_behavior() {
           [this](peer_disconnected peer) {
             connected_.erase(peer.node);
             peer_loads_.erase(peer.node);
+nearby_replicas_.erase(peer.node);
             formats_.erase(peer.node);
             forwarder_.on_node_lost(peer.node);
             for (const auto& partition : node_.partitions)
@@ -188,8 +192,10 @@ cluster_status peer_router_actor::current_cluster_status() const {
                         .leaders = {},
                         .connected = {connected_.begin(), connected_.end()},
                         .formats = formats_};
-  for (keys::partition_number p = 0; p < leaders_.partition_count(); ++p)
+  for (keys::partition_number p = 0; p < leaders_.partition_count(); ++p) {
     status.leaders.push_back(leaders_.leader(p));
+    status.homes.push_back(node_.preference_of(p).home);
+  }
   if (auto own = read_own_load(node_)) status.loads.push_back(*std::move(own));
   for (const auto& [peer, load] : peer_loads_) status.loads.push_back(load);
   return status;
@@ -245,7 +251,28 @@ void peer_router_actor::announce_leaderships(node_number to) {
     if (leaders_.leader(p) == node_.options.self)
       announcement.partitions.push_back(leaders_.hint(p));
   announcement.load = read_own_load(node_);
-  if (!announcement.partitions.empty() || announcement.load) (void)send(to, announcement);
+  if (node_.ages.is_enabled() && is_in_own_region(to)) {
+    announcement.recent.emplace();
+    for (keys::partition_number p = 0; p < leaders_.partition_count(); ++p)
+      if (answers_stale_reads(p)) announcement.recent->push_back(p);
+  }
+  if (!announcement.partitions.empty() || announcement.load || announcement.recent) (void)send(to, announcement);
+}
+
+bool peer_router_actor::answers_stale_reads(keys::partition_number partition) const {
+  return node_.ages.age_of(partition) && node_.search_index->is_built();
+}
+
+bool peer_router_actor::is_in_own_region(node_number peer) const {
+  const auto found = std::ranges::find(roster_.nodes, peer, &known_node::node);
+  return found != roster_.nodes.end() && found->region == node_.options.join_request.region;
+}
+
+node_number peer_router_actor::nearby_replica(keys::partition_number partition) const {
+  if (answers_stale_reads(partition)) return node_.options.self;
+  for (const auto& [peer, partitions] : nearby_replicas_)
+    if (std::ranges::binary_search(partitions, partition)) return peer;
+  return 0;
 }
 
 void peer_router_actor::update_roster(roster newer) {
@@ -353,6 +380,7 @@ void peer_router_actor::handle_message(node_number from, leadership_announcement
   if (announcement.load) peer_loads_[from] = *std::move(announcement.load);
   for (const auto& hint : announcement.partitions)
     if (hint.node == from) learn_leader(hint);
+  if (announcement.recent) nearby_replicas_[from] = *std::move(announcement.recent);
 }
 
 void peer_router_actor::handle_message(node_number, remote_pushes& pushes) {

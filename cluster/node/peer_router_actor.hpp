@@ -70,6 +70,7 @@ class peer_router_actor : public caf::event_based_actor, private request_forward
   bool can_scan_locally(keys::partition_number partition) const override {
     return node_.readable[partition].load(std::memory_order_relaxed);
   }
+  node_number nearby_replica(keys::partition_number partition) const override;
   bool send(node_number to, const node_message& message) override;
 
   void forward_or_redirect(request_envelope request);
@@ -78,6 +79,8 @@ class peer_router_actor : public caf::event_based_actor, private request_forward
   void update_roster(roster newer);
   void send_to_all(const node_message& message);
   void announce_leaderships(node_number to);
+  bool answers_stale_reads(keys::partition_number partition) const;
+  bool is_in_own_region(node_number peer) const;
   void tick();
   void advance_format_gate();
   void notify_of_missed_pushes();
@@ -110,6 +113,8 @@ class peer_router_actor : public caf::event_based_actor, private request_forward
   roster roster_;
   format_reports formats_;  ///< of this node and connected ones
   std::set<node_number> connected_;
+  /// The last `leadership_announcement::recent` of each connected peer.
+  std::map<node_number, std::vector<keys::partition_number>> nearby_replicas_;
   /// Peers that have missed a push because the link's queue was full.
   std::set<node_number> peers_with_missed_pushes_;
   bool pushes_missed_ = false;  ///< clients of this node may lack pushes of other nodes

@@ -22,6 +22,10 @@ problem forward_deadline_problem() {
 
 bool is_retry_safe(request_mode mode) { return mode != request_mode::command; }
 
+bool is_replica_behind(const problem& why) {
+  return why.code == code::shard_unavailable || why.code == code::projection_lagging;
+}
+
 remote_request make_remote_request(const request_envelope& request, std::uint64_t ticket,
                                    steady_instant now) {
   return {.ticket = ticket,
@@ -162,7 +166,7 @@ void request_forwarder::on_node_lost(node_number peer) {
 // -- lists ----------------------------------------------------------------------------------------
 
 void request_forwarder::route_scan(scan request) {
-  if (request.slot &&
+  if (request.is_linearizable() &&
       leaders_.leader(partition_of(*request.slot, leaders_.partition_count())) == self_)
     return owner_.send_to_partition(std::move(request));
   if (pending_count() >= requests_max_)
@@ -176,25 +180,29 @@ void request_forwarder::route_scan(scan request) {
     for (keys::partition_number p = 0; p < leaders_.partition_count(); ++p)
       list.waiting.push_back(p);
   }
+  list.needs_leaders = !request.accepts_stale;
   list.request = std::move(request);
   send_scan_parts(number);
 }
 
 /// A scan over all partitions reads this node's own rows where they are up to date, and asks the
-/// leaders for the others. A scan of one partition is always read by its leader.
+/// leaders for the others. A scan of one partition is read by its leader. Either prefers nearby
+/// replicas if it accepts stale rows.
 void request_forwarder::send_scan_parts(std::uint64_t number) {
   auto& list = lists_.at(number);
   std::map<node_number, std::vector<keys::partition_number>> by_node;
   for (const auto partition : std::exchange(list.waiting, {})) {
     const auto leader = leaders_.leader(partition);
-    const bool here = !list.request.slot && owner_.can_scan_locally(partition);
-    if (here) by_node[self_].push_back(partition);
-    else if (leader == 0 || (leader == self_ && !list.request.slot))
+    const auto nearby = list.needs_leaders ? 0 : owner_.nearby_replica(partition);
+    const bool here = !list.request.is_linearizable() && owner_.can_scan_locally(partition);
+    if (nearby != 0) by_node[nearby].push_back(partition);
+    else if (here) by_node[self_].push_back(partition);
+    else if (leader == 0 || (leader == self_ && !list.request.is_linearizable()))
       list.waiting.push_back(partition);
     else by_node[leader].push_back(partition);
   }
   for (auto& [node, partitions] : by_node) {
-    if (node == self_ && list.request.slot) {
+    if (node == self_ && list.request.is_linearizable()) {
       auto request = std::move(list.request);
       lists_.erase(number);
       return owner_.send_to_partition(std::move(request));
@@ -214,10 +222,12 @@ void request_forwarder::send_scan_part(std::uint64_t number, node_number node,
                          .to = request.to,
                          .descending = request.descending,
                          .limit = request.limit,
-                         .linearizable = request.slot.has_value(),
+                         .linearizable = request.is_linearizable(),
                          .partitions = std::move(partitions),
                          .remaining_ms = (request.deadline - now).count(),
-                         .search = request.search};
+                         .search = request.search,
+.accepts_stale = request.accepts_stale,
+.query = request.query};
   if (node != self_ && !owner_.send(node, part)) {
     list.waiting.insert(list.waiting.end(), part.partitions.begin(), part.partitions.end());
     return;
@@ -237,6 +247,11 @@ void request_forwarder::retry_scan_part_later(std::uint64_t ticket) {
   list.waiting.insert(list.waiting.end(), partitions.begin(), partitions.end());
 }
 
+bool request_forwarder::is_from_follower(const scan_part& part) const {
+  return std::ranges::any_of(part.partitions,
+                             [&](auto partition) { return leaders_.leader(partition) != part.node; });
+}
+
 void request_forwarder::receive(remote_rows rows) {
   const auto found = list_of_part_.find(rows.ticket);
   if (found == list_of_part_.end()) return;
@@ -249,10 +264,16 @@ void request_forwarder::receive(remote_rows rows) {
     return retry_scan_part_later(rows.ticket);
   }
   if (rows.refused) {
+    if (is_replica_behind(*rows.refused) && is_from_follower(list.parts.at(rows.ticket)) &&
+        list.request.accepts_stale) {
+      list.needs_leaders = true;
+      return retry_scan_part_later(rows.ticket);
+    }
     if (rows.refused->code == code::shard_unavailable) return retry_scan_part_later(rows.ticket);
     return respond_to_scan(number, std::move(*rows.refused));
   }
   list_of_part_.erase(found);
+  list.age = std::max(list.age, rows.age);
   list.parts.erase(rows.ticket);
   list.rows.insert(list.rows.end(), std::make_move_iterator(rows.rows.begin()),
                    std::make_move_iterator(rows.rows.end()));
@@ -277,7 +298,7 @@ void request_forwarder::respond_to_scan(std::uint64_t number,
   auto list = lists_.extract(number);
   for (const auto& [ticket, part] : list.mapped().parts) list_of_part_.erase(ticket);
   const auto& request = list.mapped().request;
-  request.sink->deliver_scan({request.ticket, std::move(outcome)});
+  request.sink->deliver_scan({request.ticket, std::move(outcome), list.mapped().age});
 }
 
 // -- time -----------------------------------------------------------------------------------------

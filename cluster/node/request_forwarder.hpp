@@ -31,6 +31,8 @@ class request_forwarder_owner {
   /// Lists rows of replicas on this node. The response is passed to `receive(remote_rows)`.
   virtual void scan_local_replicas(const remote_scan& request) = 0;
   virtual bool can_scan_locally(keys::partition_number partition) const = 0;
+  /// Returns this node or another one of its region that answers stale reads; 0 if there is none.
+  virtual node_number nearby_replica(keys::partition_number partition) const = 0;
   virtual bool send(node_number to, const node_message& message) = 0;
 };
 
@@ -79,6 +81,8 @@ class request_forwarder {
     std::vector<listed_row> rows;
     std::map<std::uint64_t, scan_part> parts;     ///< the scan's unanswered parts, by ticket
     std::vector<keys::partition_number> waiting;  ///< partitions that no node can scan now
+    bool needs_leaders = false;  ///< false while nearby replicas may answer
+    data_age age;
   };
 
   void send_to_leader(std::uint64_t ticket);
@@ -89,6 +93,7 @@ class request_forwarder {
   void send_scan_part(std::uint64_t number, node_number node,
                       std::vector<keys::partition_number> partitions);
   void retry_scan_part_later(std::uint64_t ticket);
+  bool is_from_follower(const scan_part& part) const;
   void respond_to_scan_if_complete(std::uint64_t number);
   void respond_to_scan(std::uint64_t number, result<std::vector<listed_row>> outcome);
 

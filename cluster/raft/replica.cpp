@@ -13,7 +13,7 @@
 namespace resalehub {
 namespace {
 
-/// A member that lacks at most this many entries counts as caught up.
+/// A member that lacks at most this many entries, besides those in transit, counts as caught up.
 constexpr std::uint64_t caught_up_entries = 64;
 
 /// Raft messages to one member travel together up to this size. A larger one travels alone.
@@ -135,6 +135,7 @@ void replica::start_group(const stored_log& stored, const applied_position& at) 
     throw std::runtime_error(started.problem().detail);
   }
   group_ = std::move(*started);
+  recent_log_ends_ = {group_->last_index()};
   choose_election_timeout(0);
   const auto& voters = members_.members.voters;
   if (!members_.members.is_joint_consensus() && voters.size() == 1 && voters.front() == member_)
@@ -198,6 +199,7 @@ void replica::close_failed_group() {
 }
 
 void replica::close_group() {
+  owner_.on_rows_invalidated();
   snapshot_in_.abort();
   group_.reset();
   stale_appends_ += std::exchange(pending_appends_, 0);
@@ -216,6 +218,9 @@ void replica::tick() {
   if (role_ == raft_role::pre_candidate && skipped_ticks_ > 0 && --skipped_ticks_ == 0)
     group_->campaign();
   snapshots_out_.tick();
+  recent_log_ends_.push_back(group_->last_index());
+  if (std::ssize(recent_log_ends_) > options_.timing.election_ticks / 2 + 1)
+    recent_log_ends_.pop_front();
   silent_ticks_ = is_leader() ? 0 : silent_ticks_ + 1;
 }
 
@@ -260,6 +265,7 @@ void replica::receive(snapshot_part part) {
     snapshot_in_.abort();
     return snapshot_receiver::send_outcome(*ports_.sender, part, snapshot_outcome::arrived);
   }
+  owner_.on_rows_invalidated();
   snapshot_in_.receive(std::move(part), committed_);
 }
 
@@ -390,7 +396,7 @@ void replica::process_one_ready(raft_ready ready) {
   persist_log_changes(ready);
   update_role_and_leader(ready);
   apply_committed(ready);
-  for (const auto& read : ready.reads) owner_.on_read_confirmed(read.context);
+  for (const auto& read : ready.reads) owner_.on_read_confirmed(read);
   if (has_bug(bug::acknowledged_unsynced) && ready.must_persist && group_)
     process_one_ready(group_->confirm_persisted(ready.number));
 }
@@ -512,7 +518,7 @@ std::optional<group_report> replica::make_group_report() const {
   for (const auto& other : group_->progress()) {
     if (!other.active) continue;
     report.active.push_back(other.member);
-    if (!other.awaits_snapshot && other.matched + caught_up_entries >= group_->last_index())
+    if (!other.awaits_snapshot && other.matched + caught_up_entries >= recent_log_ends_.front())
       report.caught_up.push_back(other.member);
   }
   return report;

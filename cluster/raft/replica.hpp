@@ -13,6 +13,7 @@
 /// two states, because a snapshot has not arrived completely, never leads.
 
 #include <cstdint>
+#include <deque>
 #include <memory>
 #include <optional>
 #include <string>
@@ -30,8 +31,9 @@ class replica_owner {
   virtual ~replica_owner() = default;
   virtual void on_committed(std::uint64_t index) = 0;
   virtual void on_applied(std::uint64_t index) = 0;
-  virtual void on_read_confirmed(
-      std::uint64_t context) = 0;  ///< the answer to `read_index(context)`
+  virtual void on_read_confirmed(const read_confirmation& read) = 0;  ///< answers `read_index`
+  /// Called before a snapshot overwrites rows, and before the replica is deleted.
+  virtual void on_rows_invalidated() = 0;
   /// Called when this replica leads and has applied everything that earlier leaders committed.
   virtual void on_started_leading() = 0;
   virtual void on_stopped_leading(const problem& why) = 0;
@@ -99,8 +101,9 @@ class replica {
   /// Returns true while an append is not synced. `propose` then only adds to the queue.
   bool has_pending_appends() const { return pending_appends_ > 0; }
   /// Returns true if lists may be read from this node's rows. Only a leader knows that its rows are
-  /// complete; a follower cannot tell how far it lags behind.
+  /// complete.
   bool can_serve_scans() const { return leading_; }
+  std::uint64_t applied_index() const { return applied_; }
   member_number member() const { return member_; }
   /// Returns true if this member has received nothing from a leader for long. It may have been
   /// removed without noticing, so its owner asks other nodes with a `membership_query`.
@@ -157,6 +160,9 @@ class replica {
   /// Number of log appends that were pending when the Raft group was closed or restarted. Their
   /// completion is ignored.
   int stale_appends_ = 0;
+  /// The end of the log at the last few ticks, the oldest first. Later entries, or their
+  /// acknowledgements, may still be travelling between regions.
+  std::deque<std::uint64_t> recent_log_ends_;
   std::uint64_t committed_ = 0;
   std::uint64_t applied_ = 0;
   std::uint64_t state_synced_ = 0;  ///< the state on disk contains all entries up to this one

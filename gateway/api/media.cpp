@@ -62,12 +62,10 @@ std::size_t file_number_for_width(const picture::manifest& of, std::int64_t widt
   return number;
 }
 
-}  // namespace
-
-handler_result serve_media(request_context& context) {
+handler_result read_media(request_context& context, data_age* age) {
   const auto id = context.path_id<picture_id>();
   if (!id) co_return id.problem();
-  const auto found = co_await load_picture(context.loop, *id);
+  const auto found = co_await load_picture(context.loop, *id, age);
   if (!found) co_return found.problem();
   const bool is_review = context.row.caller != access::anonymous;
   const bool may_see = is_review ? context.user() == found->source.owner ||
@@ -87,10 +85,26 @@ handler_result serve_media(request_context& context) {
     out.status = 304;
     co_return out;
   }
-  auto bytes = co_await read_picture_file(context.loop, *found, number);
+  auto bytes = co_await read_picture_file(context.loop, *found, number, age);
   if (!bytes) co_return bytes.problem();
   out.body = *std::move(bytes);
   co_return cut_to_requested_range(context.request, tag, std::move(out));
+}
+
+/// The nearest replica may not know yet that a picture is ready, so only the leader refuses.
+handler_result read_nearest_media(request_context& context) {
+  auto nearest = co_await read_media(context, &context.age);
+  if (nearest || nearest.problem().code != code::not_found) co_return nearest;
+  context.age.reset();
+  co_return co_await read_media(context, nullptr);
+}
+
+}  // namespace
+
+handler_result serve_media(request_context& context) {
+  if (context.services().options.has_homes() && context.row.caller == access::anonymous)
+    return read_nearest_media(context);
+  return read_media(context, nullptr);
 }
 
 }  // namespace resalehub

@@ -149,7 +149,7 @@ task<http_response> sitemap_response(loop_state& loop, const http_request& reque
   const search::request newest{.limit = sitemap_listings_max,
                                .with_counts = false,
                                .with_json = false};
-  const auto found = co_await run_search(loop, newest, loop.shared.deadline());
+  const auto found = co_await run_search(loop, newest, loop.shared.deadline(), nullptr);
   if (!found) co_return to_response(found.problem(), request);
   const auto site = escape_html(site_base_url(request));
   http_response out{.content_type = "application/xml; charset=utf-8", .route = "pages"};

@@ -5,6 +5,7 @@
 #include "search/client.hpp"
 #include "search/listing_index.hpp"
 #include "search/words.hpp"
+#include "gateway/routing/nearest_reads.hpp"
 
 namespace resalehub {
 namespace {
@@ -54,10 +55,10 @@ handler_result search_listings(request_context& context) {
   wanted->with_counts = context.query_parameters.text_value("facets") == "true";
   if (!page->after && context.query_parameters.text_value("sponsored") == "true")
     wanted->auction_seed = context.services().ports.entropy.next();
-  auto found = co_await run_search(context.loop, *wanted, context.deadline);
+  auto found = co_await run_search(context.loop, *wanted, context.deadline, &context.age);
   if (found && found->hits.empty() && wanted->criteria.q && !page->after) {
     wanted->words = search::word_mode::approximate;
-    found = co_await run_search(context.loop, *wanted, context.deadline);
+    found = co_await run_search(context.loop, *wanted, context.deadline, &context.age);
   }
   if (!found) co_return std::move(found).problem();
   std::string last_key;
@@ -83,7 +84,7 @@ handler_result suggest_searches(request_context& context) {
   const auto limit = wanted->limit;
   wanted->limit *= 4;  // the most frequent words of all nodes need not be the first on each
   wanted->words = search::word_mode::complete;
-  const auto found = co_await run_search(context.loop, *wanted, context.deadline);
+  const auto found = co_await run_search(context.loop, *wanted, context.deadline, &context.age);
   if (!found) co_return found.problem();
   const auto typed = context.query_parameters.text_value("q").value_or("");
   const auto words = search::split_words(typed, search::query_words_max);
@@ -98,8 +99,10 @@ handler_result list_similar_listings(request_context& context) {
   if (!wanted) co_return std::move(wanted).problem();
   const auto id = context.path_id<listing_id>();
   if (!id) co_return id.problem();
-  auto read = context.query<listing::query>(*id, listing::read{});
-  const auto response = co_await context.send(std::move(read));
+  std::vector read{context.query<listing::query>(*id, listing::read{})};
+  auto* age = wanted->min_commits.empty() ? &context.age : nullptr;
+  const auto responses = co_await query_nearest(context.loop, std::move(read), age);
+  const auto& response = responses.front();
   if (!response) co_return response.problem();
   const auto original = from_own_json<listing::view>(response->bytes);
   if (!original) co_return original.problem();
@@ -109,7 +112,7 @@ handler_result list_similar_listings(request_context& context) {
   wanted->words = search::word_mode::optional;
   wanted->with_counts = false;
   const std::size_t limit = wanted->limit++;  // the listing itself may be among the hits
-  auto found = co_await run_search(context.loop, *wanted, context.deadline);
+  auto found = co_await run_search(context.loop, *wanted, context.deadline, &context.age);
   if (!found) co_return std::move(found).problem();
   std::erase_if(found->hits, [&](const search::hit& hit) { return hit.id == *id; });
   found->hits.resize(std::min(limit, found->hits.size()));

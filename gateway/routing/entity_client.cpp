@@ -48,15 +48,15 @@ task<std::vector<result<answer>>> entity_client::send_all(std::vector<request_en
   co_return responses;
 }
 
-task<result<std::vector<listed_row>>> entity_client::scan_index(scan request) {
+task<result<std::vector<listed_row>>> entity_client::scan_index(scan request, data_age* age) {
   std::vector<scan> requests;
   requests.push_back(std::move(request));
-  auto rows = co_await scan_all(std::move(requests));
+  auto rows = co_await scan_all(std::move(requests), age);
   co_return std::move(rows.front());
 }
 
 task<std::vector<result<std::vector<listed_row>>>> entity_client::scan_all(
-    std::vector<scan> requests) {
+    std::vector<scan> requests, data_age* age) {
   std::vector<result<std::vector<listed_row>>> rows(requests.size(), std::vector<listed_row>{});
   if (requests.empty()) co_return rows;
   awaitable_token token;
@@ -67,7 +67,7 @@ task<std::vector<result<std::vector<listed_row>>>> entity_client::scan_all(
         for (std::size_t i = 0; i < requests.size(); ++i) {
           requests[i].ticket = ++last_ticket_;
           requests[i].sink = shared_from_this();
-          pending_scans_.emplace(last_ticket_, pending_scan{group, &rows[i]});
+          pending_scans_.emplace(last_ticket_, pending_scan{group, &rows[i], age});
           entities_.list(std::move(requests[i]));
         }
       },
@@ -101,6 +101,7 @@ void entity_client::complete_requests(std::vector<response_envelope>& batch) {
 void entity_client::complete_scan(scan_response& response) {
   auto node = pending_scans_.extract(response.ticket);
   if (node.empty()) return;
+  if (auto* age = node.mapped().age) *age = std::max(*age, response.age);
   *node.mapped().rows = std::move(response.outcome);
   if (auto& group = *node.mapped().group; --group.missing == 0) group.resume();
 }

@@ -24,8 +24,9 @@ class entity_client final : public response_sink,
   task<result<answer>> send(request_envelope request);
   /// Returns the responses in the order of the requests.
   task<std::vector<result<answer>>> send_all(std::vector<request_envelope> requests);
-  task<result<std::vector<listed_row>>> scan_index(scan request);
-  task<std::vector<result<std::vector<listed_row>>>> scan_all(std::vector<scan> requests);
+  /// Both raise `*age` to the age of the responses, if that is higher.
+  task<result<std::vector<listed_row>>> scan_index(scan request, data_age* age = nullptr);
+  task<std::vector<result<std::vector<listed_row>>>> scan_all(std::vector<scan> requests, data_age* age = nullptr);
 
   void deliver(std::vector<response_envelope> batch) override;
   void deliver_scan(scan_response response) override;
@@ -49,6 +50,7 @@ class entity_client final : public response_sink,
     std::shared_ptr<waiting_coroutine> group;
     /// Points to the variable in which the waiting coroutine receives the scanned rows.
     result<std::vector<listed_row>>* rows = nullptr;
+    data_age* age = nullptr;
   };
 
   entity_client(loop_executor loop, entity_router& entities) : loop_(loop), entities_(entities) {}

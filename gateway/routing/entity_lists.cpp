@@ -7,6 +7,7 @@
 #include "actors/entity/row_key.hpp"
 #include "actors/moderation/moderation.hpp"
 #include "gateway/routing/listing_search.hpp"
+#include "gateway/routing/nearest_reads.hpp"
 
 namespace resalehub {
 namespace {
@@ -23,7 +24,9 @@ task<std::optional<problem>> fetch_matching_entities(const request_context& cont
   std::vector<request_envelope> queries;
   for (const auto& id : ids)
     queries.push_back(context.make_request(id, request_mode::query, list.query));
-  auto responses = co_await context.loop.entities->send_all(std::move(queries));
+  // A query cannot wait for a commit token, so with one the leaders answer.
+  auto* age = list.search != nullptr && list.search->min_commits.empty() ? &context.age : nullptr;
+  auto responses = co_await query_nearest(context.loop, std::move(queries), age);
   for (auto& response : responses) {
     if (!response && response.problem().code != code::not_found)
       co_return std::move(response).problem();
@@ -113,7 +116,7 @@ class index_row_reader {
     wanted.after = last_key_.value_or("");
     wanted.limit = static_cast<std::uint32_t>(scan_rows_);
     wanted.with_counts = wanted.with_json = false;
-    auto found = co_await run_search(context_.loop, wanted, context_.deadline);
+    auto found = co_await run_search(context_.loop, wanted, context_.deadline, &context_.age);
     if (!found) co_return std::move(found).problem();
     std::vector<listed_row> rows;
     for (auto& hit : found->hits) rows.emplace_back().key = std::move(hit.key);

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "search/client.hpp"
+#include "gateway/routing/nearest_reads.hpp"
 
 namespace resalehub {
 namespace {
@@ -128,10 +129,10 @@ result<search::request> read_search_request(const request_context& context) {
 }
 
 task<result<search::results>> run_search(loop_state& loop, const search::request& wanted,
-                                         steady_instant deadline) {
+                                         steady_instant deadline, data_age* age) {
   auto request = search::make_scan(wanted);
   request.deadline = deadline;
-  const auto rows = co_await loop.entities->scan_index(std::move(request));
+  const auto rows = co_await scan_nearest(loop, std::move(request), age);
   co_return search::merge_results(rows, wanted.limit);
 }
 

@@ -16,7 +16,8 @@ parameter_specs search_filter_parameters(const parameter_specs& more);
 /// Reads the words, filters, order and limit that the route accepts, and Min-Commit-Token.
 result<search::request> read_search_request(const request_context& context);
 
+/// Searches the nearest replicas, unless `age` is null (nearest_reads.hpp).
 task<result<search::results>> run_search(loop_state& loop, const search::request& wanted,
-                                         steady_instant deadline);
+                                         steady_instant deadline, data_age* age);
 
 }  // namespace resalehub

@@ -10,6 +10,7 @@
 #include "base/json.hpp"
 #include "base/message_pack.hpp"
 #include "gateway/routing/loop_state.hpp"
+#include "gateway/routing/nearest_reads.hpp"
 
 namespace resalehub {
 namespace {
@@ -88,8 +89,7 @@ std::vector<user_id> fill_in_cached_names(loop_state& loop, std::string& json) {
   return missing;
 }
 
-task<void> fill_in_missing_names(loop_state& loop, const std::vector<user_id>& missing,
-                                 std::string& json) {
+task<void> fill_in_missing_names(loop_state& loop, const std::vector<user_id>& missing, std::string& json, data_age* age) {
   static const std::string query = packed_as<user::query>(user::read_public_profile{});
   std::vector<request_envelope> requests;
   for (const auto& id : missing) {
@@ -100,7 +100,7 @@ task<void> fill_in_missing_names(loop_state& loop, const std::vector<user_id>& m
     request.deadline = loop.shared.ports.clock.steady_now() + wait_max;
     requests.push_back(std::move(request));
   }
-  const auto responses = co_await loop.entities->send_all(std::move(requests));
+  const auto responses = co_await query_nearest(loop, std::move(requests), age);
   std::unordered_map<user_id, rated_name> names;
   for (std::size_t i = 0; i < missing.size(); ++i) {
     auto& name = names[missing[i]];

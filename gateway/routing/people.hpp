@@ -10,6 +10,7 @@
 #include <unordered_map>
 #include <vector>
 
+#include "actors/runtime/request.hpp"
 #include "actors/entity/ids.hpp"
 #include "base/time.hpp"
 #include "gateway/server/loop.hpp"
@@ -52,7 +53,7 @@ std::vector<user_id> fill_in_cached_names(loop_state& loop, std::string& json);
 /// Looks up the names of these people, caches them and writes them into the JSON. A person who
 /// cannot be read gets the last known name, or keeps the empty one.
 task<void> fill_in_missing_names(loop_state& loop, const std::vector<user_id>& missing,
-                                 std::string& json);
+                                 std::string& json, data_age* age = nullptr);
 
 /// Makes the loops of this node look up the name again. Call from any loop.
 void forget_name_on_all_loops(gateway_services& shared, const user_id& user);

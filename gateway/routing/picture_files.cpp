@@ -5,6 +5,7 @@
 #include "actors/ports/bucket.hpp"
 #include "gateway/routing/request_context.hpp"
 #include "gateway/server/await_callback.hpp"
+#include "gateway/routing/nearest_reads.hpp"
 
 namespace resalehub {
 namespace {
@@ -38,7 +39,7 @@ task<result<std::string>> call_bucket(loop_state& loop, bucket_call call) {
 }
 
 task<result<std::string>> read_picture_chunks(loop_state& loop, const picture::state& of,
-                                              std::size_t number) {
+                                              std::size_t number, data_age* age) {
   std::string bytes;
   const auto end = of.manifest.first_chunk_of(number + 1);
   for (auto at = of.manifest.first_chunk_of(number); at < end; at += chunks_per_scan) {
@@ -48,7 +49,7 @@ task<result<std::string>> read_picture_chunks(loop_state& loop, const picture::s
     request.limit = static_cast<std::uint32_t>(std::min<std::uint64_t>(chunks_per_scan, end - at));
     request.slot = of.source.id.slot;
     request.deadline = loop.shared.deadline();
-    const auto rows = co_await loop.entities->scan_index(std::move(request));
+    const auto rows = co_await scan_nearest(loop, std::move(request), age);
     if (!rows) co_return rows.problem();
     for (const auto& row : *rows) bytes += row.value;
   }
@@ -58,10 +59,11 @@ task<result<std::string>> read_picture_chunks(loop_state& loop, const picture::s
 
 }  // namespace
 
-task<result<picture::state>> load_picture(loop_state& loop, picture_id id) {
-  auto request = picture_request(loop, id, request_mode::query,
-                                 packed_as<picture::query>(picture::read_state{}));
-  co_return unpack_answer<picture::state>(co_await loop.entities->send(std::move(request)));
+task<result<picture::state>> load_picture(loop_state& loop, picture_id id, data_age* age) {
+  std::vector read{picture_request(loop, id, request_mode::query,
+                                 packed_as<picture::query>(picture::read_state{}))};
+  auto responses = co_await query_nearest(loop, std::move(read), age);
+  co_return unpack_answer<picture::state>(std::move(responses.front()));
 }
 
 task<result<answer>> send_to_picture(loop_state& loop, picture_id id, std::string command) {
@@ -109,8 +111,8 @@ task<std::optional<problem>> write_picture_files(loop_state& loop, const picture
 }
 
 task<result<std::string>> read_picture_file(loop_state& loop, const picture::state& of,
-                                            std::size_t number) {
-  if (!of.has_files_in_bucket()) return read_picture_chunks(loop, of, number);
+                                            std::size_t number, data_age* age) {
+  if (!of.has_files_in_bucket()) return read_picture_chunks(loop, of, number, age);
   return read_from_bucket(loop, picture::file_key(of.source.id, of.stored_upload, number),
                           picture::file_bytes_max);
 }

@@ -1,14 +1,15 @@
 #pragma once
 /// Reads pictures, and reads and writes their files in the store that each picture names: rows of
 /// its partition, or the bucket. Only the picture's entity deletes files. Each step has a deadline
-/// of its own. Call all functions on the given loop.
+/// of its own. Call all functions on the given loop. Those with an `age` read the nearest replica
+/// (nearest_reads.hpp).
 
 #include "actors/accounts/picture.hpp"
 #include "gateway/routing/loop_state.hpp"
 
 namespace resalehub {
 
-task<result<picture::state>> load_picture(loop_state& loop, picture_id id);
+task<result<picture::state>> load_picture(loop_state& loop, picture_id id, data_age* age = nullptr);
 /// Sends a packed command on behalf of the gateway.
 task<result<answer>> send_to_picture(loop_state& loop, picture_id id, std::string command);
 
@@ -22,7 +23,7 @@ task<std::optional<problem>> write_picture_files(loop_state& loop, const picture
                                                  const std::vector<std::string>& files);
 /// Returns the bytes of `of.manifest.files[number]`, or not_found if they were deleted meanwhile.
 task<result<std::string>> read_picture_file(loop_state& loop, const picture::state& of,
-                                            std::size_t number);
+                                            std::size_t number, data_age* age = nullptr);
 
 task<result<std::string>> read_from_bucket(loop_state& loop, std::string key,
                                            std::size_t bytes_max);

@@ -36,6 +36,7 @@ struct request_context {
   /// False if the entity has changed since the version in its ETag: respond with the body even if
   /// the client has this version.
   bool is_version_exact = true;
+  mutable data_age age{};  ///< of the oldest replica that was read (nearest_reads.hpp)
 
   gateway_services& services() const { return loop.shared; }
   market_parts parts() const { return services().ports.entities.parts(); }

@@ -44,7 +44,8 @@ struct recording_owner final : replica_owner {
   std::vector<node_number> leaders;
   void on_committed(std::uint64_t index) override { commits_to = index; }
   void on_applied(std::uint64_t) override {}
-  void on_read_confirmed(std::uint64_t) override {}
+  void on_read_confirmed(const read_confirmation&) override {}
+  void on_rows_invalidated() override {}
   void on_started_leading() override { ++leading; }
   void on_stopped_leading(const problem& why) override { following.push_back(why.code); }
   void on_leader_changed(const leader_hint& now) override { leaders.push_back(now.node); }

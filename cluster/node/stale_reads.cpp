@@ -1,0 +1,65 @@
+#include "cluster/node/stale_reads.hpp"
+
+#include <algorithm>
+
+#include "actors/entity/refusals.hpp"
+#include "actors/runtime/stored_entity.hpp"
+
+namespace resalehub {
+namespace {
+
+class age_adding_sink final : public scan_sink {
+ public:
+  age_adding_sink(milliseconds age, std::shared_ptr<scan_sink> next)
+      : age_(age), next_(std::move(next)) {}
+  void deliver_scan(scan_response response) override {
+    response.age = age_;
+    next_->deliver_scan(std::move(response));
+  }
+
+ private:
+  const milliseconds age_;
+  const std::shared_ptr<scan_sink> next_;
+};
+
+}  // namespace
+
+std::shared_ptr<scan_sink> with_age_of(const replica_ages& ages,
+                                       const std::vector<keys::partition_number>& partitions,
+                                       std::shared_ptr<scan_sink> sink) {
+  milliseconds oldest{0};
+  for (const auto partition : partitions) {
+    const auto age = ages.age_of(partition);
+    if (!age) return nullptr;
+    oldest = std::max(oldest, *age);
+  }
+  return std::make_shared<age_adding_sink>(oldest, std::move(sink));
+}
+
+result<std::vector<listed_row>> query_stored_entity(
+    const node_actors_ports& ports, const remote_scan& request,
+    const std::vector<std::atomic<bool>>& readable) {
+  const auto& query = *request.query;
+  const auto* kind = ports.kinds(query.to.kind);
+  if (kind == nullptr || request.partitions.size() != 1) return entity_not_found();
+  const auto partition = request.partitions.front();
+  const problem unreadable{code::shard_unavailable, "this replica is being replaced"};
+  if (partition >= readable.size() || !readable[partition]) return unreadable;
+  auto stored = read_entity(*ports.state, partition, query.to);
+  if (!readable[partition]) return unreadable;
+  try {
+    const auto entity = kind->make_entity();
+    const auto version = restore_entity(std::move(stored), *entity).version;
+    auto found = entity->ask(query.body, {.self = query.to,
+                                          .caller = query.by,
+                                          .now = ports.clock->now(),
+                                          .request = {},
+                                          .version = version});
+    if (!found) return std::move(found).problem();
+    return std::vector<listed_row>{{.partition = partition, .key = {}, .value = packed(*found)}};
+  } catch (const std::exception&) {  // as in an actor, a failing rule must not end the node
+    return problem{code::internal, "the entity failed"};
+  }
+}
+
+}  // namespace resalehub
