@@ -5,6 +5,7 @@ add_library(resalehub_commands STATIC
   command_line.cpp
   console.cpp
   ctl_command.cpp
+  ctl_regions.cpp
   ctl_top.cpp
   doctor_command.cpp
   local_cluster.cpp

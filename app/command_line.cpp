@@ -196,6 +196,8 @@ void add_ctl_actions(CLI::App& ctl, ctl_options& set) {
   };
   add("nodes", "List the nodes.", ctl_action::nodes);
   add("partitions", "List the partitions with their leaders and replicas.", ctl_action::partitions);
+  add("regions", "List the regions, their leaders and the cost of losing one.",
+      ctl_action::regions);
   auto* where = add("where", "Show on which nodes an entity is stored.", ctl_action::where);
   auto* inspect = add("inspect", "Print the stored state of an entity.", ctl_action::inspect);
   auto* drain = add("drain", "Move all replicas of a node to other nodes, and wait for the end.",

@@ -9,6 +9,7 @@
 
 #include "app/admin_client.hpp"
 #include "app/console.hpp"
+#include "app/ctl_regions.hpp"
 #include "app/ctl_top.hpp"
 #include "app/local_cluster.hpp"
 #include "base/json.hpp"
@@ -117,6 +118,7 @@ class ctl_command {
  private:
   int list_nodes();
   int list_partitions();
+  int list_regions();
   int locate_entity();
   int inspect_entity();
   int trace_entity();
@@ -147,6 +149,7 @@ int ctl_command::run() {
   switch (options_.action) {
     case ctl_action::nodes: return list_nodes();
     case ctl_action::partitions: return list_partitions();
+    case ctl_action::regions: return list_regions();
     case ctl_action::where: return locate_entity();
     case ctl_action::inspect: return inspect_entity();
     case ctl_action::trace: return trace_entity();
@@ -187,8 +190,18 @@ int ctl_command::list_partitions() {
   std::vector<text_row> rows;
   for (const auto& partition : partitions->value)
     rows.push_back({std::to_string(partition.partition), partition.leader.value_or("none"),
-                    join_names(partition.replicas), join_names(partition.learners)});
-  return print(format_table({"PARTITION", "LEADER", "REPLICAS", "LEARNERS"}, rows));
+                    join_names(partition.replicas), join_names(partition.learners),
+                    partition.home.value_or("none")});
+  return print(format_table({"PARTITION", "LEADER", "REPLICAS", "LEARNERS", "HOME"}, rows));
+}
+
+int ctl_command::list_regions() {
+  const auto nodes = cluster_.nodes();
+  if (!nodes) return print_refusal(nodes.problem().detail);
+  const auto partitions = cluster_.partitions();
+  if (!partitions) return print_refusal(partitions.problem().detail);
+  const auto regions = summarize_regions(nodes->value, partitions->value);
+  return print(options_.json ? to_json(regions) : format_regions(regions));
 }
 
 int ctl_command::locate_entity() {
@@ -196,9 +209,10 @@ int ctl_command::locate_entity() {
   if (!location) return print_refusal(location.problem().detail);
   if (options_.json) return print(location->json);
   const auto& found = location->value;
-  return print(format_table({"ID", "PARTITION", "LEADER", "REPLICAS"},
-                            {{found.id, std::to_string(found.partition),
-                              found.leader.value_or("none"), join_names(found.replicas)}}));
+  return print(
+      format_table({"ID", "PARTITION", "LEADER", "REPLICAS", "HOME"},
+                   {{found.id, std::to_string(found.partition), found.leader.value_or("none"),
+                     join_names(found.replicas), found.home.value_or("none")}}));
 }
 
 int ctl_command::inspect_entity() {

@@ -14,6 +14,7 @@ namespace resalehub {
 enum class ctl_action {
   nodes,
   partitions,
+  regions,
   where,
   inspect,
   trace,

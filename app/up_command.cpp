@@ -133,6 +133,7 @@ class up_command {
   std::uint32_t partitions_ = 0;
   market_parts parts_;
   std::size_t replication_ = 0;
+  std::vector<std::string> homes_;
   std::optional<local_cluster> cluster_;
   std::vector<node_process> processes_;
 };
@@ -181,6 +182,7 @@ result<done> up_command::read_node_options() {
   partitions_ = static_cast<std::uint32_t>(*node_options.cluster_partitions);
   parts_ = new_cluster_parts(node_options);
   replication_ = static_cast<std::size_t>(*node_options.cluster_replication);
+  homes_ = *node_options.cluster_homes;
   return done{};
 }
 
@@ -229,6 +231,11 @@ result<done> up_command::init_first_node() {
 
 result<done> up_command::start_node(const local_node& node) {
   auto command = cluster_->serve_command_line(node, program_, config_file_);
+  if (!homes_.empty()) {  // the nodes take the regions in turn
+    const auto& all = cluster_->nodes();
+    const std::size_t number = std::ranges::find(all, node.node, &local_node::node) - all.begin();
+    command.push_back("--node.region=" + homes_[number % homes_.size()]);
+  }
   auto as_child = command;
   as_child.push_back("--node.up_pid=" + std::to_string(::getpid()));
   const auto process = start_process(as_child, cluster_->log_path(node), ports_.environment);

@@ -138,8 +138,7 @@ bool is_permitted(const command& c, const context& ctx) {
 }  // namespace
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  if (!is_permitted(c, ctx))
-    return entity_not_found();
+  if (!is_permitted(c, ctx)) return entity_not_found();
   return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
 }
 

@@ -12,11 +12,11 @@ namespace resalehub {
 /// The cluster as one node sees it now.
 struct cluster_status {
   node_number self = 0;
-  std::vector<node_number> leaders;    ///< the leader of each partition; 0 if it is unknown
-  std::vector<node_number> connected;  ///< other nodes with a connection to this one
+  std::vector<node_number> leaders;     ///< the leader of each partition; 0 if it is unknown
+  std::vector<node_number> connected;   ///< other nodes with a connection to this one
   std::vector<std::string> homes = {};  ///< the home of each partition; may be empty
-  format_reports formats = {};         ///< of this node and connected ones, while the gate is shut
-  std::vector<node_load> loads = {};   ///< of this node and connected ones
+  format_reports formats = {};          ///< of this node and connected ones, while the gate is shut
+  std::vector<node_load> loads = {};    ///< of this node and connected ones
 };
 
 class cluster_admin {

@@ -178,9 +178,9 @@ void node_actors::send(request_envelope request) {
 void node_actors::list(scan request) {
   if (request.index == search::verification_index)
     return context_.search_index->verify(std::move(request));
-  const bool here =
-      request.is_linearizable() && context_.leads[partition_of(*request.slot, context_.options.partitions)].load(
-                          std::memory_order_relaxed);
+  const bool here = request.is_linearizable() &&
+                    context_.leads[partition_of(*request.slot, context_.options.partitions)].load(
+                        std::memory_order_relaxed);
   if (here) context_.send_to_partition(std::move(request));
   else context_.send_to_peer_router(std::move(request));
 }

@@ -140,17 +140,19 @@ void node_context::list_local_rows(remote_scan request, std::shared_ptr<scan_sin
          .deadline = ports.clock->steady_now() + milliseconds{request.remaining_ms},
          .ticket = request.ticket,
          .sink = std::move(sink),
-.readable = usable});
+         .readable = usable});
   }
   if (list_queue.load() >= limits.pending_requests_max)
     return sink->deliver_scan(
         {request.ticket, problem{code::overloaded, "too many lists wait for the disk"}});
   ++list_queue;
-  reader->submit(
-      [this, usable, request = std::move(request), sink = std::move(sink)](const state_store& store) {
-        --list_queue;
-        sink->deliver_scan({request.ticket, request.query ? query_stored_entity(ports, request, *usable) : merge_partition_rows(store, request, *usable)});
-      });
+  reader->submit([this, usable, request = std::move(request),
+                  sink = std::move(sink)](const state_store& store) {
+    --list_queue;
+    sink->deliver_scan({request.ticket, request.query
+                                            ? query_stored_entity(ports, request, *usable)
+                                            : merge_partition_rows(store, request, *usable)});
+  });
 }
 
 }  // namespace resalehub

@@ -131,7 +131,7 @@ caf::behavior peer_router_actor::make_behavior() {
           [this](peer_disconnected peer) {
             connected_.erase(peer.node);
             peer_loads_.erase(peer.node);
-nearby_replicas_.erase(peer.node);
+            nearby_replicas_.erase(peer.node);
             formats_.erase(peer.node);
             forwarder_.on_node_lost(peer.node);
             for (const auto& partition : node_.partitions)
@@ -256,7 +256,8 @@ void peer_router_actor::announce_leaderships(node_number to) {
     for (keys::partition_number p = 0; p < leaders_.partition_count(); ++p)
       if (answers_stale_reads(p)) announcement.recent->push_back(p);
   }
-  if (!announcement.partitions.empty() || announcement.load || announcement.recent) (void)send(to, announcement);
+  if (!announcement.partitions.empty() || announcement.load || announcement.recent)
+    (void)send(to, announcement);
 }
 
 bool peer_router_actor::answers_stale_reads(keys::partition_number partition) const {

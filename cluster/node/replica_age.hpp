@@ -1,8 +1,8 @@
 #pragma once
 /// Proves how old the rows of a replica are, so that followers can answer reads that accept stale
 /// data. A replica notes the time and asks its group for a Raft ReadIndex. Once it has applied that
-/// index, it has every write that was acknowledged before the noted time. Only this node's monotonic
-/// clock is used, and a replica without a majority, even a leader, gets no proofs.
+/// index, it has every write that was acknowledged before the noted time. Only this node's
+/// monotonic clock is used, and a replica without a majority, even a leader, gets no proofs.
 
 #include <atomic>
 #include <deque>

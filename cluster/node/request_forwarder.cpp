@@ -226,8 +226,8 @@ void request_forwarder::send_scan_part(std::uint64_t number, node_number node,
                          .partitions = std::move(partitions),
                          .remaining_ms = (request.deadline - now).count(),
                          .search = request.search,
-.accepts_stale = request.accepts_stale,
-.query = request.query};
+                         .accepts_stale = request.accepts_stale,
+                         .query = request.query};
   if (node != self_ && !owner_.send(node, part)) {
     list.waiting.insert(list.waiting.end(), part.partitions.begin(), part.partitions.end());
     return;
@@ -248,8 +248,8 @@ void request_forwarder::retry_scan_part_later(std::uint64_t ticket) {
 }
 
 bool request_forwarder::is_from_follower(const scan_part& part) const {
-  return std::ranges::any_of(part.partitions,
-                             [&](auto partition) { return leaders_.leader(partition) != part.node; });
+  return std::ranges::any_of(
+      part.partitions, [&](auto partition) { return leaders_.leader(partition) != part.node; });
 }
 
 void request_forwarder::receive(remote_rows rows) {

@@ -81,7 +81,7 @@ class request_forwarder {
     std::vector<listed_row> rows;
     std::map<std::uint64_t, scan_part> parts;     ///< the scan's unanswered parts, by ticket
     std::vector<keys::partition_number> waiting;  ///< partitions that no node can scan now
-    bool needs_leaders = false;  ///< false while nearby replicas may answer
+    bool needs_leaders = false;                   ///< false while nearby replicas may answer
     data_age age;
   };
 

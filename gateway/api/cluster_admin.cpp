@@ -131,12 +131,19 @@ node_summary summarize_node(const cluster_state& cluster, const controller::node
       .links = node.address};
 }
 
+std::optional<std::string> home_of(const cluster_state& cluster, std::uint32_t partition) {
+  const auto& homes = cluster.status.homes;
+  if (partition >= homes.size() || homes[partition].empty()) return std::nullopt;
+  return homes[partition];
+}
+
 partition_summary summarize_partition(const cluster_state& cluster, std::uint32_t partition) {
   const auto& members = find_partition_members(cluster, partition);
   return {.partition = partition,
           .leader = leader_name(cluster, partition),
           .replicas = node_names(cluster, members.voters),
-          .learners = node_names(cluster, members.learners)};
+          .learners = node_names(cluster, members.learners),
+          .home = home_of(cluster, partition)};
 }
 
 problem unknown_node_problem() {
@@ -305,7 +312,8 @@ handler_result read_entity_location(request_context& context) {
       .id = to_text(*id),
       .partition = partition,
       .leader = leader_name(*cluster, partition),
-      .replicas = node_names(*cluster, find_partition_members(*cluster, partition).voters)};
+      .replicas = node_names(*cluster, find_partition_members(*cluster, partition).voters),
+      .home = home_of(*cluster, partition)};
   co_return json_response(200, to_json(location));
 }
 
@@ -351,7 +359,7 @@ api_resource cluster_admin_routes() {
         "http": "10.0.0.1:8080", "admin": "10.0.0.1:8081", "leaders": 22, "replicas": 64,
         "data_format": 5, "program_format": 6, "directory_format": 5,
         "role": "all", "labels": ["ssd"], "links": "10.0.0.1:7080",
-        "leader": "n1", "learners": [], "to": "n2"
+        "leader": "n1", "learners": [], "home": "eu-north", "to": "n2"
       })",
       .routes = {
           admin_route({.method = get,

@@ -34,8 +34,9 @@ struct partition_summary {
   std::optional<std::string> leader;  ///< node name; empty if the responding node knows no leader
   std::vector<std::string> replicas;  ///< names of the nodes with a voting replica
   std::vector<std::string> learners;  ///< names of the nodes whose replica does not vote yet
+  std::optional<std::string> home = {};  ///< the region that should lead
 };
-RESALEHUB_DESCRIBE(partition_summary, partition, leader, replicas, learners)
+RESALEHUB_DESCRIBE(partition_summary, partition, leader, replicas, learners, home)
 
 /// Where an entity is stored.
 struct entity_location {
@@ -43,8 +44,9 @@ struct entity_location {
   std::uint32_t partition;
   std::optional<std::string> leader;
   std::vector<std::string> replicas;
+  std::optional<std::string> home = {};
 };
-RESALEHUB_DESCRIBE(entity_location, id, partition, leader, replicas)
+RESALEHUB_DESCRIBE(entity_location, id, partition, leader, replicas, home)
 
 struct node_format {
   std::string node;

@@ -1,11 +1,11 @@
 #include "gateway/api/sponsored_hits.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/listing_search.hpp"
+#include "gateway/routing/nearest_reads.hpp"
 #include "gateway/routing/route_templates.hpp"
 #include "search/client.hpp"
 #include "search/listing_index.hpp"
 #include "search/words.hpp"
-#include "gateway/routing/nearest_reads.hpp"
 
 namespace resalehub {
 namespace {

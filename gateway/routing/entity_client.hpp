@@ -26,7 +26,8 @@ class entity_client final : public response_sink,
   task<std::vector<result<answer>>> send_all(std::vector<request_envelope> requests);
   /// Both raise `*age` to the age of the responses, if that is higher.
   task<result<std::vector<listed_row>>> scan_index(scan request, data_age* age = nullptr);
-  task<std::vector<result<std::vector<listed_row>>>> scan_all(std::vector<scan> requests, data_age* age = nullptr);
+  task<std::vector<result<std::vector<listed_row>>>> scan_all(std::vector<scan> requests,
+                                                              data_age* age = nullptr);
 
   void deliver(std::vector<response_envelope> batch) override;
   void deliver_scan(scan_response response) override;

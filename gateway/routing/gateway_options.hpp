@@ -84,7 +84,7 @@ struct gateway_options {
   bool admin_moves_money;
   std::int64_t live_errors_max;  ///< invalid messages after which a live connection is closed
   std::string stripe_publishable_key = {};  ///< empty if the shop has no card form
-  std::string region = {};  ///< of this node
+  std::string region = {};                  ///< of this node
   placement::slot_preferences homes = {};
 
   bool has_homes() const { return !homes.empty(); }

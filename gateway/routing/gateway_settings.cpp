@@ -125,8 +125,8 @@ gateway_options gateway_options_of(const options& set) {
       .admin_moves_money = *set.admin_moves_money,
       .live_errors_max = *set.limits_websocket_errors,
       .stripe_publishable_key = *set.stripe_publishable_key,
-.region = *set.node_region,
-.homes = placement::divide_into_homes(*set.cluster_homes)};
+      .region = *set.node_region,
+      .homes = placement::divide_into_homes(*set.cluster_homes)};
 }
 
 }  // namespace resalehub

@@ -3,8 +3,8 @@
 #include <charconv>
 #include <cmath>
 
-#include "search/client.hpp"
 #include "gateway/routing/nearest_reads.hpp"
+#include "search/client.hpp"
 
 namespace resalehub {
 namespace {

@@ -8,8 +8,8 @@
 namespace resalehub {
 
 task<result<std::vector<listed_row>>> scan_nearest(loop_state& loop, scan request, data_age* age);
-/// Returns the responses in the order of the queries. Only a leader answers not_found, so that a new
-/// entity is found at once.
+/// Returns the responses in the order of the queries. Only a leader answers not_found, so that a
+/// new entity is found at once.
 task<std::vector<result<answer>>> query_nearest(loop_state& loop,
                                                 std::vector<request_envelope> queries,
                                                 data_age* age);

@@ -89,7 +89,8 @@ std::vector<user_id> fill_in_cached_names(loop_state& loop, std::string& json) {
   return missing;
 }
 
-task<void> fill_in_missing_names(loop_state& loop, const std::vector<user_id>& missing, std::string& json, data_age* age) {
+task<void> fill_in_missing_names(loop_state& loop, const std::vector<user_id>& missing,
+                                 std::string& json, data_age* age) {
   static const std::string query = packed_as<user::query>(user::read_public_profile{});
   std::vector<request_envelope> requests;
   for (const auto& id : missing) {

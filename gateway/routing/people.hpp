@@ -10,8 +10,8 @@
 #include <unordered_map>
 #include <vector>
 
-#include "actors/runtime/request.hpp"
 #include "actors/entity/ids.hpp"
+#include "actors/runtime/request.hpp"
 #include "base/time.hpp"
 #include "gateway/server/loop.hpp"
 

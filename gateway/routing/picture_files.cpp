@@ -3,9 +3,9 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/ports/bucket.hpp"
+#include "gateway/routing/nearest_reads.hpp"
 #include "gateway/routing/request_context.hpp"
 #include "gateway/server/await_callback.hpp"
-#include "gateway/routing/nearest_reads.hpp"
 
 namespace resalehub {
 namespace {
@@ -61,7 +61,7 @@ task<result<std::string>> read_picture_chunks(loop_state& loop, const picture::s
 
 task<result<picture::state>> load_picture(loop_state& loop, picture_id id, data_age* age) {
   std::vector read{picture_request(loop, id, request_mode::query,
-                                 packed_as<picture::query>(picture::read_state{}))};
+                                   packed_as<picture::query>(picture::read_state{}))};
   auto responses = co_await query_nearest(loop, std::move(read), age);
   co_return unpack_answer<picture::state>(std::move(responses.front()));
 }

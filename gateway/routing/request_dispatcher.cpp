@@ -157,7 +157,8 @@ void add_route_headers(const request_context& context, const rate_limit_result& 
   // The owner may see more than others: caches must keep the responses to different callers apart.
   if (is_public) response.fields.emplace_back("Vary", "Authorization, Cookie");
   if (context.has_dead_cookies) delete_session_cookies(response);
-  if (context.age) response.fields.emplace_back("Data-Age-Ms", std::to_string(context.age->count()));
+  if (context.age)
+    response.fields.emplace_back("Data-Age-Ms", std::to_string(context.age->count()));
   if (find_response_header(response, "Cache-Control") == nullptr) {
     const bool cacheable = is_public && !context.caller && !context.has_dead_cookies &&
                            (response.status == 200 || response.status == 304);
@@ -226,7 +227,8 @@ task<http_response> request_dispatcher::respond(http_request& request) {
   if (response.content_type.starts_with("image/")) co_return response;  // its bytes must not change
   auto* age = context.age ? &context.age : nullptr;
   const auto unnamed_people = fill_in_cached_names(loop, response.body);
-  if (!unnamed_people.empty()) co_await fill_in_missing_names(loop, unnamed_people, response.body, age);
+  if (!unnamed_people.empty())
+    co_await fill_in_missing_names(loop, unnamed_people, response.body, age);
   compress_response(request, response);
   co_return response;
 }
