@@ -326,12 +326,15 @@ result<done> backup_command::fill_data_directory(const std::string& path,
   const auto identity = node::init_cluster(path, manifest.source.partitions,
                                            {manifest.source.chat_slots}, ports_.entropy);
   if (!identity) return identity.problem();
-  const auto directory = data_directory::open(path, *identity);
+  const auto storage_keys = file_keys::make(options_, ports_.entropy);
+  if (!storage_keys) return storage_keys.problem();
+  const auto directory = data_directory::open(path, *identity, *storage_keys);
   if (!directory) return directory.problem();
   const auto key = (*directory)->load_or_create_secret("cluster", manifest.source.cluster_secret);
   if (!key) return key.problem();
   auto settings = node_options_of(options_).state_store;
   settings.directory = (*directory)->state_path();
+  settings.env = (*directory)->env();
   const auto state = state_store::open(settings);
   if (!state) return state.problem();
   auto read = read_chunks(manifest, [&](std::string_view rows) { (*state)->import_rows(rows); });

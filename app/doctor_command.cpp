@@ -15,6 +15,7 @@
 #include "app/console.hpp"
 #include "cluster/network/reloadable_tls_context.hpp"
 #include "config/stage.hpp"
+#include "storage/data_directory.hpp"
 
 namespace resalehub {
 namespace {
@@ -89,6 +90,17 @@ void diagnose_disk(const options& set, clock_port& clock, diagnosis& out) {
                   "Use an SSD that no other program keeps busy: every change waits for a sync.");
 }
 
+void diagnose_encryption(const options& set, entropy_port& entropy, diagnosis& out) {
+  const auto keys = file_keys::make(set, entropy);
+  if (!keys) return out.require(false, "encryption at rest", keys.problem().detail);
+  if (const auto exists = data_directory::is_initialised(*set.data_dir); !exists || !*exists) return;
+  const auto outdated = data_directory::count_outdated_files(*set.data_dir, *keys);
+  if (!outdated) return out.require(false, "encryption at rest", outdated.problem().detail);
+  if (keys->empty()) return;
+  out.recommend(*outdated == 0, "files to re-encrypt: " + std::to_string(*outdated),
+                "Let the node run with these options, and keep the previous secret until then.");
+}
+
 void diagnose_limits(const options& set, diagnosis& out) {
   constexpr std::int64_t files_of_the_database = 1024;
   const auto files_needed = *set.limits_connections + files_of_the_database;
@@ -126,7 +138,7 @@ void diagnose_certificate(const tls_files& files, diagnosis& out) {
 
 }  // namespace
 
-int run_doctor(const options& set, clock_port& clock) {
+int run_doctor(const options& set, clock_port& clock, entropy_port& entropy) {
   diagnosis out;
   for (const auto& setting : find_unsafe_settings(set)) {
     const auto* advice = "Change this, or add the name to allow_unsafe.";
@@ -134,6 +146,7 @@ int run_doctor(const options& set, clock_port& clock) {
     else out.recommend(false, setting, advice);
   }
   diagnose_disk(set, clock, out);
+  diagnose_encryption(set, entropy, out);
   diagnose_limits(set, out);
   timex time_status{};
   out.recommend(::adjtimex(&time_status) != TIME_ERROR, "synchronisation of the clock",

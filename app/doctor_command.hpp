@@ -8,6 +8,6 @@
 namespace resalehub {
 
 /// Returns the exit code: 1 if there is an error, 0 if there are at most warnings.
-int run_doctor(const options& set, clock_port& clock);
+int run_doctor(const options& set, clock_port& clock, entropy_port& entropy);
 
 }  // namespace resalehub

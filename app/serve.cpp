@@ -156,10 +156,13 @@ result<done> server::check_options() const {
 
 /// Starts the stores, the partitions with their entities, and the connections to other nodes.
 result<done> server::start_node() {
+  const auto storage_keys = file_keys::make(options_, entropy_);
+  if (!storage_keys) return storage_keys.problem();
   auto started = node::start(
       node_options_of(options_),
       {.clock = &clock_,
        .entropy = &entropy_,
+       .storage_keys = *storage_keys,
        .pushes = &pushes_,
        .kinds = find_entity_kind,
        .external_ports = services_.ports(),

@@ -2,6 +2,8 @@
 add_library(resalehub_storage STATIC
   applier.cpp
   data_directory.cpp
+  encrypted_files.cpp
+  file_keys.cpp
   file_purge.cpp
   io_error_monitor.cpp
   keys.cpp

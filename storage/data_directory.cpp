@@ -1,6 +1,7 @@
 #include "storage/data_directory.hpp"
 
 #include <fcntl.h>
+#include <rocksdb/file_system.h>
 #include <sys/file.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
@@ -15,6 +16,7 @@
 
 #include "base/check.hpp"
 #include "base/id.hpp"
+#include "storage/encrypted_files.hpp"
 
 namespace resalehub {
 namespace {
@@ -149,17 +151,53 @@ result<directory_identity> parse_identity(const std::string& path, const std::st
                             .chat_slots = static_cast<std::uint32_t>(chat_slots)};
 }
 
+// -- encryption -----------------------------------------------------------------------------------
+
+/// Returns the values of the secrets that are not stored with the current key, by their names.
+result<std::map<std::string, std::string>> read_outdated_secrets(const std::string& path,
+                                                                 const file_keys& keys) {
+  std::map<std::string, std::string> outdated;
+  std::error_code failed;
+  for (files::directory_iterator entry(path + "/keys", failed), end; !failed && entry != end;
+       entry.increment(failed)) {
+    if (entry->path().extension() == ".unfinished") continue;
+    const auto stored = read_whole_file(entry->path());
+    if (!stored) return stored.problem();
+    if (!stored->has_value()) continue;
+    const auto cipher = keys.find_cipher(entry->path(), **stored);
+    if (!cipher) return cipher.problem();
+    if (!keys.is_current(*cipher)) outdated[entry->path().filename()] = cipher->decrypt(**stored);
+  }
+  if (!failed || failed == std::errc::no_such_file_or_directory) return outdated;
+  return internal_problem("The secrets in " + path + " cannot be read: " + failed.message() + ".");
+}
+
+std::optional<problem> write_secrets(const std::string& path, const file_keys& keys,
+                                     const std::map<std::string, std::string>& secrets) {
+  for (const auto& [name, bytes] : secrets)
+    if (auto refused = write_file_atomically(path + "/keys", name, keys.encrypt(bytes)))
+      return refused;
+  return std::nullopt;
+}
+
 // -- the directory --------------------------------------------------------------------------------
 
 class locked_directory final : public data_directory {
  public:
-  locked_directory(std::string path, directory_identity identity, file_descriptor lock)
-      : path_(std::move(path)), identity_(std::move(identity)), lock_(std::move(lock)) {}
+  locked_directory(std::string path, directory_identity identity, file_descriptor lock, file_keys keys)
+      : path_(std::move(path)), identity_(std::move(identity)), lock_(std::move(lock)), keys_(std::move(keys)) {
+    if (!keys_.empty())
+      env_ = rocksdb::NewCompositeEnv(make_encrypted_files(rocksdb::FileSystem::Default(), keys_));
+  }
 
   const directory_identity& identity() const override { return identity_; }
   result<done> upgrade_format() override;
   std::string log_path() const override { return path_ + "/log"; }
   std::string state_path() const override { return path_ + "/state"; }
+  rocksdb::Env* env() const override { return env_.get(); }
+  result<std::size_t> count_outdated_files() const override {
+    return data_directory::count_outdated_files(path_, keys_);
+  }
   result<std::string> load_or_create_secret(const std::string& name,
                                             const std::string& fresh) override;
   result<std::uint64_t> increment_start_count() override;
@@ -176,6 +214,8 @@ class locked_directory final : public data_directory {
   const std::string path_;
   const directory_identity identity_;
   const file_descriptor lock_;
+  const file_keys keys_;
+  std::unique_ptr<rocksdb::Env> env_;
 };
 
 result<done> locked_directory::upgrade_format() {
@@ -194,18 +234,20 @@ result<std::string> locked_directory::load_or_create_secret(const std::string& n
                                                             const std::string& fresh) {
   check(fresh.size() == secret_bytes, "a secret has 32 bytes");
   check(!name.empty() && name.find('/') == std::string::npos, "a secret's name is a file's name");
-  const auto keys = path_ + "/keys";
-  const auto path = keys + "/" + name;
+  const auto path = path_ + "/keys/" + name;
   auto found = read_whole_file(path);
   if (!found) return std::move(found).problem();
   if (!found->has_value()) {
-    if (auto refused = write_file_atomically(keys, name, fresh)) return *std::move(refused);
+    if (auto refused = write_secrets(path_, keys_, {{name, fresh}})) return *std::move(refused);
     return fresh;
   }
-  if ((**found).size() != secret_bytes)
+  const auto cipher = keys_.find_cipher(path, **found);
+  if (!cipher) return cipher.problem();
+  auto secret = cipher->decrypt(**found);
+  if (secret.size() != secret_bytes)
     return internal_problem("The secret " + path + " is damaged: it has " +
-                            std::to_string((**found).size()) + " bytes, not 32.");
-  return **std::move(found);
+                            std::to_string(secret.size()) + " bytes, not 32.");
+  return secret;
 }
 
 result<std::uint64_t> locked_directory::increment_start_count() {
@@ -286,14 +328,13 @@ std::optional<problem> make_subdirectories(const std::string& path) {
 }
 
 result<directory_identity> read_or_write_identity(const std::string& path,
-                                                  const directory_identity& fresh) {
+                                                  const directory_identity& fresh, const file_keys& keys) {
   auto stored = read_whole_file(path + "/identity");
   if (!stored) return std::move(stored).problem();
   if (stored->has_value()) return parse_identity(path + "/identity", **stored);
   if (auto refused = refuse_foreign_files(path)) return *std::move(refused);
   if (auto refused = make_keys_directory(path)) return *std::move(refused);
-  for (const auto& [name, bytes] : fresh.secrets)
-    if (auto refused = write_file_atomically(path + "/keys", name, bytes))
+  if (auto refused = write_secrets(path, keys, fresh.secrets))
       return *std::move(refused);
   if (auto refused = write_file_atomically(path, "identity", identity_to_json(fresh)))
     return *std::move(refused);
@@ -314,7 +355,7 @@ result<bool> data_directory::is_initialised(const std::string& path) {
 }
 
 result<std::unique_ptr<data_directory>> data_directory::open(const std::string& path,
-                                                             const directory_identity& fresh) {
+                                                             const directory_identity& fresh, const file_keys& keys) {
   std::error_code failed;
   const auto status = files::status(path, failed);
   if (files::exists(status) && !files::is_directory(status))
@@ -330,11 +371,29 @@ result<std::unique_ptr<data_directory>> data_directory::open(const std::string& 
     if (auto refused = refuse_foreign_files(path)) return *std::move(refused);
   auto lock = lock_directory(path);
   if (!lock) return std::move(lock).problem();
-  auto identity = read_or_write_identity(path, fresh);
+  auto identity = read_or_write_identity(path, fresh, keys);
   if (!identity) return std::move(identity).problem();
   if (auto refused = make_subdirectories(path)) return *std::move(refused);
+  // Without its key, recovery would take a write-ahead file for a torn one and truncate it.
+  if (const auto counted = count_outdated_files(path, keys); !counted) return counted.problem();
+  const auto secrets = read_outdated_secrets(path, keys);
+  if (!secrets) return secrets.problem();
+  if (auto refused = write_secrets(path, keys, *secrets)) return *std::move(refused);
   return std::unique_ptr<data_directory>(
-      std::make_unique<locked_directory>(path, *std::move(identity), *std::move(lock)));
+      std::make_unique<locked_directory>(path, *std::move(identity), *std::move(lock), keys));
+}
+
+result<std::size_t> data_directory::count_outdated_files(const std::string& path,
+                                                         const file_keys& keys) {
+  const auto secrets = read_outdated_secrets(path, keys);
+  if (!secrets) return secrets.problem();
+  auto count = secrets->size();
+  for (const auto* store : {"/log", "/state"}) {
+    const auto found = count_outdated_store_files(*rocksdb::FileSystem::Default(), keys, path + store);
+    if (!found) return found.problem();
+    count += *found;
+  }
+  return count;
 }
 
 }  // namespace resalehub

@@ -21,6 +21,11 @@
 
 #include "base/data_format.hpp"
 #include "base/result.hpp"
+#include "storage/file_keys.hpp"
+
+namespace rocksdb {
+class Env;
+}
 
 namespace resalehub {
 
@@ -41,15 +46,23 @@ class data_directory {
   /// problem if it is a file or a directory with other contents.
   static result<bool> is_initialised(const std::string& path);
   /// Opens an existing data directory, which keeps its identity. If the directory does not exist or
-  /// is empty, creates a data directory with the identity `fresh`.
+  /// is empty, creates a data directory with the identity `fresh`. Fails without a change if `keys`
+  /// cannot read all files. Otherwise it rewrites the secrets that do not have the current key.
   static result<std::unique_ptr<data_directory>> open(const std::string& path,
-                                                      const directory_identity& fresh);
+                                                      const directory_identity& fresh, const file_keys& keys = {});
+  /// Counts the files that do not have the current key. Fails if `keys` cannot read one. Another
+  /// process may use the directory.
+  static result<std::size_t> count_outdated_files(const std::string& path, const file_keys& keys);
   virtual ~data_directory() = default;
   virtual const directory_identity& identity() const = 0;
   /// Marks the directory with `data_format`, so that older versions refuse it. Syncs the mark.
   virtual result<done> upgrade_format() = 0;
   virtual std::string log_path() const = 0;
   virtual std::string state_path() const = 0;
+  /// Returns `store_options::env` for both stores, which must not outlive this directory.
+  virtual rocksdb::Env* env() const = 0;
+  /// Counts the files of the stores that a purge has to rewrite with the current key.
+  virtual result<std::size_t> count_outdated_files() const = 0;
   /// Returns the named secret. If it does not exist, stores `fresh` (32 bytes) as its value first.
   virtual result<std::string> load_or_create_secret(const std::string& name,
                                                     const std::string& fresh) = 0;

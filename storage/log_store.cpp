@@ -82,7 +82,7 @@ class rocks_log_store final : public log_store {
   void put_group_row(group_number group, char kind, std::initializer_list<std::uint64_t> numbers);
 
   const store_options options_;
-  std::mutex append_mutex_;  ///< keeps appends out while a purge uses the other members
+  mutable std::mutex append_mutex_;  ///< keeps other calls out while a purge uses the other members
   std::unique_ptr<rocksdb::DB> database_;
   const std::shared_ptr<io_error_monitor> error_monitor_;
   std::size_t unflushed_bytes_ = 0;
@@ -212,6 +212,7 @@ std::optional<problem> rocks_log_store::read_extents() {
 }
 
 stored_log rocks_log_store::load(group_number group) const {
+  const std::lock_guard lock(append_mutex_);
   auto found = read(group);
   require_ok(found.status, "reading the log");
   error_monitor_->require_healthy();

@@ -6,7 +6,7 @@ target_link_libraries(resalehub_test_main PUBLIC resalehub_flags)
 # background work only when the test says so.
 add_library(resalehub_simulated_disk STATIC
   support/driven_env.cpp support/crash_test_env.cpp support/crash_test_files.cpp)
-target_link_libraries(resalehub_simulated_disk PUBLIC resalehub_flags rocksdb)
+target_link_libraries(resalehub_simulated_disk PUBLIC resalehub_storage)
 
 function(resalehub_test part)
   add_executable(${part}_test ${ARGN})

@@ -170,6 +170,11 @@ class real_node final : public node {
       "0: enough space. 1: other nodes lead its partitions. 2: commands are refused. 3: "
       "replication has stopped.",
       [this] { return static_cast<std::uint64_t>(disk_level_.load()); }};
+  std::unique_ptr<node_purge> purge_;
+  computed_gauge outdated_files_gauge_{
+      disk_metrics_, "resalehub_disk_files_to_reencrypt",
+      "Files that remain to be rewritten after a change of storage.encryption_secret.",
+      [this] { return purge_->outdated_files(); }};
   caf::actor_system_config config_;
   caf::actor_system system_;
   std::unique_ptr<tls_links> links_;
@@ -251,7 +256,7 @@ result<done> real_node::join() {
 }
 
 result<done> real_node::open_data_directory(const directory_identity& fresh) {
-  auto directory = data_directory::open(options_.directory, fresh);
+  auto directory = data_directory::open(options_.directory, fresh, ports_.storage_keys);
   if (!directory) return std::move(directory).problem();
   directory_ = std::move(*directory);
   return done{};
@@ -303,6 +308,7 @@ result<std::unique_ptr<tls_links>> real_node::open_links(link_identity identity)
 }
 
 result<done> real_node::open_stores() {
+  options_.log_store.env = options_.state_store.env = directory_->env();
   options_.log_store.directory = directory_->log_path();
   auto log = log_store::open(options_.log_store);
   if (!log) return std::move(log).problem();
@@ -378,11 +384,10 @@ void real_node::start_membership_and_disk_checks() {
 }
 
 void real_node::start_purges() {
-  const auto purge =
-      std::make_shared<node_purge>(actors_->shared_context(), *directory_, options_.purge_interval);
+  purge_ = std::make_unique<node_purge>(actors_->shared_context(), *directory_, options_.purge_interval);
   purge_ticker_ = system_.spawn<ticker_actor, caf::detached>(
-      [this, purge] {
-        for (bool continues = true; continues && !stopped_;) continues = purge->step();
+      [this] {
+        for (bool continues = true; continues && !stopped_;) continues = purge_->step();
       },
       purge_poll_interval);
 }

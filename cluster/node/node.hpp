@@ -22,6 +22,7 @@ namespace resalehub {
 struct node_ports {
   clock_port* clock;
   entropy_port* entropy;
+  file_keys storage_keys;
   push_sink* pushes;  ///< receives all pushes for clients of this node
   /// Returns the entity kind with this prefix. The node itself adds the controller's kind.
   std::function<const entity_kind*(kind_prefix)> kinds;

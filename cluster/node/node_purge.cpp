@@ -12,6 +12,9 @@ node_purge::node_purge(node_context& node, data_directory& directory, millisecon
     : node_(node), directory_(directory), interval_(interval) {
   if (const auto stored = directory.last_purge(); !stored || !unpack(*stored, record_))
     record_ = {};
+  const auto outdated = directory.count_outdated_files();
+  outdated_files_ = outdated ? *outdated : 1;  // a failed count is repeated
+  if (outdated_files_ > 0) record_.checked_at = {};  // the purge is due now
 }
 
 bool node_purge::step() {
@@ -21,14 +24,21 @@ bool node_purge::step() {
   return phase_ == phase::compacting_logs ? compact_logs() : purge_files();
 }
 
+void node_purge::count_outdated_files() {
+  if (const auto outdated = directory_.count_outdated_files()) outdated_files_ = *outdated;
+  if (outdated_files_ == 0) log_event(log_level::info, "reencryption_finished", {});
+}
+
 bool node_purge::start_if_due() {
+  // RocksDB deletes a replaced file after its last reader, which may outlast the purge.
+  if (outdated_files_ > 0) count_outdated_files();
   const auto now = node_.ports.clock->now();
   served_requests_ = node_.purges_requested;
   const bool is_requested = served_requests_ > node_.purges_served;
   if (!is_requested && std::chrono::abs(now - record_.checked_at) < interval_) return false;
   record_.checked_at = now;
   const auto markers = hash_erasure_markers();
-  if (std::exchange(record_.purged_markers, markers) == markers && !is_requested) {
+  if (std::exchange(record_.purged_markers, markers) == markers && !is_requested && outdated_files_ == 0) {
     save_record();
     return false;
   }

@@ -7,6 +7,7 @@
 #include "actors/runtime/sandbox_payment_port.hpp"
 #include "actors/runtime/sandbox_payout_port.hpp"
 #include "base/message_pack.hpp"
+#include "storage/file_keys.hpp"
 #include "storage/storage_failure.hpp"
 #include "tests/simulation/flaky_payment_port.hpp"
 
@@ -98,6 +99,11 @@ process::process(const process_environment& environment, const process_machine& 
 }
 
 void process::open_stores(const process_environment& environment) {
+  // With a quarter of the seeds the nodes encrypt their files, and change the key at each start.
+  if (random_stream(environment.seed, "encryption").below(4) == 0) {
+    const bool is_even = persisted_.incarnation % 2 == 0;
+    disk_.encrypt_with(is_even ? "even" : "odd", is_even ? "odd" : "even");
+  }
   auto options = environment.stores;
   options.env = disk_.env();
   options.opening_threads = 1;

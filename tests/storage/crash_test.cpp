@@ -60,7 +60,7 @@ struct model_group {
 class driven_node {
  public:
   driven_node(std::uint64_t seed, unsigned steps_per_crash)
-      : draw_(seed), steps_per_crash_(steps_per_crash), disk_(crash_test_env::make()) {
+      : draw_(seed), steps_per_crash_(steps_per_crash), disk_(crash_test_env::make()), is_encrypted_(seed % 3 == 0) {
     boot();
   }
 
@@ -171,6 +171,7 @@ class driven_node {
     log_.reset();
     state_.reset();
     disk_ = std::move(next);
+    if (is_encrypted_) disk_->encrypt_with(std::to_string(crashes_ % 2), std::to_string(1 - crashes_ % 2));
     boot();
     CHECK(std::find(expected_states.begin(), expected_states.end(), applied_now()) !=
           expected_states.end());
@@ -252,6 +253,7 @@ class driven_node {
   std::mt19937_64 draw_;
   const unsigned steps_per_crash_;
   std::unique_ptr<crash_test_env> disk_;
+  const bool is_encrypted_;  ///< from the first crash on, and with the other of two keys after each
   std::unique_ptr<log_store> log_;
   std::unique_ptr<state_store> state_;
   std::unique_ptr<inline_log_writer> writer_;

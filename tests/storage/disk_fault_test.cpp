@@ -24,7 +24,9 @@ enum class outcome { right, refused, failed };
 /// One group's log and state, and what they must hold.
 class checked_node {
  public:
-  explicit checked_node(std::uint64_t seed) : draw_(seed), disk_(crash_test_env::make(driven)) {}
+  explicit checked_node(std::uint64_t seed) : draw_(seed), disk_(crash_test_env::make(driven)) {
+    if (seed % 3 == 0) disk_->encrypt_with("key");
+  }
   ~checked_node() { close(); }
 
   crash_test_env& disk() { return *disk_; }

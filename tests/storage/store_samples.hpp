@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "storage/file_keys.hpp"
 #include "storage/log_store.hpp"
 #include "storage/state_store.hpp"
 #include "storage/storage_failure.hpp"

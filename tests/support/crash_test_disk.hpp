@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <cstring>
+#include <functional>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -116,6 +117,7 @@ struct disk {
   mutable std::mutex mutex;
   std::map<std::string, stored_directory> directories;
   std::set<std::string> locks;
+  std::function<void()> before_sync = [] {};  ///< called without the mutex
   int failing_sync = 0;
   int failing_write = 0;
   int failing_read = 0;

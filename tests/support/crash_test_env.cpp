@@ -2,7 +2,10 @@
 
 #include <rocksdb/env.h>
 
+#include <atomic>
+
 #include "base/check.hpp"
+#include "storage/encrypted_files.hpp"
 #include "tests/support/crash_test_files.hpp"
 #include "tests/support/driven_env.hpp"
 
@@ -11,15 +14,36 @@ namespace {
 
 using namespace crash_test;
 
-class disk_in_memory final : public crash_test_env {
+/// Nonces that are unique, and the same in every run.
+class counted_nonces final : public entropy_port {
  public:
-  explicit disk_in_memory(background how, std::uint64_t ids_drawn = 0) : how_(how) {
-    auto files = make_crash_test_files(disk_);
-    if (how == background::driven) driven_ = driven_env::make(std::move(files), ids_drawn);
-    else threaded_ = rocksdb::NewCompositeEnv(files);
+  std::uint64_t next() override { return ++count_; }
+  void fill_with_random_bytes(void* bytes, std::size_t size) override {
+    const auto number = next();
+    std::memset(bytes, 0, size);
+    std::memcpy(bytes, &number, std::min(size, sizeof number));
   }
 
+ private:
+  std::atomic<std::uint64_t> count_{0};
+};
+
+class disk_in_memory final : public crash_test_env {
+ public:
+  explicit disk_in_memory(background how) : how_(how) { make_env(nullptr); }
+
   rocksdb::Env* env() override { return driven_ ? driven_->env() : threaded_.get(); }
+  file_keys encrypt_with(std::string_view secret, std::string_view previous) override {
+    const auto padded = [](std::string_view name) { return std::string(32, '-').append(name); };
+    keys_ = *file_keys::make(secret.empty() ? "none" : padded(secret),
+                             previous.empty() ? "" : padded(previous), *nonces_);
+    make_env(driven_.get());
+    return keys_;
+  }
+  rocksdb::FileSystem& stored_files() override { return *files_; }
+  void before_each_sync(std::function<void()> observer) override {
+    disk_.before_sync = std::move(observer);
+  }
   bool run_background() override { return driven_ && driven_->run_background(); }
   void set_time(std::uint64_t unix_micros) override {
     check(driven_ != nullptr, "only a disk with driven background work has its own clock");
@@ -83,11 +107,25 @@ class disk_in_memory final : public crash_test_env {
   }
 
  private:
+  /// A driven environment continues the clock and the ids of `before`.
+  void make_env(const driven_env* before) {
+    const auto files = keys_.empty() ? files_ : make_encrypted_files(files_, keys_);
+    if (how_ == background::threads) {
+      threaded_ = rocksdb::NewCompositeEnv(files);
+      return;
+    }
+    auto made = driven_env::make(files, before ? before->ids_drawn() : 0);
+    if (before) made->set_time(before->time());
+    driven_ = std::move(made);
+  }
+
   /// Copies the disk. Files with several names stay one file.
   template <class Names, class Content>
   std::unique_ptr<crash_test_env> next(const Names& names_of, const Content& content_of) const {
-    auto made = std::make_unique<disk_in_memory>(how_, driven_ ? driven_->ids_drawn() : 0);
-    if (driven_) made->driven_->set_time(driven_->time());
+    auto made = std::make_unique<disk_in_memory>(how_);
+    made->nonces_ = nonces_;
+    made->keys_ = keys_;
+    made->make_env(driven_.get());
     std::lock_guard lock(disk_.mutex);
     std::map<const stored_file*, file_pointer> copies;
     for (const auto& [path, directory] : disk_.directories) {
@@ -107,6 +145,9 @@ class disk_in_memory final : public crash_test_env {
 
   const background how_;
   disk disk_;
+  const std::shared_ptr<rocksdb::FileSystem> files_ = make_crash_test_files(disk_);
+  std::shared_ptr<counted_nonces> nonces_ = std::make_shared<counted_nonces>();
+  file_keys keys_;
   std::unique_ptr<driven_env> driven_;
   std::unique_ptr<rocksdb::Env> threaded_;
 };

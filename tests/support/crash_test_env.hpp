@@ -12,14 +12,19 @@
 /// caller's thread.
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
+#include <string_view>
 
 namespace rocksdb {
 class Env;
+class FileSystem;
 }
 
 namespace resalehub {
+
+class file_keys;
 
 class crash_test_env {
  public:
@@ -31,6 +36,13 @@ class crash_test_env {
   virtual ~crash_test_env() = default;
 
   virtual rocksdb::Env* env() = 0;
+  /// Replaces `env` by one that encrypts, also on the disks that follow from a crash. No store may
+  /// be open. A secret is given by a short name; an empty name means no secret.
+  virtual file_keys encrypt_with(std::string_view secret, std::string_view previous = {}) = 0;
+  /// Returns the files as they are stored, without decryption.
+  virtual rocksdb::FileSystem& stored_files() = 0;
+  /// Calls `observer` before each sync of a file or a directory, on the syncing thread.
+  virtual void before_each_sync(std::function<void()> observer) = 0;
   /// With `background::driven`: runs waiting flushes and compactions. Returns false if there were
   /// none. Call it after each call that writes to a store, but never from within one.
   virtual bool run_background() = 0;

@@ -40,6 +40,7 @@ class written_file final : public rocksdb::FSWritableFile {
     return IOStatus::OK();
   }
   IOStatus Sync(const IOOptions&, IODebugContext*) override {
+    disk_.before_sync();
     std::lock_guard lock(disk_.mutex);
     ++disk_.syncs;
     if (fails_now(disk_.failing_sync)) return IOStatus::IOError("a sync failed on request");
@@ -109,6 +110,7 @@ class open_directory final : public rocksdb::FSDirectory {
  public:
   open_directory(disk& on, std::string path) : disk_(on), path_(std::move(path)) {}
   IOStatus Fsync(const IOOptions&, IODebugContext*) override {
+    disk_.before_sync();
     std::lock_guard lock(disk_.mutex);
     disk_.directories[path_].sync();
     return IOStatus::OK();
