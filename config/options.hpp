@@ -1047,6 +1047,10 @@ struct options {
                                 {"debug", "info", "warning", "error", "off"},
                                 "Least severe log lines that are written."};
   option<bool> log_requests{all, "log.requests", true, "Write one log line for each HTTP request."};
+  option<bool> log_personal_data{
+      all, "log.personal_data", false,
+      "Log the client's IP address and the whole path of each request. The deletion of an account "
+      "does not erase log lines."};
   option<std::string> log_file{all, "log.file", "",
                                "File to which log lines are appended. Empty: standard error."};
 

@@ -78,6 +78,7 @@ struct gateway_options {
   std::size_t subscriptions_max;
   std::int64_t heartbeat_ms;  ///< interval of WebSocket pings, as it is reported to clients
   bool log_requests;
+  bool log_personal_data;
   /// Bearer token that the admin listener requires. If it is empty, no token is required.
   std::string admin_token;
   std::string backup_secret;

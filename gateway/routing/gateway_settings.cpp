@@ -120,6 +120,7 @@ gateway_options gateway_options_of(const options& set) {
       .subscriptions_max = set.limits_websocket_subscriptions,
       .heartbeat_ms = set.limits_websocket_heartbeat_ms->count(),
       .log_requests = *set.log_requests,
+      .log_personal_data = *set.log_personal_data,
       .admin_token = *set.admin_token,
       .backup_secret = *set.backup_secret,
       .admin_moves_money = *set.admin_moves_money,

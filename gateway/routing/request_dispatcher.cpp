@@ -17,6 +17,19 @@
 namespace resalehub {
 namespace {
 
+/// Replaces each segment by `*` unless it is an id or a part of the route: it may be a token, or a
+/// name that a person has chosen.
+std::string redact_path(std::string_view path, std::string_view route) {
+  std::string redacted;
+  while (!path.empty()) {
+    const auto segment = path.substr(0, path.find('/', 1));
+    const bool is_kept = route.find(segment) != route.npos || entity_id_from_text(segment.substr(1));
+    redacted += is_kept ? segment : "/*";
+    path.remove_prefix(segment.size());
+  }
+  return redacted;
+}
+
 // -- the checks of a route, in their order --------------------------------------------------------
 
 freshness freshness_for(const route& row) {
@@ -348,15 +361,17 @@ void request_dispatcher::add_common_headers(const http_request& request,
 void request_dispatcher::on_response(const access_log_entry& entry) {
   shared_.ports.node.count_request(name_of(entry.method), entry.route, entry.status, entry.took_us);
   if (!shared_.options.log_requests) return;
+  const bool is_whole = shared_.options.log_personal_data;
+  const auto path = is_whole ? std::string{entry.path} : redact_path(entry.path, entry.route);
   log_event(log_level::info, "request",
             {{"request_id", entry.request_id},
              {"trace_id", entry.trace.empty() ? entry.request_id : trace_id_of(entry.trace)},
              {"listener", listener_ == listener::admin ? "admin" : "public"},
              {"method", name_of(entry.method)},
              {"route", entry.route},
-             {"path", entry.path},
+             {"path", path},
              {"status", entry.status},
-             {"address", entry.remote_address},
+             {"address", is_whole ? entry.remote_address : ""},
              {"received_bytes", entry.received_bytes},
              {"sent_bytes", entry.sent_bytes},
              {"took_us", entry.took_us}});

@@ -131,10 +131,7 @@ def test_no_file_of_any_node_has_a_canary_after_a_deletion_and_a_purge(figure):
         books.verify(cluster[2].admin)
         assert canary.found_in_files(cluster[2].data) == set(canary)
         purge(cluster)
-        for member in cluster.members:
-            assert canary.found_in_files(member.data) == set()
-        # The program's own log has the paths of requests, and nothing of their bodies.
-        assert canary.found_in_files(cluster.folder) == {"address id"}
+        assert canary.found_in_files(cluster.folder) == set()  # data directories and log lines
         figure(f"{len(canary)} canaries on each of 3 nodes before the deletion, 0 after the purge")
 
         assert staying.canary.found_in(export(staying).values()) == set(staying.canary)

@@ -219,6 +219,7 @@ def test_the_log_has_json_lines_with_request_ids(start_node):
     response = buyer.api.get("/v1/me")
     refused = buyer.api.get("/v1/listings/lst_x")
     secret = buyer.session["refresh_token"]
+    profile = buyer.api.get(f"/v1/users/{buyer.id}")
     node.stop()
     lines = [line for line in node.log_text().splitlines() if not line.startswith("resalehub ")]
     rows = [json.loads(line) for line in lines]
@@ -227,6 +228,9 @@ def test_the_log_has_json_lines_with_request_ids(start_node):
     mine = by_id[response.field("Request-Id")]
     assert (mine["method"], mine["route"], mine["status"]) == ("GET", "/v1/me", 200)
     assert by_id[refused.json["request_id"]]["status"] == 404
+    assert by_id[refused.json["request_id"]]["path"] == "/v1/listings/*"
+    assert by_id[profile.field("Request-Id")]["path"] == f"/v1/users/{buyer.id}"
+    assert mine["address"] == ""
     text = node.log_text()
     for private in (secret, buyer.api.token, "correct horse", buyer.email):
         assert private not in text
@@ -234,12 +238,13 @@ def test_the_log_has_json_lines_with_request_ids(start_node):
 
 
 def test_client_input_cannot_forge_a_log_line(start_node):
-    node = start_node()
+    node = start_node({"log.personal_data": True})
     Market(node.http).visitor().get('/v1/x%0A{"event":"forged"}%22%1b[31m')
     node.stop()
     lines = [line for line in node.log_text().splitlines() if not line.startswith("resalehub ")]
     assert all(json.loads(line)["event"] != "forged" for line in lines)
     assert "\x1b" not in node.log_text()
+    assert '"address":"127.0.0.1"' in node.log_text()
 
 
 def test_metrics_count_requests(start_node):
