@@ -7,13 +7,24 @@
 namespace resalehub {
 namespace {
 
+/// Hides the user, the password and the query, where providers often want their key.
+std::string redact_url(std::string url) {
+  const auto scheme_end = url.find("://");
+  const auto user = scheme_end == url.npos ? 0 : scheme_end + 3;
+  if (const auto query = url.find('?'); query != url.npos) url.replace(query + 1, url.npos, "(set)");
+  if (const auto at = url.rfind('@'); at != url.npos && at > user) url.replace(user, at - user, "(set)");
+  return url;
+}
+
 std::string redacted_text(const any_option& one) {
   auto text = one.text();
   if (text.empty()) return "(none)";
+  if (one.name().ends_with("url")) return redact_url(text);
   return one.is_secret() ? "(set)" : text;
 }
 
 std::string redacted_json(const any_option& one) {
+  if (one.name().ends_with("url")) return to_json(redact_url(one.text()));
   return one.is_secret() ? to_json(one.text().empty() ? std::string{} : std::string{"(set)"})
                          : one.json();
 }

@@ -34,3 +34,13 @@ TEST_CASE("the same explanation is available as JSON") {
   for (const auto& row : *rows)
     if (row.at("name").text == "\"http.names\"") CHECK(row.at("value").text == "[]");
 }
+
+TEST_CASE("an explanation has no secret, and no credential of a URL") {
+  options all;
+  CHECK_FALSE(all.storage_encryption_secret.set("sesame", "test"));
+  CHECK_FALSE(all.sms_url.set("https://me:sesame@sms.example/send?key=sesame", "test"));
+  for (const auto& text : {options_as_table(all), options_as_json(all)}) {
+    CHECK(text.find("sesame") == std::string::npos);
+    CHECK(text.find("https://(set)@sms.example/send?(set)") != std::string::npos);
+  }
+}
