@@ -57,7 +57,7 @@ BOOST_DESCRIBE_ENUM(phase, absent, draft, published, paused, sold_out, closed, r
 
 /// The fields that the seller can edit. Add new fields of a listing here.
 struct details {
-  text<1, 140, text_form::title> title;
+  personal<text<1, 140, text_form::title>> title;
   personal<text<0, 20000, text_form::paragraph>> description;
   text<1, 64, text_form::printable_ascii> category;  ///< an id of the category_tree
   listing::condition condition;

@@ -12,8 +12,8 @@
 ///   }
 ///   // in the entity_kind:  .event_types = describe_events(question_events)
 ///
-/// The feed is never rewritten and is sent to other systems. So the data of an event consists of
-/// ids, amounts and states, and never of personal data or secrets.
+/// The feed is sent to other systems, and an erasure empties only `title` and `url` in it. So the
+/// other data of an event consists of ids, amounts and states, never of personal data or secrets.
 
 #include <array>
 #include <span>

@@ -4,12 +4,27 @@
 
 #include "actors/entity/typed_entity.hpp"
 #include "actors/ports/erasure.hpp"
+#include "actors/ports/event_rows.hpp"
 #include "actors/runtime/holder_reader.hpp"
 #include "actors/runtime/port_response_sink.hpp"
 #include "actors/runtime/stored_entity.hpp"
 
 namespace resalehub {
 namespace {
+
+/// Returns true if the event's data has a text that a person has written.
+bool empty_texts(feed_event& event) {
+  auto data = from_own_json<std::map<std::string, raw_json>>(event.data);
+  check(data.ok(), "the data of a public event is a JSON object");
+  bool has_text = false;
+  for (auto& [name, value] : *data) {
+    if (name != "title" && name != "url") continue;
+    value.text = R"("")";
+    has_text = true;
+  }
+  if (has_text) event.data = to_json(*data);
+  return has_text;
+}
 
 /// Computes the rows of one step, and turns the step into the next one.
 class step_runner {
@@ -151,9 +166,29 @@ class step_runner {
 
   // -- after the last round -----------------------------------------------------------------------
 
+  /// Empties the texts of the public events that concern only this person, which are in the feed of
+  /// the person's partition. Returns false if another step has to continue.
+  bool redact_feed() {
+    if (ports_.partition_of(step_.person.slot) != partition_) return true;
+    const auto next = reader_.visit_rows(
+        family::rows, keys::index_row_key(partition_, feed_index, {}), step_.from,
+        [this](std::string_view key, std::string_view value) {
+          std::vector<feed_event> events;
+          read_event_row(value, 0, events);
+          bool has_changed = false;
+          for (auto& event : events)
+            if (event.accounts == std::vector{step_.person}) has_changed |= empty_texts(event);
+          if (has_changed) rows_.put(family::rows, key, packed(events));
+        },
+        packed(step_.person));
+    if (!next.empty()) step_.from = next;
+    return next.empty();
+  }
+
   /// A response has no type, so it is replaced as a whole. The record stays, so that a retry is
   /// still not executed again.
   void redact_responses() {
+    if (!redact_feed()) return;
     entity_id position;
     if (!reader_.find_next(position) && position.is_none()) return drop_holder_rows();
     step_.from = reader_.visit_rows(

@@ -47,14 +47,16 @@ class holder_reader {
   /// the budget was spent, or an empty one at the end.
   std::string visit_history(const stored_holder& holder, const std::string& from,
                             const history_visitor& visitor);
-  /// Like `visit_history`, for the rows whose keys have a prefix.
+  /// Like `visit_history`, for the rows whose keys have a prefix. Rows whose value does not contain
+  /// `wanted` are skipped, which costs little of the budget.
   std::string visit_rows(family column_family, const std::string& prefix, const std::string& from,
-                         const std::function<void(std::string_view, std::string_view)>& visitor);
+                         const std::function<void(std::string_view, std::string_view)>& visitor, std::string_view wanted = {});
 
  private:
   /// The rows of a step must fit into a log entry and into a message between nodes.
   static constexpr std::size_t budget_bytes = 128 * 1024;
   static constexpr std::size_t row_cost_bytes = 128;
+  static constexpr std::size_t skipped_row_discount = 32;
 
   entity_id next_candidate(const entity_id& after) const;
 

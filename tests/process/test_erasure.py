@@ -6,8 +6,10 @@ import shutil
 from harness import books, pictures
 from harness.advertising import send_file
 from harness.cluster import Cluster
+from harness.codes import Mailbox
 from harness.erasure import PROMPT_DELETION, Canaries, export, wait_until_erased
 from harness.node import run_program
+from harness.shims import ShiftedClock
 from harness.story import PASSWORD, Market, Person, euros
 from harness.waiting import wait_until
 
@@ -43,7 +45,8 @@ def use_account(person):
     }.items():
         api.post_with_key(f"/v1/{path}", body).expect(201)
     send_file(person, "title,description,category,condition,price,quantity\n"
-                      f"Lamp,{canary('import')},bikes,good,5,1").expect(201)
+                      f"{canary('imported title')},{canary('import')},bikes,good,5,1").expect(201)
+    person.edit(person.sell(title=canary("title")), title=canary("second title"))
 
 
 def sell_with_picture(seller):
@@ -174,3 +177,24 @@ def test_erasures_are_applied_again_after_a_restore_and_purged_unasked(start_nod
         market.operator().post("/admin/erasures", {"user_id": one["user_id"]}).expect(202)
     wait_until_erased(market, person.id)
     wait_until(lambda: not person.canary.found_in_files(node.data), "the files are purged", 20, 0.3)
+
+
+def test_the_mail_with_the_sign_up_code_does_not_outlive_the_account(start_node):
+    with ShiftedClock() as clock:
+        node = start_node({"cluster.partitions": 2, "signup.require_code": True}, clock.environment)
+        market, canary = Market(node.http, node.admin), Canaries()
+        email, api = canary("e-mail") + "@example.org", market.visitor()
+        mailbox = Mailbox(market, email)
+        sent = api.post("/v1/auth/otp", {"purpose": "sign_up", "email": email}).expect(202)
+        api.token = api.post_with_key("/v1/auth/signup", {
+            "email": email, "password": PASSWORD, "display_name": "Ada",
+            "otp_id": sent["otp_id"], "code": mailbox.code()}).expect(201)["access_token"]
+        api.delete("/v1/me").expect(202)
+        assert canary.found_in_files(node.directory)
+        clock.advance(14 * 86_400)
+
+        def is_purged():
+            clock.advance(12 * 3600)
+            return not canary.found_in_files(node.directory)
+
+        wait_until(is_purged, "the files are purged", 30, 0.3)
