@@ -126,6 +126,8 @@ class write_ahead_file {
   /// Returns true if the fragment at this offset has exactly one wrong bit.
   bool has_single_bit_error(std::size_t at) const {
     if (!header_fits_at(at)) return false;
+    // The old bytes at the end of a recycled file may be one bit away from any crc by chance.
+    if (at > 0 && wrong_file_number_bits(at) > 1) return false;
     const std::string_view bytes = bytes_;
     const auto stored = little_endian_at<std::uint32_t>(bytes, at);
     const auto length = little_endian_at<std::uint16_t>(bytes, at + 4);
@@ -138,7 +140,7 @@ class write_ahead_file {
       return true;
     for (int bit = 0; bit < 16; ++bit)
       if (const auto all = covered(length ^ 1u << bit);
-          !all.empty() && has_this_file_number(at) && mask_crc(crc_of(all)) == stored)
+          !all.empty() && wrong_file_number_bits(at) == 0 && mask_crc(crc_of(all)) == stored)
         return true;
     return false;
   }
@@ -160,8 +162,8 @@ class write_ahead_file {
   std::size_t header_bytes() const { return recyclable_ ? long_header_bytes : short_header_bytes; }
   bool header_fits_at(std::size_t at) const { return at + header_bytes() <= bytes_.size(); }
 
-  bool has_this_file_number(std::size_t at) const {
-    return !recyclable_ || little_endian_at<std::uint32_t>(bytes_, at + 7) == number_;
+  int wrong_file_number_bits(std::size_t at) const {
+    return recyclable_ ? std::popcount(little_endian_at<std::uint32_t>(bytes_, at + 7) ^ number_) : 0;
   }
 
   std::size_t next_header_offset(std::size_t at, std::size_t size) const {
@@ -180,14 +182,14 @@ class write_ahead_file {
     const bool typed = type >= lowest && type < lowest + last;
     found.type = static_cast<std::uint8_t>(recyclable_ ? type - recyclable_type_offset : type);
     found.size = std::min(header_bytes() + payload, block_end - at);
-    int wrong_bits = typed ? 0 : type == 0 ? 2 : 1;
-    if (recyclable_)
-      wrong_bits += std::popcount(little_endian_at<std::uint32_t>(bytes, at + 7) ^ number_);
-    found.belongs_to_file = wrong_bits < 2;
+    const int wrong_bits = (typed ? 0 : type == 0 ? 2 : 1) + wrong_file_number_bits(at);
     const bool fits = at + header_bytes() + payload <= block_end;
-    found.intact = wrong_bits == 0 && fits &&
+    const bool matches_crc = fits &&
                    mask_crc(crc_of(bytes.substr(at + 6, header_bytes() - 6 + payload))) ==
                        little_endian_at<std::uint32_t>(bytes, at);
+    found.intact = wrong_bits == 0 && matches_crc;
+    // A fragment with the right crc has no wrong bit: it is from another use of a recycled file.
+    found.belongs_to_file = wrong_bits < (matches_crc ? 1 : 2);
     return found;
   }
 

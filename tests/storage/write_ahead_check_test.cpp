@@ -4,6 +4,8 @@
 
 #include <catch2/catch.hpp>
 
+#include "tests/storage/store_samples.hpp"
+
 TEST_CASE("the RocksDB library has the write-ahead format that we parse", "[write_ahead_check]") {
   const bool is_known_version = ROCKSDB_MAJOR == 7 && ROCKSDB_MINOR == 8;
   INFO(
@@ -15,4 +17,30 @@ TEST_CASE("the RocksDB library has the write-ahead format that we parse", "[writ
          "and then change the version here. Also review the workarounds in "
          "storage/rocks_options.*.");
   CHECK(is_known_version);
+}
+
+TEST_CASE("the log opens after a power failure at any sync while its files are recycled",
+          "[write_ahead_check]") {
+  using namespace resalehub;
+  const auto disk = crash_test_env::make(samples::driven);
+  const auto log = samples::open_log(*disk);
+  std::uint64_t acknowledged = 0;
+  std::uint64_t seed = 0;
+  std::vector<std::pair<std::uint64_t, std::unique_ptr<crash_test_env>>> crashes;
+  disk->before_each_sync([&] { crashes.emplace_back(acknowledged, disk->after_crash(++seed)); });
+  while (disk->files_reused() < 10) {
+    // With entries of one size, the new records of a file end where an old one begins.
+    auto append = samples::compaction(1, acknowledged, 1);
+    append.entries = {samples::entry(acknowledged + 1, 1, std::string(30'000, 'v'))};
+    log->append({&append, 1});
+    ++acknowledged;
+    disk->run_background();
+  }
+  disk->before_each_sync([] {});
+  for (const auto& [expected, crashed] : crashes) {
+    const auto opened = log_store::open(samples::on(*crashed, "/log"));
+    if (!opened) FAIL(opened.problem().detail);
+    const auto found = (*opened)->load(1);
+    CHECK(found.compacted_index + found.entries.size() >= expected);
+  }
 }
