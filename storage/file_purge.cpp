@@ -31,6 +31,9 @@ purge_progress file_purge::step() {
       for (const auto& file : tree.levels[level].files)
         if (file.smallest_seqno <= last_sequence_)
           return try_compact(file.name, level + 1) ? working : waiting;
+    // A running compaction may have started under an old snapshot, and its output is not listed.
+    for (const auto& file : tree.levels[lowest].files)
+      if (file.being_compacted) return waiting;
     lowest_files_.emplace();
     for (const auto& file : tree.levels[lowest].files) lowest_files_->insert(file.name);
   }
