@@ -181,7 +181,8 @@ def test_erasures_are_applied_again_after_a_restore_and_purged_unasked(start_nod
 
 def test_the_mail_with_the_sign_up_code_does_not_outlive_the_account(start_node):
     with ShiftedClock() as clock:
-        node = start_node({"cluster.partitions": 2, "signup.require_code": True}, clock.environment)
+        node = start_node({"cluster.partitions": 2, "signup.require_code": True},
+                          environment=clock.environment)
         market, canary = Market(node.http, node.admin), Canaries()
         email, api = canary("e-mail") + "@example.org", market.visitor()
         mailbox = Mailbox(market, email)

@@ -4,6 +4,7 @@ resalehub_test(storage
   data_directory_test.cpp
   disk_fault_test.cpp
   driven_disk_test.cpp
+  encrypted_files_test.cpp
   file_purge_test.cpp
   keys_test.cpp
   log_store_test.cpp
