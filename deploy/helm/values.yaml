@@ -17,6 +17,9 @@ options:
   allow_unsafe: [plain_http] # TLS ends at the ingress
   http.trusted_proxies: [10.0.0.0/8] # the addresses of the ingress controller
   limits.connections_per_address: 20000
+  # Encryption at rest; the second option only during a rotation (docs/operations/encryption.md).
+  # storage.encryption_secret: file:/secrets/storage-2
+  # storage.previous_encryption_secret: file:/secrets/storage-1
 
 storage:
   size: 20Gi
