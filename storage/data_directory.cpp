@@ -235,6 +235,7 @@ result<std::string> locked_directory::load_or_create_secret(const std::string& n
   check(fresh.size() == secret_bytes, "a secret has 32 bytes");
   check(!name.empty() && name.find('/') == std::string::npos, "a secret's name is a file's name");
   const auto path = path_ + "/keys/" + name;
+  ::unlink((path + ".unfinished").c_str());  // a crash may have left it, with another key or none
   auto found = read_whole_file(path);
   if (!found) return std::move(found).problem();
   if (!found->has_value()) {
