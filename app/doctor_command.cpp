@@ -93,7 +93,8 @@ void diagnose_disk(const options& set, clock_port& clock, diagnosis& out) {
 void diagnose_encryption(const options& set, entropy_port& entropy, diagnosis& out) {
   const auto keys = file_keys::make(set, entropy);
   if (!keys) return out.require(false, "encryption at rest", keys.problem().detail);
-  if (const auto exists = data_directory::is_initialised(*set.data_dir); !exists || !*exists) return;
+  if (const auto exists = data_directory::is_initialised(*set.data_dir); !exists || !*exists)
+    return;
   const auto outdated = data_directory::count_outdated_files(*set.data_dir, *keys);
   if (!outdated) return out.require(false, "encryption at rest", outdated.problem().detail);
   if (keys->empty()) return;

@@ -11,8 +11,10 @@ namespace {
 std::string redact_url(std::string url) {
   const auto scheme_end = url.find("://");
   const auto user = scheme_end == url.npos ? 0 : scheme_end + 3;
-  if (const auto query = url.find('?'); query != url.npos) url.replace(query + 1, url.npos, "(set)");
-  if (const auto at = url.rfind('@'); at != url.npos && at > user) url.replace(user, at - user, "(set)");
+  if (const auto query = url.find('?'); query != url.npos)
+    url.replace(query + 1, url.npos, "(set)");
+  if (const auto at = url.rfind('@'); at != url.npos && at > user)
+    url.replace(user, at - user, "(set)");
   return url;
 }
 

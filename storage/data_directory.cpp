@@ -184,8 +184,12 @@ std::optional<problem> write_secrets(const std::string& path, const file_keys& k
 
 class locked_directory final : public data_directory {
  public:
-  locked_directory(std::string path, directory_identity identity, file_descriptor lock, file_keys keys)
-      : path_(std::move(path)), identity_(std::move(identity)), lock_(std::move(lock)), keys_(std::move(keys)) {
+  locked_directory(std::string path, directory_identity identity, file_descriptor lock,
+                   file_keys keys)
+      : path_(std::move(path)),
+        identity_(std::move(identity)),
+        lock_(std::move(lock)),
+        keys_(std::move(keys)) {
     if (!keys_.empty())
       env_ = rocksdb::NewCompositeEnv(make_encrypted_files(rocksdb::FileSystem::Default(), keys_));
   }
@@ -329,14 +333,14 @@ std::optional<problem> make_subdirectories(const std::string& path) {
 }
 
 result<directory_identity> read_or_write_identity(const std::string& path,
-                                                  const directory_identity& fresh, const file_keys& keys) {
+                                                  const directory_identity& fresh,
+                                                  const file_keys& keys) {
   auto stored = read_whole_file(path + "/identity");
   if (!stored) return std::move(stored).problem();
   if (stored->has_value()) return parse_identity(path + "/identity", **stored);
   if (auto refused = refuse_foreign_files(path)) return *std::move(refused);
   if (auto refused = make_keys_directory(path)) return *std::move(refused);
-  if (auto refused = write_secrets(path, keys, fresh.secrets))
-      return *std::move(refused);
+  if (auto refused = write_secrets(path, keys, fresh.secrets)) return *std::move(refused);
   if (auto refused = write_file_atomically(path, "identity", identity_to_json(fresh)))
     return *std::move(refused);
   return fresh;
@@ -356,7 +360,8 @@ result<bool> data_directory::is_initialised(const std::string& path) {
 }
 
 result<std::unique_ptr<data_directory>> data_directory::open(const std::string& path,
-                                                             const directory_identity& fresh, const file_keys& keys) {
+                                                             const directory_identity& fresh,
+                                                             const file_keys& keys) {
   std::error_code failed;
   const auto status = files::status(path, failed);
   if (files::exists(status) && !files::is_directory(status))
@@ -390,7 +395,8 @@ result<std::size_t> data_directory::count_outdated_files(const std::string& path
   if (!secrets) return secrets.problem();
   auto count = secrets->size();
   for (const auto* store : {"/log", "/state"}) {
-    const auto found = count_outdated_store_files(*rocksdb::FileSystem::Default(), keys, path + store);
+    const auto found =
+        count_outdated_store_files(*rocksdb::FileSystem::Default(), keys, path + store);
     if (!found) return found.problem();
     count += *found;
   }

@@ -49,7 +49,8 @@ class data_directory {
   /// is empty, creates a data directory with the identity `fresh`. Fails without a change if `keys`
   /// cannot read all files. Otherwise it rewrites the secrets that do not have the current key.
   static result<std::unique_ptr<data_directory>> open(const std::string& path,
-                                                      const directory_identity& fresh, const file_keys& keys = {});
+                                                      const directory_identity& fresh,
+                                                      const file_keys& keys = {});
   /// Counts the files that do not have the current key. Fails if `keys` cannot read one. Another
   /// process may use the directory.
   static result<std::size_t> count_outdated_files(const std::string& path, const file_keys& keys);

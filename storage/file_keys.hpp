@@ -48,8 +48,8 @@ class file_keys {
   bool empty() const { return !current_ && !previous_; }
   /// Returns the cipher for a new file, with the current key and a new nonce.
   file_cipher make_cipher() const;
-  /// Returns the cipher of a file from its first `file_header_bytes`, or all if it is shorter. Fails
-  /// with a sentence for the operator if the header is damaged or its key is unknown.
+  /// Returns the cipher of a file from its first `file_header_bytes`, or all if it is shorter.
+  /// Fails with a sentence for the operator if the header is damaged or its key is unknown.
   result<file_cipher> find_cipher(const std::string& path, std::string_view start) const;
   /// Returns true if a new file would get the same key, or would be plain as well.
   bool is_current(const file_cipher& cipher) const;

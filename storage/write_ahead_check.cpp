@@ -163,7 +163,8 @@ class write_ahead_file {
   bool header_fits_at(std::size_t at) const { return at + header_bytes() <= bytes_.size(); }
 
   int wrong_file_number_bits(std::size_t at) const {
-    return recyclable_ ? std::popcount(little_endian_at<std::uint32_t>(bytes_, at + 7) ^ number_) : 0;
+    return recyclable_ ? std::popcount(little_endian_at<std::uint32_t>(bytes_, at + 7) ^ number_)
+                       : 0;
   }
 
   std::size_t next_header_offset(std::size_t at, std::size_t size) const {
@@ -184,9 +185,9 @@ class write_ahead_file {
     found.size = std::min(header_bytes() + payload, block_end - at);
     const int wrong_bits = (typed ? 0 : type == 0 ? 2 : 1) + wrong_file_number_bits(at);
     const bool fits = at + header_bytes() + payload <= block_end;
-    const bool matches_crc = fits &&
-                   mask_crc(crc_of(bytes.substr(at + 6, header_bytes() - 6 + payload))) ==
-                       little_endian_at<std::uint32_t>(bytes, at);
+    const bool matches_crc =
+        fits && mask_crc(crc_of(bytes.substr(at + 6, header_bytes() - 6 + payload))) ==
+                    little_endian_at<std::uint32_t>(bytes, at);
     found.intact = wrong_bits == 0 && matches_crc;
     // A fragment with the right crc has no wrong bit: it is from another use of a recycled file.
     found.belongs_to_file = wrong_bits < (matches_crc ? 1 : 2);

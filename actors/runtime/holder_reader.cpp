@@ -81,7 +81,8 @@ std::string holder_reader::visit_history(const stored_holder& holder, const std:
 /// A position is the number of the family and the key, so events sort before stored rows.
 std::string holder_reader::visit_rows(
     family column_family, const std::string& prefix, const std::string& from,
-    const std::function<void(std::string_view, std::string_view)>& visitor, std::string_view wanted) {
+    const std::function<void(std::string_view, std::string_view)>& visitor,
+    std::string_view wanted) {
   const std::string family_byte(1, static_cast<char>(column_family));
   const auto end = keys::prefix_end_key(prefix);
   std::string next;
@@ -91,7 +92,8 @@ std::string holder_reader::visit_rows(
                 const bool is_wanted = value.find(wanted) != value.npos;
                 if (row_bytes_ >= budget_bytes) next = family_byte + std::string{key};
                 else if (is_wanted) visitor(key, value);
-                row_bytes_ += (row_cost_bytes + value.size()) / (is_wanted ? 1 : skipped_row_discount);
+                row_bytes_ +=
+                    (row_cost_bytes + value.size()) / (is_wanted ? 1 : skipped_row_discount);
                 return next.empty();
               });
   return next;

@@ -50,7 +50,8 @@ class holder_reader {
   /// Like `visit_history`, for the rows whose keys have a prefix. Rows whose value does not contain
   /// `wanted` are skipped, which costs little of the budget.
   std::string visit_rows(family column_family, const std::string& prefix, const std::string& from,
-                         const std::function<void(std::string_view, std::string_view)>& visitor, std::string_view wanted = {});
+                         const std::function<void(std::string_view, std::string_view)>& visitor,
+                         std::string_view wanted = {});
 
  private:
   /// The rows of a step must fit into a log entry and into a message between nodes.

@@ -384,7 +384,8 @@ void real_node::start_membership_and_disk_checks() {
 }
 
 void real_node::start_purges() {
-  purge_ = std::make_unique<node_purge>(actors_->shared_context(), *directory_, options_.purge_interval);
+  purge_ =
+      std::make_unique<node_purge>(actors_->shared_context(), *directory_, options_.purge_interval);
   purge_ticker_ = system_.spawn<ticker_actor, caf::detached>(
       [this] {
         for (bool continues = true; continues && !stopped_;) continues = purge_->step();

@@ -13,7 +13,7 @@ node_purge::node_purge(node_context& node, data_directory& directory, millisecon
   if (const auto stored = directory.last_purge(); !stored || !unpack(*stored, record_))
     record_ = {};
   const auto outdated = directory.count_outdated_files();
-  outdated_files_ = outdated ? *outdated : 1;  // a failed count is repeated
+  outdated_files_ = outdated ? *outdated : 1;        // a failed count is repeated
   if (outdated_files_ > 0) record_.checked_at = {};  // the purge is due now
 }
 
@@ -38,7 +38,8 @@ bool node_purge::start_if_due() {
   if (!is_requested && std::chrono::abs(now - record_.checked_at) < interval_) return false;
   record_.checked_at = now;
   const auto markers = hash_erasure_markers();
-  if (std::exchange(record_.purged_markers, markers) == markers && !is_requested && outdated_files_ == 0) {
+  if (std::exchange(record_.purged_markers, markers) == markers && !is_requested &&
+      outdated_files_ == 0) {
     save_record();
     return false;
   }
@@ -50,13 +51,19 @@ bool node_purge::start_if_due() {
   return true;
 }
 
+/// A snapshot brings a marker before it has replaced all rows, and a dropped replica loses its
+/// marker before its other rows. So the end of either changes the hash once more.
 request_id node_purge::hash_erasure_markers() const {
   std::string markers;
-  for (keys::partition_number number = 0; number < node_.options.partitions; ++number)
+  std::string replicas;
+  for (keys::partition_number number = 0; number < node_.options.partitions; ++number) {
+    const auto position = node_.ports.state->applied(number);
+    replicas += position.index == 0 ? '-' : position.inconsistent_until != 0 ? '?' : '+';
     markers +=
         node_.ports.state->get(family::rows, keys::index_row_key(number, erasure::marker_index, {}))
             .value_or("");
-  return markers.empty() ? request_id{} : derive_request_id(markers);
+  }
+  return markers.empty() ? request_id{} : derive_request_id(markers, replicas);
 }
 
 bool node_purge::compact_logs() {

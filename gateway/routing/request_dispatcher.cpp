@@ -23,7 +23,8 @@ std::string redact_path(std::string_view path, std::string_view route) {
   std::string redacted;
   while (!path.empty()) {
     const auto segment = path.substr(0, path.find('/', 1));
-    const bool is_kept = route.find(segment) != route.npos || entity_id_from_text(segment.substr(1));
+    const bool is_kept =
+        route.find(segment) != route.npos || entity_id_from_text(segment.substr(1));
     redacted += is_kept ? segment : "/*";
     path.remove_prefix(segment.size());
   }

@@ -60,7 +60,10 @@ struct model_group {
 class driven_node {
  public:
   driven_node(std::uint64_t seed, unsigned steps_per_crash)
-      : draw_(seed), steps_per_crash_(steps_per_crash), disk_(crash_test_env::make()), is_encrypted_(seed % 3 == 0) {
+      : draw_(seed),
+        steps_per_crash_(steps_per_crash),
+        disk_(crash_test_env::make()),
+        is_encrypted_(seed % 3 == 0) {
     boot();
   }
 
@@ -171,7 +174,8 @@ class driven_node {
     log_.reset();
     state_.reset();
     disk_ = std::move(next);
-    if (is_encrypted_) disk_->encrypt_with(std::to_string(crashes_ % 2), std::to_string(1 - crashes_ % 2));
+    if (is_encrypted_)
+      disk_->encrypt_with(std::to_string(crashes_ % 2), std::to_string(1 - crashes_ % 2));
     boot();
     CHECK(std::find(expected_states.begin(), expected_states.end(), applied_now()) !=
           expected_states.end());

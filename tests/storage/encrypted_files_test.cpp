@@ -35,12 +35,15 @@ struct encrypted_disk {
 
 }  // namespace
 
-TEST_CASE_METHOD(encrypted_disk, "the format of an encrypted file does not change", "[encryption]") {
-  CHECK(testing::as_hex(read_stored(path).substr(0, file_header_bytes + 16)) == "895248454e43310a42e184f36c3423ab8b4eb05d7779564901000000000000000000000000000000"
-"00000000000000004d18ef3835f881622647545022172a696f318fd84d658e1a3f281d55e3d16c4e");
+TEST_CASE_METHOD(encrypted_disk, "the format of an encrypted file does not change",
+                 "[encryption]") {
+  CHECK(testing::as_hex(read_stored(path).substr(0, file_header_bytes + 16)) ==
+        "895248454e43310a42e184f36c3423ab8b4eb05d7779564901000000000000000000000000000000"
+        "00000000000000004d18ef3835f881622647545022172a696f318fd84d658e1a3f281d55e3d16c4e");
 }
 
-TEST_CASE_METHOD(encrypted_disk, "any part of a file has its part of one keystream", "[encryption]") {
+TEST_CASE_METHOD(encrypted_disk, "any part of a file has its part of one keystream",
+                 "[encryption]") {
   const auto cipher = secrets.make_cipher();
   std::string keystream(300, '\0');
   cipher.apply(0, keystream);
@@ -52,7 +55,8 @@ TEST_CASE_METHOD(encrypted_disk, "any part of a file has its part of one keystre
     }
 }
 
-TEST_CASE_METHOD(encrypted_disk, "a recycled or reopened file reuses no keystream", "[encryption]") {
+TEST_CASE_METHOD(encrypted_disk, "a recycled or reopened file reuses no keystream",
+                 "[encryption]") {
   const auto before = read_stored(path).substr(file_header_bytes);
   const std::string next = "/store/000002.log";
   std::unique_ptr<rocksdb::WritableFile> file;

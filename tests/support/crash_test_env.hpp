@@ -20,7 +20,7 @@
 namespace rocksdb {
 class Env;
 class FileSystem;
-}
+}  // namespace rocksdb
 
 namespace resalehub {
 
