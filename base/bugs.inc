@@ -46,6 +46,7 @@ RESALEHUB_BUG(feed_barrier_ignored, "the events of a moved entity do not wait fo
 RESALEHUB_BUG(moved_slots_unchecked, "a list is merged from partitions whose slots overlap or leave a gap")
 RESALEHUB_BUG(feed_duplicates_appended, "an account's event log appends repeated events again")
 RESALEHUB_BUG(erased_entity_stays_loaded, "an entity keeps its state in memory when personal data is erased")
+RESALEHUB_BUG(move_misses_writes, "a split or merge does not copy what is written during its scan")
 RESALEHUB_BUG(timer_early, "a timer fires up to a second too early")
 RESALEHUB_BUG(timer_twice, "a timer that is being delivered fires again")
 

@@ -480,7 +480,7 @@ struct options {
       "cluster.partitions",
       64,
       {1, 32'768},
-      "Number of partitions of a new cluster. It can never be changed afterwards."};
+      "Number of partitions of a new cluster. `resalehub ctl split` adds more later."};
   option<milliseconds> cluster_tick_ms{all,
                                        "cluster.tick_ms",
                                        50,

@@ -46,6 +46,17 @@ class background_reads {
     });
   }
 
+  /// Returns a function that any thread may call with one argument. Like the result of a read, the
+  /// argument reaches `then` on the actor, unless it is cancelled.
+  template <class Then>
+  auto on_actor(Then then) const {
+    return [ports = ports_, wanted = std::weak_ptr<int>(wanted_), then](const auto& value) {
+      ports->send_to_actor({[wanted, then, value] {
+        if (!wanted.expired()) then(value);
+      }});
+    };
+  }
+
   void cancel_all() { wanted_ = std::make_shared<int>(); }
 
  private:

@@ -22,6 +22,9 @@ inline constexpr int family_count = 5;
 
 class write_list {
  public:
+  write_list() = default;
+  explicit write_list(std::string uncompressed) : bytes_(std::move(uncompressed)) {}
+
   void put(family column_family, std::string_view key, std::string_view value);
   void erase(family column_family, std::string_view key);
   void erase_range(family column_family, std::string_view from, std::string_view to);

@@ -32,9 +32,12 @@ caf::behavior entity_actor::make_behavior() {
       answered_requests_.pop_front();
     auto response = process(request);
     ++responses_sent_;
-    if (const auto* decision = std::get_if<packed_decision>(&response.content))
+    if (const auto* decision = std::get_if<packed_decision>(&response.content)) {
       for (const auto& reply : decision->deferred_replies)
         answered_requests_.push_back({responses_sent_, reply.request});
+      if (std::holds_alternative<reply_deferred>(decision->reply.content))
+        response.deferred_command = std::move(request.body);
+    }
     caf::anon_send(setup_.partition, std::move(response));
   }};
 }
@@ -50,7 +53,8 @@ entity_response entity_actor::process(const entity_request& request) {
     case request_mode::query: answer_query(request, response); break;
     case request_mode::inspect: inspect(response); break;
     case request_mode::erase: fail("the entity host carries out erasures itself");
-    case request_mode::backup: fail("the partition actor carries out backups itself");
+    case request_mode::backup:
+    case request_mode::move: fail("the partition actor carries out backups and moves itself");
   }
   response.version = setup_.version;
   return response;

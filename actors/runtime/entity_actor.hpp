@@ -43,6 +43,8 @@ struct entity_response {
   std::uint64_t version = 0;  ///< version of the entity after the decision
   instant at;                 ///< the time that the rules saw as `now`
   std::string snapshot;       ///< the entity's state if it should be stored again, otherwise empty
+  /// The command, if its reply is deferred. It is sent again if the entity changes its partition.
+  std::string deferred_command = {};
 };
 
 struct entity_setup {

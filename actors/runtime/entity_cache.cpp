@@ -180,6 +180,16 @@ entity_cache::entity_map::iterator entity_cache::evict(entity_map::iterator whic
   return slots_.erase(which);
 }
 
+bool entity_cache::try_evict_slots(slot_range slots) {
+  bool is_complete = true;
+  for (auto at = slots_.begin(); at != slots_.end();) {
+    const bool is_leaving = slots.contains(at->first.slot);
+    if (is_leaving && at->second.is_loading) is_complete = false;
+    at = is_leaving && !at->second.is_loading ? evict(at) : std::next(at);
+  }
+  return is_complete;
+}
+
 void entity_cache::evict_all() {
   for (auto at = slots_.begin(); at != slots_.end();) at = evict(at);
   failed_.clear();

@@ -70,6 +70,10 @@ class entity_cache {
   void evict_if_never_created(const entity_id& id, std::uint64_t applied_batch);
   /// Call this when the reads are cancelled.
   void evict_all();
+  /// Evicts the entities of slots that have no requests any more. Returns false if it has left one
+  /// that is still being loaded.
+  bool try_evict_slots(slot_range slots);
+  void set_memory_budget(std::size_t bytes) { memory_bytes_ = bytes; }
 
  private:
   using entity_map = std::unordered_map<entity_id, cached_entity>;

@@ -11,6 +11,7 @@
 #include "base/check.hpp"
 #include "base/log.hpp"
 #include "base/trace_context.hpp"
+#include "actors/runtime/row_slots.hpp"
 #include "storage/keys.hpp"
 
 namespace resalehub {
@@ -156,6 +157,8 @@ void entity_host::accept_request(request_envelope request) {
     return refuse({code::overloaded, "too many requests wait for this partition"});
   if (ports_.kinds(request.to.kind) == nullptr)
     return refuse({code::not_found, "there is no entity of this kind"});
+  if (request.mode == request_mode::erase && is_moving_slots())
+    return refuse({code::overloaded, "erasures wait for the split or merge of this partition"});
   const bool is_keyed = request.mode == request_mode::keyed;
   if (is_keyed && try_join_first_attempt(request)) return;
   const bool runs_rules = is_command(request) || request.mode == request_mode::query;
@@ -372,6 +375,7 @@ void entity_host::on_decision(entity_response& response, pending_request& entry)
   std::optional<answer> reply;
   if (std::holds_alternative<reply_deferred>(decision.reply.content)) {
     entry.phase = request_phase::deferred;
+    entry.envelope.body = std::move(response.deferred_command);
     requests_.index_by_request_id(number, entry.envelope.id);
   } else {
     reply = answer{.bytes = std::move(std::get<reply_bytes>(decision.reply.content).bytes),
@@ -534,8 +538,7 @@ void entity_host::on_committed(std::uint64_t index) {
     if (batch.index > index) break;
     if (batch.number <= committed_batch_) continue;
     committed_batch_ = batch.number;
-    for (auto& [key, effect] : batch.effects.deliveries)
-      outbox_.enqueue(std::move(key), std::move(effect));
+    for (auto& delivery : batch.effects.deliveries) enqueue_if_served(std::move(delivery));
     if (ports_.pushes != nullptr && !batch.effects.pushes.empty())
       ports_.pushes->publish(std::move(batch.effects.pushes));
     for (auto number : batch.requests) respond_if_ready(number);
@@ -663,10 +666,10 @@ std::optional<request_envelope> entity_host::make_chain_request(const outgoing_d
     if (port != ports_.external_ports.end())
       request = port->second->as_entity_request(call->key, call->request);
   } else if (const auto& command = std::get<queued_send>(delivery.effect);
-             ports_.partition_of(command.to.slot) == number_) {
-    request = make_delivery_request(delivery.key, command);
+             serves(command.to.slot)) {
+    request = make_delivery_request(delivery.key, command, *ports_.map);
   }
-  if (!request || ports_.partition_of(request->to.slot) != number_) return std::nullopt;
+  if (!request || !serves(request->to.slot)) return std::nullopt;
   const bool is_retry = requests_.find(request->id).second != nullptr;
   const auto* receiver = entities_.find(request->to);
   const bool must_wait =
@@ -719,6 +722,11 @@ void entity_host::store_in_outbox(outgoing_delivery delivery) {
   open_batch_.effects.deliveries.push_back(std::move(delivery));
 }
 
+void entity_host::enqueue_if_served(outgoing_delivery delivery) {
+  if (const auto slot = slot_of_row(family::queue, delivery.key, {}); !slot || serves(*slot))
+    outbox_.enqueue(std::move(delivery.key), std::move(delivery.effect));
+}
+
 /// Finished deliveries are not worth a log entry of their own, so their rows wait for the next
 /// batch or tick.
 void entity_host::erase_finished_deliveries() {
@@ -768,7 +776,7 @@ void entity_host::tick() {
   move_chains_to_outbox();  // so that a slow receiver cannot keep the batch open
   if (!leading_ || draining_) return;
   const auto now = ports_.clock->now();
-  timers_.fire_due(now);
+  timers_.fire_due(now, served_);
   outbox_.start_deliveries(ports_.clock->steady_now());
   erase_finished_deliveries();
   erase_old_idempotency_records(now);
@@ -776,7 +784,7 @@ void entity_host::tick() {
 }
 
 void entity_host::fire_timer(std::string key, std::string command) {
-  if (draining_) return timers_.retry_later(key);
+  if (draining_ || !serves(keys::parse_timer(key).entity.slot)) return timers_.retry_later(key);
   request_envelope request;
   request.to = request.by = keys::parse_timer(key).entity;
   if (breaker_.is_paused(request.to, ports_.clock->steady_now()))
@@ -852,6 +860,69 @@ void entity_host::finish_erasure_step(erasure_outcome outcome) {
   resume_or_evict(id);
 }
 
+// -- splits and merges ----------------------------------------------------------------------------
+
+void entity_host::write_ownership(const slot_ownership& ownership, const write_list& rows) {
+  ownership_ = ownership;
+  ownership_batch_ = open_batch_.number;
+  open_batch_.rows.append(rows);
+  write_slot_ownership(number_, ownership_, open_batch_.rows);
+}
+
+void entity_host::stop_serving(slot_range slots) {
+  served_ = served_.without(slots);
+  outbox_.remove_slots(slots);
+  erase_finished_deliveries();
+}
+
+bool entity_host::try_unload(slot_range slots) {
+  if (!erasure_steps_.empty() || scans_.has_scans_of(slots)) return false;
+  for (const auto& [number, step] : running_chain_steps_)
+    if (is_sent_from(slots, step.key)) return false;
+  const auto numbers = requests_.request_numbers_in(slots);
+  for (const auto number : numbers)
+    if (requests_.find(number)->phase != request_phase::deferred) return false;
+  if (!entities_.try_evict_slots(slots)) return false;
+  for (const auto number : numbers) resend_deferred_request(number);
+  return true;
+}
+
+/// The entity recognises the request by its id, like a retry after a change of leader.
+void entity_host::resend_deferred_request(std::uint64_t number) {
+  const auto& entry = *requests_.find(number);
+  for (const auto& one : entry.waiters) {
+    auto retry = entry.envelope;
+    retry.mode = request_mode::keyed;
+    retry.expected_version.reset();
+    retry.staff_request.clear();
+    retry.from_node = 0;
+    retry.deadline = one.deadline;
+    retry.ticket = one.ticket;
+    retry.sink = one.sink;
+    ports_.entities->send(std::move(retry));
+  }
+  requests_.erase(number);
+}
+
+void entity_host::serve_adopted_slots(std::function<void()> then) {
+  reads_.start(
+      [partition = number_](const state_store& store) {
+        return std::pair{idempotency_days::read(store, partition), read_outbox(store, partition)};
+      },
+      [this, then = std::move(then)](auto stored) {
+        auto& [days, deliveries] = stored;
+        const auto before = std::exchange(served_, ownership_.slots);
+        for (const auto day : days.all()) idempotency_days_.add_day(day);
+        cleaned_day_ = 0;
+        // A delivery of the other slots may have finished since the read.
+        for (auto& [key, effect] : deliveries)
+          if (is_sent_from(served_, key) && !is_sent_from(before, key))
+            outbox_.enqueue(std::move(key), std::move(effect));
+        timers_.on_armed({});
+        then();
+      });
+}
+
 // -- failures -------------------------------------------------------------------------------------
 
 void entity_host::on_actor_down(const caf::actor_addr& actor) {
@@ -887,26 +958,29 @@ void entity_host::reload_failed_entities() {
 
 void entity_host::start_leading() {
   struct stored_work {
+    slot_ownership ownership;
     idempotency_days days;
     feed_positions feed;
     audit_log::last_rows audit_rows;
     std::vector<outgoing_delivery> deliveries;
   };
   reads_.start(
-      [partition = number_](const state_store& store) {
-        return stored_work{.days = idempotency_days::read(store, partition),
+      [partition = number_, initial = ports_.map->initial_count()](const state_store& store) {
+ return stored_work{.ownership = read_slot_ownership(store, partition, initial),
+.days = idempotency_days::read(store, partition),
                            .feed = read_feed_positions(store, partition),
                            .audit_rows = audit_log::read_last_rows(store, partition),
                            .deliveries = read_outbox(store, partition)};
       },
       [this](stored_work stored) {
         leading_ = true;
+ ownership_ = stored.ownership;
+ served_ = ownership_.slots;
         idempotency_days_ = std::move(stored.days);
         feed_.start_at(stored.feed);
         audit_log_.start_at(std::move(stored.audit_rows));
         if (has_bug(bug::outbox_not_loaded)) return;
-        for (auto& [key, effect] : stored.deliveries)
-          outbox_.enqueue(std::move(key), std::move(effect));
+        for (auto& delivery : stored.deliveries) enqueue_if_served(std::move(delivery));
         outbox_.start_deliveries(ports_.clock->steady_now());
       });
 }

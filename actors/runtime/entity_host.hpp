@@ -53,6 +53,7 @@
 #include "actors/runtime/partition_feed.hpp"
 #include "actors/runtime/request_table.hpp"
 #include "actors/runtime/scan_queue.hpp"
+#include "actors/runtime/slot_ownership.hpp"
 #include "actors/runtime/timers.hpp"
 
 namespace resalehub {
@@ -108,6 +109,30 @@ class entity_host {
   bool is_drained() const;
   void stop_draining() { draining_ = false; }
 
+  // -- splits and merges: for cluster/node/slot_sender.hpp and slot_receiver.hpp ------------------
+  /// The caller passes only requests and scans for slots that the host serves.
+  bool serves(slot_number slot) const { return served_.contains(slot); }
+  /// Returns the ownership as it was last written, which may not be committed yet.
+  const slot_ownership& ownership() const { return ownership_; }
+  /// Adds the ownership and the rows to the open batch.
+  void write_ownership(const slot_ownership& ownership, const write_list& rows);
+  bool is_ownership_applied() const { return is_applied(ownership_batch_); }
+  bool is_moving_slots() const {
+    return ownership_.phase != move_phase::none || !is_ownership_applied();
+  }
+  /// Returns the number of the latest batch that has rows.
+  std::uint64_t last_batch() const { return open_batch_.number - (has_rows_to_propose() ? 0 : 1); }
+  bool is_applied(std::uint64_t batch) const { return batch <= applied_batch_; }
+  /// Starts no further timers, deliveries or chain steps of these slots.
+  void stop_serving(slot_range slots);
+  /// Returns false while work for these slots is running. Otherwise evicts their entities and sends
+  /// their deferred requests to the router again; no batch after `last_batch` changes their rows.
+  bool try_unload(slot_range slots);
+  /// Call this when an ownership with more slots is applied. Calls `then` once they are served.
+  void serve_adopted_slots(std::function<void()> then);
+  partition_feed& feed() { return feed_; }
+  void set_memory_budget(std::size_t bytes) { entities_.set_memory_budget(bytes); }
+
  private:
   /// The decisions that become one log entry.
   struct decision_batch {
@@ -150,6 +175,7 @@ class entity_host {
   void finish_inspection(std::uint64_t number, pending_request& entry);
   void erase_if_finished(std::uint64_t number, const pending_request& entry);
   void reload_failed_entities();
+  void resend_deferred_request(std::uint64_t number);
 
   void start_erasure_step();
   void finish_erasure_step(erasure_outcome outcome);
@@ -162,6 +188,7 @@ class entity_host {
                          result<std::string> outcome);
   void move_chains_to_outbox();
   void store_in_outbox(outgoing_delivery delivery);
+  void enqueue_if_served(outgoing_delivery delivery);
   void erase_finished_deliveries();
   void report_outcome_to_sender(const std::string& key, const std::string& tag,
                                 result<std::string> outcome);
@@ -183,6 +210,9 @@ class entity_host {
   idempotency_days idempotency_days_;
   bool leading_ = false;
   bool draining_ = false;
+  slot_ownership ownership_;
+  std::uint64_t ownership_batch_ = 0;  ///< the batch that has written `ownership_`
+  slot_range served_;  ///< the owned slots, except those that are switching partitions
 
   decision_batch open_batch_;  ///< the decisions since the last `take_batch`
   /// The batches that `take_batch` has closed and that are not applied yet.

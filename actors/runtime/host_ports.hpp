@@ -13,6 +13,7 @@
 #include "actors/entity/entity_kind.hpp"
 #include "actors/runtime/disk_space.hpp"
 #include "actors/runtime/request.hpp"
+#include "actors/runtime/partition_map.hpp"
 #include "base/ports.hpp"
 
 namespace resalehub {
@@ -34,6 +35,9 @@ struct host_limits {
   milliseconds delivery_deadline{10000};  ///< time limit for one attempt of a delivery
   milliseconds retry_min{50};             ///< backoff between two attempts of a delivery
   milliseconds retry_max{30000};
+  std::size_t move_step_bytes = 256u << 10;  ///< a split or merge reads this many bytes at once
+  /// Its copy starts again if the target lags behind by more bytes than this.
+  std::size_t move_backlog_bytes_max = 64u << 20;
 };
 
 struct runtime_metrics;
@@ -49,6 +53,7 @@ struct host_ports {
   std::map<std::string, external_port*> external_ports;
   /// Returns the partition that contains a slot.
   std::function<keys::partition_number(slot_number)> partition_of;
+  const shared_partition_map* map = nullptr;
   runtime_metrics* metrics = nullptr;
   /// The current level of free disk space. If null, the host assumes that there is enough.
   const std::atomic<disk_space_level>* disk_space = nullptr;

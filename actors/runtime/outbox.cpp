@@ -10,6 +10,7 @@
 #include "actors/runtime/runtime_metrics.hpp"
 #include "base/bug.hpp"
 #include "base/check.hpp"
+#include "actors/runtime/row_slots.hpp"
 #include "storage/keys.hpp"
 
 namespace resalehub {
@@ -35,15 +36,22 @@ milliseconds delivery_retry_delay(const host_limits& limits, int attempts) {
 
 }  // namespace
 
-request_envelope make_delivery_request(const std::string& key, const queued_send& delivery) {
+request_envelope make_delivery_request(const std::string& key, const queued_send& delivery, const shared_partition_map& map) {
   request_envelope request;
   request.to = delivery.to;
   request.by = keys::parse_outbox(key).entity;
   request.mode = request_mode::keyed;
   request.record_refusal = true;
-  request.id = delivery_request_id(key);
+  const auto initial = initial_partition_of(request.by.slot, map.initial_count());
+  const bool has_moved = !request.by.is_none() && keys::partition_of_key(key) != initial;
+  request.id = has_moved ? delivery_request_id(key_in_partition(key, initial)) : delivery_request_id(key);
   request.body = delivery.command;
   return request;
+}
+
+bool is_sent_from(slot_range slots, std::string_view key) {
+  const auto slot = slot_of_row(family::queue, key, {});
+  return slot && slots.contains(*slot);
 }
 
 std::vector<outgoing_delivery> read_outbox(const state_store& store,
@@ -108,7 +116,7 @@ void outbox::start_attempt(const std::string& key, pending_delivery& entry, stea
   in_flight_.emplace(ticket, in_flight_delivery{key, &queue});
   const auto deadline = now + limits_.delivery_deadline;
   if (const auto* command = std::get_if<queued_send>(&entry.effect)) {
-    auto request = make_delivery_request(key, *command);
+    auto request = make_delivery_request(key, *command, *ports_.map);
     if (has_bug(bug::delivered_with_fresh_ids)) request.id = ports_.entropy->random_request_id();
     request.deadline = deadline;
     request.ticket = ticket;
@@ -158,6 +166,17 @@ void outbox::retry_later(const std::string& key, steady_instant now) {
 }
 
 void outbox::remove(const std::string& key) { items_.erase(key); }
+
+void outbox::remove_slots(slot_range slots) {
+  const auto is_removed = [slots](const std::string& key) { return is_sent_from(slots, key); };
+  std::erase_if(items_, [&](const auto& item) { return is_removed(item.first); });
+  std::erase_if(retries_, [&](const auto& retry) { return is_removed(retry.second); });
+  std::erase_if(sends_.ready, is_removed);
+  for (auto& [port, calls] : calls_) std::erase_if(calls.ready, is_removed);
+  // A running attempt still counts against the limit, but its result finds no delivery.
+  for (auto& [ticket, attempt] : in_flight_)
+    if (is_removed(attempt.key)) attempt.key.clear();
+}
 
 void outbox::clear() {
   items_.clear();

@@ -29,8 +29,11 @@ struct external_call_result {
 };
 
 /// Returns the request that delivers a command, without deadline and sink. `key` is the key of the
-/// delivery's row; all attempts get the same request id from it.
-request_envelope make_delivery_request(const std::string& key, const queued_send& delivery);
+/// delivery's row; all attempts get the same request id from it, also after a split or merge.
+request_envelope make_delivery_request(const std::string& key, const queued_send& delivery, const shared_partition_map& map);
+
+/// Returns true if the delivery with this key has a sender with one of the slots.
+bool is_sent_from(slot_range slots, std::string_view key);
 
 /// Reads the deliveries that previous leaders left in the store.
 std::vector<outgoing_delivery> read_outbox(const state_store& store,
@@ -56,6 +59,8 @@ class outbox {
   /// Removes a delivery from memory. Call this when its row is erased, or when the open batch
   /// erases it.
   void remove(const std::string& key);
+  /// Forgets the deliveries whose senders have these slots, and ignores their running attempts.
+  void remove_slots(slot_range slots);
   void clear();
 
   /// Returns true if the next attempt may succeed after this problem.

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "base/described.hpp"
+#include "actors/runtime/request.hpp"
 #include "storage/keys.hpp"
 
 namespace resalehub {
@@ -26,6 +27,7 @@ struct slot_range {
   slot_number end = 0;  ///< the first slot after the range
 
   bool empty() const { return first >= end; }
+  std::uint32_t size() const { return std::uint32_t{end} - first; }
   bool contains(slot_number slot) const { return first <= slot && slot < end; }
   /// Moves take slots from the upper end of a range, and add them to the upper end of another.
   slot_range without(slot_range upper) const { return {.first = first, .end = upper.first}; }
@@ -76,6 +78,12 @@ class shared_partition_map {
   explicit shared_partition_map(std::uint32_t initial_count);
 
   keys::partition_number partition_of(slot_number slot) const { return owners_[slot % slots_max]; }
+  keys::partition_number partition_of(const request_envelope& request) const {
+    return request.partition ? *request.partition : partition_of(request.to.slot);
+  }
+  keys::partition_number partition_of(const scan& request) const {
+    return request.partition ? *request.partition : partition_of(request.slot.value_or(0));
+  }
   /// Returns the number of partitions, including emptied ones. It never decreases.
   std::uint32_t count() const { return count_; }
   std::uint32_t initial_count() const { return initial_count_; }

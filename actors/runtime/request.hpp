@@ -62,6 +62,7 @@ enum class request_mode : std::uint8_t {
   inspect,  ///< an operator's view of the entity (inspection.hpp)
   erase,    ///< one step of the erasure of a person (erasure_step.hpp)
   backup,   ///< one step of a backup of the partition (cluster/node/partition_backup.hpp)
+  move,  ///< one step of a split or merge (cluster/node/move_step.hpp)
 };
 
 /// A request to one entity. Exactly one response arrives at `sink`: the entity's reply, its
@@ -94,6 +95,8 @@ struct request_envelope {
   /// The timer or outbox row that caused this request. The commit of its decision deletes the row.
   /// Only the partition's own host sets this.
   std::string trigger_key;
+  /// If set, the request goes to this partition, whichever slots it has.
+  std::optional<keys::partition_number> partition = {};
 };
 
 /// A query that any replica can answer from its rows. The fields are those of `request_envelope`.
@@ -127,8 +130,11 @@ struct scan {
   bool accepts_stale = false;
   /// If set, the only row is the packed `answer` to this query. Needs `slot` and `accepts_stale`.
   std::optional<replica_query> query = {};
+  /// Replaces `slot`: the scan reads this partition, whichever slots it has.
+  std::optional<keys::partition_number> partition = {};
 
-  bool is_linearizable() const { return slot && !accepts_stale; }
+  bool reads_one_partition() const { return slot || partition; }
+  bool is_linearizable() const { return reads_one_partition() && !accepts_stale; }
 };
 
 /// Sends requests and scans to entities anywhere in the cluster. Any thread may call it. It never

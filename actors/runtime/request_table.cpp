@@ -51,6 +51,14 @@ std::vector<std::uint64_t> request_table::request_numbers_awaiting(const entity_
   return numbers;
 }
 
+std::vector<std::uint64_t> request_table::request_numbers_in(slot_range slots) const {
+  std::vector<std::uint64_t> numbers;
+  for (const auto& [number, entry] : requests_)
+    if (slots.contains(entry.envelope.to.slot)) numbers.push_back(number);
+  std::sort(numbers.begin(), numbers.end());
+  return numbers;
+}
+
 void request_table::respond(const waiter& to, result<answer> outcome) {
   responses_.add(to.sink, to.ticket, std::move(outcome));
 }

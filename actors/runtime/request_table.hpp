@@ -71,6 +71,9 @@ class request_table {
   /// Returns the numbers of the requests that wait for a response from this entity's actor.
   std::vector<std::uint64_t> request_numbers_awaiting(const entity_id& entity) const;
 
+  /// Returns the numbers of all requests to entities with these slots.
+  std::vector<std::uint64_t> request_numbers_in(slot_range slots) const;
+
   /// Responds to one waiting sender. The next call of `deliver_responses` sends the response.
   void respond(const waiter& to, result<answer> outcome);
   /// Responds to all waiters of a request, which stays in the table until `erase`.

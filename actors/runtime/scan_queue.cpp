@@ -1,6 +1,7 @@
 #include "actors/runtime/scan_queue.hpp"
 
 #include <utility>
+#include <algorithm>
 #include <vector>
 
 #include "actors/runtime/entity_audit.hpp"
@@ -46,6 +47,13 @@ void scan_queue::serve_ready_scans(std::uint64_t applied_index) {
     if (waiting.leadership_confirmed && is_applied && !std::exchange(waiting.is_reading, true))
       read_rows_and_respond(number, waiting.request);
   }
+}
+
+bool scan_queue::has_scans_of(slot_range slots) const {
+  return std::any_of(scans_.begin(), scans_.end(), [slots](const auto& waiting) {
+    const auto& slot = waiting.second.request.slot;
+    return slot && slots.contains(*slot);
+  });
 }
 
 void scan_queue::refuse_all(const problem& why) {

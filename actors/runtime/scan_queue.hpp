@@ -26,6 +26,7 @@ class scan_queue {
   void serve_ready_scans(std::uint64_t applied_index);
   /// Call this when the reads are cancelled.
   void refuse_all(const problem& why);
+  bool has_scans_of(slot_range slots) const;
   std::size_t size() const { return scans_.size(); }
 
  private:

@@ -19,20 +19,20 @@ struct due_timers {
 };
 
 due_timers read_due_timers(const state_store& store, keys::partition_number partition, instant now,
-                           const std::set<std::string>& firing) {
+                           slot_range slots, const std::set<std::string>& firing) {
   const auto prefix = keys::timer_prefix(partition);
   const milliseconds early{has_bug(bug::timer_early) ? 1000 : 0};
   due_timers due;
   store.scan({family::queue, prefix, keys::prefix_end_key(prefix)},
              [&](std::string_view key, std::string_view command) {
-               const auto at = keys::parse_timer(key).due;
+               const auto [at, entity, name] = keys::parse_timer(key);
                if (at > now + early || due.rows.size() == timers::fired_max) {
                  due.following = at;
                  return false;
                }
                std::string timer(key);
                const bool is_firing = firing.contains(timer) && !has_bug(bug::timer_twice);
-               if (!is_firing) due.rows.emplace_back(std::move(timer), command);
+               if (!is_firing && slots.contains(entity.slot)) due.rows.emplace_back(std::move(timer), command);
                return true;
              });
   return due;
@@ -48,15 +48,15 @@ void timers::on_armed(instant due) { next_due_ = std::min(next_due_, due); }
 
 /// Only one read runs at a time, and it skips the timers that are firing at its start. So it cannot
 /// return a timer that has fired meanwhile.
-void timers::fire_due(instant now) {
+void timers::fire_due(instant now, slot_range slots) {
   if (!has_backlog_ && !is_reading_ && now >= postponed_until_)
     for (const auto& key : std::exchange(postponed_, {})) retry_later(key);
   if (is_reading_ || (now < next_due_ && !has_bug(bug::timer_early))) return;
   is_reading_ = true;
   next_due_ = no_timer_due;  // timers that are armed during the read lower it again
   reads_.start(
-      [partition = partition_, now, firing = firing_](const state_store& store) {
-        return read_due_timers(store, partition, now, firing);
+      [partition = partition_, now, slots, firing = firing_](const state_store& store) {
+        return read_due_timers(store, partition, now, slots, firing);
       },
       [this, now](due_timers due) {
         is_reading_ = false;

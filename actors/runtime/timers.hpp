@@ -26,8 +26,8 @@ class timers {
   /// Call this when the row of a timer with this due time has been applied.
   void on_armed(instant due);
   /// Starts to read the timers that are due and not firing yet, and then fires at most `fired_max`
-  /// of them. A later call fires the others.
-  void fire_due(instant now);
+  /// of them. A later call fires the others. Timers of other slots are skipped.
+  void fire_due(instant now, slot_range slots);
   /// Call this when the row of a firing timer is erased.
   void on_erased(const std::string& key);
   /// Call this when the command of a firing timer failed: the timer fires again.

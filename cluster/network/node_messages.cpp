@@ -4,7 +4,7 @@
 
 namespace resalehub {
 
-BOOST_DESCRIBE_ENUM(request_mode, command, keyed, query, inspect, erase, backup)
+BOOST_DESCRIBE_ENUM(request_mode, command, keyed, query, inspect, erase, backup, move)
 BOOST_DESCRIBE_ENUM(replica_command_kind, change, lead)
 BOOST_DESCRIBE_ENUM(family, records, events, rows, requests, queue)
 BOOST_DESCRIBE_STRUCT(listed_row, (), (partition, key, value))
@@ -19,15 +19,15 @@ BOOST_DESCRIBE_STRUCT(membership_query, (), (partition, member))
 BOOST_DESCRIBE_STRUCT(membership_ended, (), (partition, member))
 BOOST_DESCRIBE_STRUCT(remote_request, (),
                       (ticket, to, by, mode, request, fingerprint, body, remaining_ms,
-                       expected_version, trace, record_refusal, staff_request))
+                       expected_version, trace, record_refusal, staff_request, partition))
 BOOST_DESCRIBE_STRUCT(leader_hint, (), (partition, node, term))
 BOOST_DESCRIBE_STRUCT(remote_response, (), (ticket, success, refused, redirect, replayed, commit))
 BOOST_DESCRIBE_STRUCT(remote_responses, (), (answers))
 BOOST_DESCRIBE_STRUCT(remote_scan, (),
                       (ticket, index, from, to, descending, limit, linearizable, partitions,
-                       remaining_ms, search, accepts_stale, query))
+                       remaining_ms, search, accepts_stale, query, slot, map_version))
 BOOST_DESCRIBE_STRUCT(remote_rows, (), (ticket, rows, refused, redirect, age))
-BOOST_DESCRIBE_STRUCT(leadership_announcement, (), (partitions, load, recent))
+BOOST_DESCRIBE_STRUCT(leadership_announcement, (), (partitions, load, recent, map_version))
 BOOST_DESCRIBE_STRUCT(remote_pushes, (), (pushes, missed))
 BOOST_DESCRIBE_STRUCT(snapshot_part, (), (session, number, from, to, chunk))
 BOOST_DESCRIBE_STRUCT(snapshot_acknowledgement, (),

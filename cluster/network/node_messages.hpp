@@ -20,6 +20,7 @@
 #include "actors/runtime/request.hpp"
 #include "cluster/network/links.hpp"
 #include "cluster/network/membership.hpp"
+#include "actors/runtime/partition_map.hpp"
 #include "storage/state_store.hpp"
 
 namespace resalehub {
@@ -64,6 +65,7 @@ struct remote_request {
   std::string trace;
   bool record_refusal = false;
   std::string staff_request = {};
+  std::optional<keys::partition_number> partition = {};
 };
 
 /// The leader of a partition as far as the sender knows. `node` is 0 if the sender knows no leader.
@@ -104,6 +106,8 @@ struct remote_scan {
   std::string search = {};  ///< as in `scan`
   bool accepts_stale = false;
   std::optional<replica_query> query = {};
+  std::optional<slot_number> slot = {};  ///< as in `scan`; it overrules `partitions`
+  std::uint64_t map_version = 0;  ///< the version of the sender's partition map
 };
 struct remote_rows {
   std::uint64_t ticket = 0;
@@ -130,6 +134,7 @@ struct leadership_announcement {
   std::optional<node_load> load = {};
   /// For a peer in the same region: the partitions whose stale reads the sender answers, sorted.
   std::optional<std::vector<keys::partition_number>> recent = {};
+  std::uint64_t map_version = 0;  ///< the version of the sender's partition map
 };
 
 /// Entities' notifications for clients that are connected to the receiving node.
@@ -223,10 +228,12 @@ struct roster {
   std::uint64_t version = 0;
   std::vector<known_node> nodes;
   std::uint32_t format = oldest_data_format;  ///< the data format of the cluster
+  /// Has its own version, of which a node also keeps the highest. Empty while that is 0.
+  partition_map map = {};
 };
 
 BOOST_DESCRIBE_STRUCT(known_node, (), (node, name, region, address, http, admin, standing))
-BOOST_DESCRIBE_STRUCT(roster, (), (version, nodes, format))
+BOOST_DESCRIBE_STRUCT(roster, (), (version, nodes, format, map))
 
 /// Returns the nodes that `self` connects to: all but itself and removed ones.
 std::vector<peer> peers_of(const roster& known, node_number self);

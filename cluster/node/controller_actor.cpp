@@ -23,6 +23,7 @@ constexpr milliseconds request_deadline{5000};
 enum controller_request_ticket : std::uint64_t {
   registering = 1,
   reading_record,
+  recording_map,
   opening_format,
   recording_members
 };
@@ -199,6 +200,7 @@ void controller_actor::on_controller_response(const response_envelope& answer) {
 void controller_actor::run_placement_round(const controller::view& record) {
   publish_roster(record);
   open_format_gate(record);
+  exchange_maps(record);
   // Only a recorded learner is promoted. So once the record shows no replica on a draining node, a
   // late command can give it at most a learner. The round starts again after the recording.
   if (record_members(record)) return;
@@ -237,6 +239,15 @@ std::map<keys::partition_number, const group_report*> controller_actor::newest_r
     }
   }
   return newest;
+}
+
+/// The controller entity makes the map that starts a move, and the move's source the next two.
+void controller_actor::exchange_maps(const controller::view& record) {
+  const auto known = node_.map.current();
+  if (record.map.version > known->version) caf::anon_send(node_.peer_router, record.map);
+  else if (record.map.version < known->version)
+    send_to_controller_entity(recording_map, request_mode::command,
+                              packed_as<controller::command>(controller::record_map{*known}));
 }
 
 void controller_actor::open_format_gate(const controller::view& record) {

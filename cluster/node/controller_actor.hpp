@@ -51,6 +51,7 @@ class controller_actor : public caf::event_based_actor {
   void run_placement_round(const controller::view& record);
   void publish_roster(const controller::view& record);
   void open_format_gate(const controller::view& record);
+  void exchange_maps(const controller::view& record);
   void read_record();
   bool record_members(const controller::view& record);
   placement::cluster_view cluster_view_of(const controller::view& record) const;

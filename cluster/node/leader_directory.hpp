@@ -1,6 +1,6 @@
 #pragma once
-/// Records which node leads which partition, as far as this node knows. An entity's id contains a
-/// slot, which always belongs to the same partition; the partition's leader may change at any time.
+/// Records which node leads which partition, as far as this node knows. A partition's leader may
+/// change at any time.
 /// peer_router_actor owns the directory; the functions for slots are pure.
 
 #include <vector>
@@ -22,11 +22,15 @@ inline slot_number first_slot_of(keys::partition_number partition, std::uint32_t
 
 class leader_directory {
  public:
-  explicit leader_directory(std::uint32_t partitions) : known_(partitions) {}
+  explicit leader_directory(std::uint32_t partitions) { grow_to(partitions); }
+  void grow_to(std::uint32_t partitions) {
+    while (known_.size() < partitions)
+      known_.push_back({.partition = static_cast<keys::partition_number>(known_.size())});
+  }
 
   std::uint32_t partition_count() const { return static_cast<std::uint32_t>(known_.size()); }
   /// Returns the node that leads the partition, or 0 if that is unknown.
-  node_number leader(keys::partition_number partition) const { return known_[partition].node; }
+  node_number leader(keys::partition_number partition) const { return partition < known_.size() ? known_[partition].node : 0; }
   const leader_hint& hint(keys::partition_number partition) const { return known_[partition]; }
 
   /// Records which node leads a partition. A hint with a higher term wins; "no leader" never

@@ -129,6 +129,7 @@ class real_node final : public node {
 
   entity_router& entities() override { return *actors_; }
   std::uint32_t partitions() const override { return options_.actors.partitions; }
+  const shared_partition_map& map() const override { return actors_->shared_context().map; }
   push_sink& broadcast() override { return actors_->broadcast(); }
   cluster_admin& admin() override { return *actors_; }
   bool ready() const override { return actors_->ready(); }
@@ -425,11 +426,12 @@ void real_node::hand_over_leadership() {
   bool leads = true;
   while (leads && left.count() > 0) {
     const auto progress = std::make_shared<handover_progress>();
-    actors_->hand_over_leadership(progress);
-    while (progress->answered < options_.actors.partitions && left.count() > 0) {
+    const auto partitions = actors_->partition_actors().size();
+actors_->hand_over_leadership(progress);
+    while (progress->answered < partitions && left.count() > 0) {
       left = ports_.pause(handover_poll_interval) ? left - handover_poll_interval : milliseconds{0};
     }
-    leads = progress->leading > 0 || progress->answered < options_.actors.partitions;
+    leads = progress->leading > 0 || progress->answered < partitions;
   }
   log_event(log_level::info, "handed_over", {{"all", leads ? "no" : "yes"}});
 }

@@ -99,9 +99,7 @@ node_actors::~node_actors() = default;
 void node_actors::start() {
   context_.start_storage_workers();
   auto& system = *context_.ports.system;
-  for (std::uint32_t p = 0; p < context_.options.partitions; ++p)
-    context_.partitions.push_back(system.spawn<partition_actor, caf::lazy_init>(
-        context_, static_cast<keys::partition_number>(p)));
+  context_.spawn_missing_partitions(*context_.map.current());
   context_.controller = system.spawn<controller_actor, caf::lazy_init>(context_);
   context_.peer_router = system.spawn<peer_router_actor, caf::lazy_init>(context_);
   for (const auto& partition : context_.partitions) caf::anon_send(partition, partition_flush{});
@@ -145,7 +143,7 @@ void node_actors::stop() {
 
 bool node_actors::ready() const {
   const auto& node = context_;
-  if (node.partitions_with_leader.load(std::memory_order_relaxed) != node.options.partitions)
+  if (node.partitions_with_leader.load(std::memory_order_relaxed) < node.map.count())
     return false;
   if (!node.active.load(std::memory_order_relaxed)) return false;
   const auto space = node.disk_space.load(std::memory_order_relaxed);
@@ -169,7 +167,7 @@ node_actors::queue_lengths node_actors::partition_queue_lengths() const {
 /// leads the partition (continues in partition_actor::accept), otherwise to the peer router
 /// (peer_router_actor.cpp), which forwards it to the leader's node.
 void node_actors::send(request_envelope request) {
-  const auto partition = partition_of(request.to.slot, context_.options.partitions);
+  const auto partition = context_.map.partition_of(request);
   if (context_.leads[partition].load(std::memory_order_relaxed))
     context_.send_to_partition(std::move(request));
   else context_.send_to_peer_router(std::move(request));
@@ -179,7 +177,7 @@ void node_actors::list(scan request) {
   if (request.index == search::verification_index)
     return context_.search_index->verify(std::move(request));
   const bool here = request.is_linearizable() &&
-                    context_.leads[partition_of(*request.slot, context_.options.partitions)].load(
+                    context_.leads[context_.map.partition_of(request)].load(
                         std::memory_order_relaxed);
   if (here) context_.send_to_partition(std::move(request));
   else context_.send_to_peer_router(std::move(request));

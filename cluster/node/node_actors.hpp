@@ -70,7 +70,7 @@ class node_actors : public entity_router, public cluster_admin, public link_list
   }
   node_context& shared_context() { return context_; }
   const runtime_metrics& metrics() const { return context_.counters; }
-  const std::vector<caf::actor>& partition_actors() const { return context_.partitions; }
+  const partition_actor_list& partition_actors() const { return context_.partitions; }
 
  private:
   class cluster_push_sink;

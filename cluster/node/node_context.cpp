@@ -1,6 +1,7 @@
 #include "cluster/node/node_context.hpp"
 
 #include <caf/send.hpp>
+#include <caf/actor_system.hpp>
 #include <utility>
 
 #include "actors/ports/erasure.hpp"
@@ -12,6 +13,10 @@
 
 namespace resalehub {
 namespace {
+
+problem unknown_partition_problem() {
+ return {code::shard_unavailable, "this node does not know the partition yet"};
+}
 
 template <class Request>
 void send_or_refuse(const caf::actor& to, node_context::queue_length& queue, std::size_t length_max,
@@ -48,17 +53,19 @@ node_context::node_context(const node_actors_options& given_options,
            .kinds = ports.kinds,
            .external_ports = ports.external_ports,
            .partition_of =
-               [this](slot_number slot) { return partition_of(slot, options.partitions); },
+               [this](slot_number slot) { return map.partition_of(slot); },
+ .map = &map,
            .metrics = &counters,
            .disk_space = &disk_space},
       limits(options.limits),
-      partition_queues(options.partitions),
-      leads(options.partitions),
-      readable(options.partitions) {
+      partition_queues(partitions_max),
+      leads(partitions_max),
+      readable(partitions_max) {
   host.external_ports.emplace(index_rows_port_name, &index_rows);
   host.external_ports.emplace(events_port, &account_events);
   host.external_ports.emplace(search::port_name, search_port.get());
   host.external_ports.emplace(erasure::port, &erasures);
+  if (ports.known.map.version > 0) map.update(ports.known.map);
   limits.memory_bytes = options.entities_memory_bytes / options.partitions;
 }
 
@@ -94,19 +101,32 @@ format_report node_context::own_format_report() const {
 }
 
 placement::preference node_context::preference_of(keys::partition_number partition) const {
-  return placement::preference_of(options.placement.preferences,
-                                  first_slot_of(partition, options.partitions),
-                                  first_slot_of(partition + 1, options.partitions));
+  const auto known = map.current();
+  auto slots = partition < known->ranges.size() ? known->ranges[partition] : slot_range{};
+  if (const auto& move = known->move; slots.empty() && move && move->target == partition) slots = move->slots;
+  return placement::preference_of(options.placement.preferences, slots.first, slots.end);
+}
+
+void node_context::spawn_missing_partitions(const partition_map& known) {
+  while (partitions.size() < known.group_count()) {
+    const auto number = static_cast<keys::partition_number>(partitions.size());
+    std::vector<node_number> founders;
+    if (number >= options.partitions) founders = known.added.at(number - options.partitions).founders;
+    else if (options.founder) founders.push_back(options.self);
+    partitions.push_back(ports.system->spawn<partition_actor, caf::lazy_init>(*this, number, founders));
+  }
 }
 
 void node_context::send_to_partition(request_envelope request) {
-  const auto partition = partition_of(request.to.slot, options.partitions);
+  const auto partition = map.partition_of(request);
+  if (partition >= partitions.size()) return refuse(request, unknown_partition_problem());
   send_or_refuse(partitions[partition], partition_queues[partition], limits.pending_requests_max,
                  std::move(request));
 }
 
 void node_context::send_to_partition(scan request) {
-  const auto partition = partition_of(*request.slot, options.partitions);
+  const auto partition = map.partition_of(request);
+  if (partition >= partitions.size()) return refuse(request, unknown_partition_problem());
   send_or_refuse(partitions[partition], partition_queues[partition], limits.pending_requests_max,
                  std::move(request));
 }

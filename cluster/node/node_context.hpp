@@ -63,6 +63,24 @@ struct node_actors_ports {
   std::function<void(const problem&)> on_refused = [](const problem&) {};
 };
 
+/// The actors of a node's partitions, by number. One thread may add actors while others read.
+class partition_actor_list {
+ public:
+  explicit partition_actor_list(std::size_t capacity) : actors_(capacity) {}
+  void push_back(caf::actor actor) {
+    actors_.at(size_) = std::move(actor);
+    ++size_;
+  }
+  std::size_t size() const { return size_; }
+  const caf::actor& operator[](std::size_t number) const { return actors_[number]; }
+  const caf::actor* begin() const { return actors_.data(); }
+  const caf::actor* end() const { return begin() + size_; }
+
+ private:
+  std::vector<caf::actor> actors_;
+  std::atomic<std::size_t> size_{0};
+};
+
 struct node_context {
   node_context(const node_actors_options& given_options, const node_actors_ports& given_ports,
                entity_router& entities);
@@ -70,6 +88,8 @@ struct node_context {
 
   /// Creates the log writer, the applier, the state reader and the search index.
   void start_storage_workers();
+  /// Creates an actor for each group of the map that has none. It runs with its first message.
+  void spawn_missing_partitions(const partition_map& known);
   placement::preference preference_of(keys::partition_number partition) const;
 
   // -- sending requests to actors of this node ----------------------------------------------------
@@ -96,6 +116,9 @@ struct node_context {
   /// The format in the roster. The first node of a new cluster has no roster yet.
   std::atomic<std::uint32_t> cluster_format{
       options.founder && ports.known.version == 0 ? ports.directory_format() : ports.known.format};
+  shared_partition_map map{options.partitions};
+  /// The size of the vectors below that have an element for each partition.
+  const std::size_t partitions_max = options.partitions + added_partitions_max;
   runtime_metrics counters;
   const message_sender sender;
   std::atomic<disk_space_level> disk_space{disk_space_level::enough};
@@ -123,7 +146,7 @@ struct node_context {
   std::atomic<std::uint64_t> purges_requested{0};
   std::atomic<std::uint64_t> purges_served{0};
 
-  std::vector<caf::actor> partitions;
+  partition_actor_list partitions{partitions_max};
   caf::actor peer_router;
   caf::actor controller;
   std::unique_ptr<search::index_service> search_index;

@@ -23,7 +23,7 @@ struct node_actors_options {
   bool founder = false;      ///< this node created the cluster
   std::string cluster = {};  ///< the cluster's id
   std::string secret = {};   ///< the secret with which all nodes sign access tokens
-  std::uint32_t partitions;  ///< number of partitions of the cluster; fixed when it is created
+  std::uint32_t partitions;  ///< number of partitions with which the cluster was created
   market_parts parts = {};
   /// The name and addresses of this node, and the key of its data directory.
   controller::join join_request = {};

@@ -18,10 +18,10 @@ problem partition_overloaded_problem() {
   return {code::overloaded, "this partition has too much work"};
 }
 
-replica_options replica_options_of(const node_actors_options& all, keys::partition_number number) {
+replica_options replica_options_of(const node_actors_options& all, keys::partition_number number, const std::vector<node_number>& founders) {
   return {.partition = number,
           .node = all.self,
-          .founder = all.founder,
+          .founders = founders,
           .timing = all.raft,
           .log_tail_bytes_max = all.log_tail_bytes_max / all.partitions};
 }
@@ -45,15 +45,16 @@ replica_ports replica_ports_of(node_context& node, keys::partition_number number
 }  // namespace
 
 partition_actor::partition_actor(caf::actor_config& config, node_context& node,
-                                 keys::partition_number number)
-    : event_based_actor(config),
+                                 keys::partition_number number, const std::vector<node_number>& founders)
+ : event_based_actor(config),
       node_(node),
       number_(number),
       stored_(node.ports.log->load(number)),
-      replica_(replica_options_of(node.options, number), replica_ports_of(node, number), *this),
+      replica_(replica_options_of(node.options, number, founders), replica_ports_of(node, number), *this),
       host_(*this, number, node.host, node.limits, read_ports_of(node, number)),
       backup_(number, *node.ports.state, read_ports_of(node, number), node.options.backup_pause),
-      next_read_context_(has_bug(bug::tickets_reused) ? 0 : node.ports.entropy->next()) {
+      receiver_(number, host_, node, read_ports_of(node, number)),
+next_read_context_(has_bug(bug::tickets_reused) ? 0 : node.ports.entropy->next()) {
   constructed_.store(true, std::memory_order_release);
 }
 
@@ -158,8 +159,11 @@ void partition_actor::on_exit() {
 void partition_actor::accept(request_envelope request) {
   ++requests_since_report_;
   if (accepts_requests()) {
-    if (request.mode != request_mode::backup) host_.accept_request(std::move(request));
-    else backup_.accept(std::move(request), node_.ports.clock->steady_now());
+    if (request.mode == request_mode::backup)
+      backup_.accept(std::move(request), node_.ports.clock->steady_now(), host_.is_moving_slots());
+    else if (request.mode == request_mode::move) accept_move_step(std::move(request));
+    else if (request.partition || host_.serves(request.to.slot)) host_.accept_request(std::move(request));
+    else wait_for_switch(std::move(request), switching_requests_);
   } else if (!replica_.is_leader()) {
     ++node_.peer_router_queue;  // skip the queue limit: the request has passed one already
     caf::anon_send(node_.peer_router, std::move(request));
@@ -172,7 +176,11 @@ void partition_actor::accept(request_envelope request) {
 
 void partition_actor::accept(scan request) {
   if (accepts_requests()) {
-    host_.accept_scan(std::move(request));
+    // The reader of a whole partition must be able to find the slots that have left it.
+    const bool is_served = request.partition ? host_.ownership().version <= node_.map.version()
+                                             : host_.serves(request.slot.value_or(0));
+    if (is_served) host_.accept_scan(std::move(request));
+    else wait_for_switch(std::move(request), switching_scans_);
   } else if (!replica_.is_leader()) {
     ++node_.peer_router_queue;
     caf::anon_send(node_.peer_router, std::move(request));
@@ -190,11 +198,58 @@ void partition_actor::process_queued_requests() {
   for (auto& request : std::exchange(held_scans_, {})) accept(std::move(request));
 }
 
+// -- splits and merges ----------------------------------------------------------------------------
+
+/// Keeps a request that the host does not serve until the map names another partition for it.
+template <class Request>
+void partition_actor::wait_for_switch(Request request, std::vector<Request>& waiting) {
+  if (node_.map.partition_of(request) != number_) {
+    ++node_.peer_router_queue;
+    caf::anon_send(node_.peer_router, std::move(request));
+  } else if (request.deadline <= node_.ports.clock->steady_now()) {
+    refuse(request, {code::deadline_exceeded, "the split or merge did not finish in time"});
+  } else if (waiting.size() < node_.limits.pending_requests_max) {
+    waiting.push_back(std::move(request));
+  } else {
+    refuse(request, partition_overloaded_problem());
+  }
+}
+
+void partition_actor::retry_switching_requests() {
+  for (auto& request : std::exchange(switching_requests_, {})) accept(std::move(request));
+  for (auto& request : std::exchange(switching_scans_, {})) accept(std::move(request));
+}
+
+void partition_actor::accept_move_step(request_envelope request) {
+  move_step step;
+  if (!unpack(request.body, step))
+    return refuse(request, {code::malformed_request, "the step of the move cannot be decoded"});
+  if (step.action != move_action::report) return receiver_.accept(std::move(request), std::move(step));
+  const std::uint64_t bytes = sender_ ? sender_->copied_bytes() : 0;
+  request.sink->deliver({{.ticket = request.ticket, .outcome = answer{.bytes = packed(bytes)}}});
+}
+
+void partition_actor::advance_move() {
+  if (map_version_ != node_.map.version()) {
+    const auto map = node_.map.current();
+    map_version_ = map->version;
+    host_.set_memory_budget(node_.options.entities_memory_bytes / map->ranges.size());
+    if (!map->move || map->move->source != number_) sender_.reset();
+    else if (!sender_ || sender_->move_version() != map->move->version)
+      sender_.emplace(*map->move, replica_.term(), host_, node_, read_ports_of(node_, number_));
+    retry_switching_requests();
+  }
+  receiver_.advance();
+  if (sender_) sender_->advance();
+}
+
 // -- flush ----------------------------------------------------------------------------------------
 
 void partition_actor::tick() {
   replica_.tick();
   host_.tick();
+  if (sender_) sender_->tick();
+  retry_switching_requests();
   backup_.tick(node_.ports.clock->steady_now());
   if (handover_ && ++handover_->ticks > 2 * node_.options.raft.election_ticks) cancel_handover();
   if (replica_.has_lost_leader() && ++leaderless_ticks_ % membership_query_ticks == 0)
@@ -210,6 +265,7 @@ void partition_actor::request_flush() {
 }
 
 void partition_actor::flush() {
+  if (accepts_requests()) advance_move();
   if (replica_.has_raft_group()) {
     propose();
     confirm_leadership();
@@ -239,6 +295,7 @@ void partition_actor::propose() {
   if (unproposed_.empty()) {
     if (!host_.has_rows_to_propose() || must_wait) return;
     unproposed_ = host_.take_batch();
+    if (sender_) sender_->on_batch_closed(unproposed_);
   }
   if (const auto index = replica_.propose(unproposed_)) {
     unproposed_.clear();
@@ -287,6 +344,9 @@ void partition_actor::on_stopped_leading(const problem& why) {
   unproposed_.clear();
   handover_.reset();
   backup_.on_stopped_leading();
+  receiver_.on_stopped_leading(why);
+  sender_.reset();
+  map_version_ = 0;
   host_.stop_leading(why);
   node_.readable[number_] = false;
   node_.leads[number_].store(false, std::memory_order_relaxed);

@@ -21,6 +21,8 @@
 #include "actors/runtime/entity_host.hpp"
 #include "cluster/node/node_context.hpp"
 #include "cluster/node/partition_backup.hpp"
+#include "cluster/node/slot_receiver.hpp"
+#include "cluster/node/slot_sender.hpp"
 #include "cluster/raft/replica.hpp"
 
 namespace resalehub {
@@ -66,7 +68,7 @@ struct handover_request {
 
 class partition_actor : public caf::event_based_actor, private replica_owner {
  public:
-  partition_actor(caf::actor_config& config, node_context& node, keys::partition_number number);
+  partition_actor(caf::actor_config& config, node_context& node, keys::partition_number number, const std::vector<node_number>& founders);
   caf::behavior make_behavior() override;
   const char* name() const override { return "partition"; }
   void on_exit() override;
@@ -84,6 +86,12 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   void accept(request_envelope request);
   void accept(scan request);
   void process_queued_requests();
+
+  template <class Request>
+  void wait_for_switch(Request request, std::vector<Request>& waiting);
+  void retry_switching_requests();
+  void accept_move_step(request_envelope request);
+  void advance_move();
 
   void tick();
   void request_flush();
@@ -125,6 +133,12 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   replica replica_;
   entity_host host_;
   partition_backup backup_;
+  slot_receiver receiver_;
+  std::optional<slot_sender> sender_;  ///< set while this node leads the source of a move
+  std::uint64_t map_version_ = 0;  ///< the latest map on which this leader has acted
+  /// Requests that wait because their slots are switching to another partition.
+  std::vector<request_envelope> switching_requests_;
+  std::vector<scan> switching_scans_;
   replica_age_prover age_{number_, node_.ages};
   bool flush_requested_ = false;
   std::string unproposed_;  ///< a batch that the group did not accept yet

@@ -19,11 +19,12 @@ problem backup_interrupted_problem() {
 
 }  // namespace
 
-void partition_backup::accept(request_envelope request, steady_instant now) {
+void partition_backup::accept(request_envelope request, steady_instant now, bool is_moving_slots) {
   backup_step step{};
   if (!unpack(request.body, step))
     return refuse(request, {code::malformed_request, "the backup step cannot be decoded"});
   if (step.action == backup_action::pause) {
+ if (is_moving_slots) return refuse(request, {code::gone, "A backup cannot start during a split or merge."});
     cancel();
     phase_ = phase::applying;
     backup_ = step.backup;

@@ -42,7 +42,7 @@ class partition_backup {
                    milliseconds pause_max)
       : partition_(partition), store_(store), reads_(std::move(reader)), pause_max_(pause_max) {}
 
-  void accept(request_envelope request, steady_instant now);
+  void accept(request_envelope request, steady_instant now, bool is_moving_slots);
   /// Returns true while the leader must not propose, unless it calls `cancel` first.
   bool is_paused() const { return phase_ == phase::applying || phase_ == phase::paused; }
   void on_proposed(std::uint64_t index) { proposed_ = index; }

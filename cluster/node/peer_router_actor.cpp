@@ -87,12 +87,13 @@ class local_scan_sink final : public scan_sink {
 peer_router_actor::peer_router_actor(caf::actor_config& config, node_context& node)
     : event_based_actor(config),
       node_(node),
-      leaders_(node.options.partitions),
+      leaders_(node.map.current()->group_count()),
       forwarder_(node.options.self, leaders_, *this, node.host, node.options.leader_wait),
       own_rows_(std::make_shared<local_scan_sink>(address())) {}
 
 caf::behavior peer_router_actor::make_behavior() {
   exit_node_on_exception(*this, node_.ports.on_fatal_error);
+  roster_.map = node_.ports.known.map;
   update_roster(node_.ports.known);
   return {[this](request_envelope& request) {
             node_.peer_router_queue.fetch_sub(1, std::memory_order_relaxed);
@@ -110,7 +111,7 @@ caf::behavior peer_router_actor::make_behavior() {
             if (hint.node == 0) leaders_.clear_leader(hint.partition, node_.options.self);
             learn_leader(hint);
             count_partitions_with_leader();
-            if (hint.node == node_.options.self) send_to_all(leadership_announcement{{hint}});
+            if (hint.node == node_.options.self) send_to_all(leadership_announcement{{hint}, roster_.map.version});
             forwarder_.deliver_responses();
           },
           [this](message_to_all& order) { send_to_all(order.message); },
@@ -125,8 +126,8 @@ caf::behavior peer_router_actor::make_behavior() {
           [this](peer_connected peer) {
             connected_.insert(peer.node);
             pushes_missed_ = true;
-            announce_leaderships(peer.node);
             if (roster_.version > 0) (void)send(peer.node, roster_);
+announce_leaderships(peer.node);
           },
           [this](peer_disconnected peer) {
             connected_.erase(peer.node);
@@ -144,11 +145,15 @@ caf::behavior peer_router_actor::make_behavior() {
           },
           [this](remote_pushes& pushes) { send_to_all(pushes); },
           [this](roster& newer) { update_roster(std::move(newer)); },
-          [this](cluster_status_request& request) { request.callback(current_cluster_status()); },
+          [this](const partition_map& newer) { update_map(newer); },
+[this](cluster_status_request& request) { request.callback(current_cluster_status()); },
           [this](peer_router_tick) { tick(); }};
 }
 
 void peer_router_actor::on_exit() {
+  // node_actors::end_actors misses a partition that this actor has added in the meantime.
+  for (std::size_t p = node_.options.partitions; p < node_.partitions.size(); ++p)
+    caf::anon_send_exit(node_.partitions[p], caf::exit_reason::user_shutdown);
   forwarder_.refuse_all({code::shard_unavailable, "this node is stopping"});
   forwarder_.deliver_responses();
 }
@@ -182,8 +187,7 @@ void peer_router_actor::notify_of_missed_pushes() {
 
 void peer_router_actor::count_partitions_with_leader() {
   std::uint32_t count = 0;
-  for (keys::partition_number p = 0; p < leaders_.partition_count(); ++p)
-    count += leaders_.leader(p) != 0;
+  for (keys::partition_number p = 0; p < node_.map.count(); ++p) count += leaders_.leader(p) != 0;
   node_.partitions_with_leader.store(count, std::memory_order_relaxed);
 }
 
@@ -212,7 +216,7 @@ void peer_router_actor::forward_or_redirect(request_envelope request) {
     forwarder_.send(std::move(request));
     return forwarder_.deliver_responses();
   }
-  const auto partition = partition_of(request.to.slot, leaders_.partition_count());
+  const auto partition = node_.map.partition_of(request);
   const remote_response redirect{.ticket = request.ticket,
                                  .success = {},
                                  .refused = {},
@@ -223,7 +227,7 @@ void peer_router_actor::forward_or_redirect(request_envelope request) {
 
 void peer_router_actor::forward_or_redirect(scan request) {
   if (request.from_node == 0) return forwarder_.route_scan(std::move(request));
-  const auto partition = partition_of(*request.slot, leaders_.partition_count());
+  const auto partition = node_.map.partition_of(request);
   (void)send(request.from_node, remote_rows{.ticket = request.ticket,
                                             .rows = {},
                                             .refused = {},
@@ -246,7 +250,7 @@ void peer_router_actor::send_to_all(const node_message& message) {
 }
 
 void peer_router_actor::announce_leaderships(node_number to) {
-  leadership_announcement announcement;
+  leadership_announcement announcement{.partitions = {}, .map_version = roster_.map.version};
   for (keys::partition_number p = 0; p < leaders_.partition_count(); ++p)
     if (leaders_.leader(p) == node_.options.self)
       announcement.partitions.push_back(leaders_.hint(p));
@@ -277,7 +281,9 @@ node_number peer_router_actor::nearby_replica(keys::partition_number partition) 
 }
 
 void peer_router_actor::update_roster(roster newer) {
+  update_map(newer.map);
   if (newer.version <= roster_.version) return;
+ newer.map = roster_.map;
   roster_ = std::move(newer);
   node_.cluster_format = roster_.format;
   node_.ports.save_roster(roster_);
@@ -285,6 +291,21 @@ void peer_router_actor::update_roster(roster newer) {
     if (one.node == node_.options.self)
       node_.active.store(one.standing == "active", std::memory_order_relaxed);
   node_.ports.node_links->set_peers(peers_of(roster_, node_.options.self));
+}
+
+/// Every node passes a new map on, so that it arrives before the redirects that depend on it.
+void peer_router_actor::update_map(const partition_map& newer) {
+  if (newer.version <= roster_.map.version) return;
+  roster_.map = newer;
+  node_.ports.save_roster(roster_);
+  send_to_all(roster_);
+  node_.spawn_missing_partitions(newer);
+  leaders_.grow_to(newer.group_count());
+  node_.map.update(newer);
+  count_partitions_with_leader();
+  for (const auto& partition : node_.partitions) caf::anon_send(partition, partition_flush{});
+  pushes_missed_ = true;  // those of the target may overtake the last ones of the source
+  if (newer.move) forwarder_.on_leader_found(newer.move->target);
 }
 
 // -- messages of other nodes ----------------------------------------------------------------------
@@ -329,6 +350,7 @@ void peer_router_actor::handle_message(node_number, replica_command& command) {
 void peer_router_actor::handle_message(node_number from, remote_request& remote) {
   request_envelope request;
   request.to = remote.to;
+  request.partition = remote.partition;
   request.by = remote.by;
   request.mode = remote.mode;
   request.id = remote.request;
@@ -356,15 +378,18 @@ void peer_router_actor::handle_message(node_number from, remote_responses& respo
 void peer_router_actor::handle_message(node_number from, remote_scan& remote) {
   auto sink = std::make_shared<peer_response_sink>(node_.sender, from);
   if (!remote.linearizable) return node_.list_local_rows(std::move(remote), std::move(sink));
-  if (remote.partitions.size() != 1 || remote.partitions.front() >= leaders_.partition_count())
-    return;
+  if (remote.partitions.size() != 1) return;
+  // The sender may be reading one partition after the other, and would miss a new one.
+  if (!remote.slot && remote.map_version < roster_.map.version)
+    return sink->deliver_scan({remote.ticket, problem{code::shard_unavailable, "the partition map has changed"}});
   scan request;
   request.index = std::move(remote.index);
   request.from = std::move(remote.from);
   request.to = std::move(remote.to);
   request.descending = remote.descending;
   request.limit = remote.limit;
-  request.slot = first_slot_of(remote.partitions.front(), leaders_.partition_count());
+  request.slot = remote.slot;
+  if (!remote.slot) request.partition = remote.partitions.front();
   request.deadline = node_.ports.clock->steady_now() + milliseconds{remote.remaining_ms};
   request.ticket = remote.ticket;
   request.sink = std::move(sink);
@@ -378,6 +403,8 @@ void peer_router_actor::handle_message(node_number, remote_rows& rows) {
 }
 
 void peer_router_actor::handle_message(node_number from, leadership_announcement& announcement) {
+  // A map was lost on its way. If this node has the older one, the peer responds with its own.
+  if (announcement.map_version != roster_.map.version) (void)send(from, roster_);
   if (announcement.load) peer_loads_[from] = *std::move(announcement.load);
   for (const auto& hint : announcement.partitions)
     if (hint.node == from) learn_leader(hint);
@@ -395,7 +422,8 @@ void peer_router_actor::handle_message(node_number from, node_report& report) {
   caf::anon_send(node_.controller, peer_report_received{.node = from, .report = std::move(report)});
 }
 
-void peer_router_actor::handle_message(node_number, roster& newer) {
+void peer_router_actor::handle_message(node_number from, roster& newer) {
+  if (newer.map.version < roster_.map.version) (void)send(from, roster_);
   update_roster(std::move(newer));
 }
 

@@ -2,7 +2,7 @@
 /// The connection between the actors of this node and the other nodes. Each node has one. It
 ///   - forwards requests to partitions that other nodes lead (request_forwarder),
 ///   - receives all messages of other nodes and passes them on to the actor that handles them,
-///   - knows who leads each partition, and keeps the list of nodes up to date.
+///   - knows who leads each partition, and keeps the list of nodes and the partition map up to date.
 
 #include <caf/actor.hpp>
 #include <caf/event_based_actor.hpp>
@@ -19,8 +19,8 @@
 namespace resalehub {
 
 // -- messages -------------------------------------------------------------------------------------
-// The actor also receives request_envelope and scan, `leader_hint` from partition actors, and a
-// `roster` from the controller actor.
+// The actor also receives request_envelope and scan, `leader_hint` from partition actors, a
+// `roster` from the controller actor, and a `partition_map` from both.
 
 struct peer_connected {
   node_number node;
@@ -77,6 +77,7 @@ class peer_router_actor : public caf::event_based_actor, private request_forward
   void forward_or_redirect(scan request);
   void learn_leader(const leader_hint& hint);
   void update_roster(roster newer);
+  void update_map(const partition_map& newer);
   void send_to_all(const node_message& message);
   void announce_leaderships(node_number to);
   bool answers_stale_reads(keys::partition_number partition) const;
@@ -135,6 +136,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::peer_router_tick)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::cluster_status_request)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::peer_report_received)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::leader_hint)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::partition_map)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::roster)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::remote_rows)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::remote_pushes)

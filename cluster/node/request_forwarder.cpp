@@ -39,7 +39,8 @@ remote_request make_remote_request(const request_envelope& request, std::uint64_
           .expected_version = request.expected_version,
           .trace = request.trace,
           .record_refusal = request.record_refusal,
-          .staff_request = request.staff_request};
+          .staff_request = request.staff_request,
+.partition = request.partition};
 }
 
 }  // namespace
@@ -56,7 +57,7 @@ request_forwarder::request_forwarder(node_number self, leader_directory& leaders
       next_ticket_(has_bug(bug::tickets_reused) ? 0 : ports.entropy->next() >> 1) {}
 
 keys::partition_number request_forwarder::partition_for(const request_envelope& request) const {
-  return partition_of(request.to.slot, leaders_.partition_count());
+  return ports_.map->partition_of(request);
 }
 
 // -- requests -------------------------------------------------------------------------------------
@@ -112,7 +113,9 @@ void request_forwarder::receive(node_number from, remote_responses responses) {
     if (one.redirect) {
       leaders_.clear_leader(one.redirect->partition, from);
       leaders_.update_from_hint(*one.redirect);
-      send_to_leader(one.ticket);
+      // If the two nodes have different maps, an immediate retry would be redirected again.
+      if (one.redirect->partition == partition_for(found->second.envelope)) send_to_leader(one.ticket);
+      else mark_waiting_for_leader(found->second);
     } else if (one.success) {
       one.success->commit = one.commit;
       finish_request(one.ticket, std::move(*one.success));
@@ -167,18 +170,17 @@ void request_forwarder::on_node_lost(node_number peer) {
 
 void request_forwarder::route_scan(scan request) {
   if (request.is_linearizable() &&
-      leaders_.leader(partition_of(*request.slot, leaders_.partition_count())) == self_)
+      leaders_.leader(ports_.map->partition_of(request)) == self_)
     return owner_.send_to_partition(std::move(request));
   if (pending_count() >= requests_max_)
     return request.sink->deliver_scan({request.ticket, too_many_forwarded_problem()});
   const auto number = ++next_ticket_;
   auto& list = lists_[number];
   list.leader_deadline = ports_.clock->steady_now() + leader_wait_;
-  if (request.slot) {
-    list.waiting.push_back(partition_of(*request.slot, leaders_.partition_count()));
+  if (request.reads_one_partition()) {
+    list.waiting.push_back(ports_.map->partition_of(request));
   } else {
-    for (keys::partition_number p = 0; p < leaders_.partition_count(); ++p)
-      list.waiting.push_back(p);
+    for (keys::partition_number p = 0; p < ports_.map->count(); ++p) list.waiting.push_back(p);
   }
   list.needs_leaders = !request.accepts_stale;
   list.request = std::move(request);
@@ -190,6 +192,7 @@ void request_forwarder::route_scan(scan request) {
 /// replicas if it accepts stale rows.
 void request_forwarder::send_scan_parts(std::uint64_t number) {
   auto& list = lists_.at(number);
+  if (list.request.slot) list.waiting = {ports_.map->partition_of(list.request)};  // it may move
   std::map<node_number, std::vector<keys::partition_number>> by_node;
   for (const auto partition : std::exchange(list.waiting, {})) {
     const auto leader = leaders_.leader(partition);
@@ -227,7 +230,9 @@ void request_forwarder::send_scan_part(std::uint64_t number, node_number node,
                          .remaining_ms = (request.deadline - now).count(),
                          .search = request.search,
                          .accepts_stale = request.accepts_stale,
-                         .query = request.query};
+                         .query = request.query,
+.slot = request.slot,
+.map_version = ports_.map->version()};
   if (node != self_ && !owner_.send(node, part)) {
     list.waiting.insert(list.waiting.end(), part.partitions.begin(), part.partitions.end());
     return;
@@ -259,7 +264,7 @@ void request_forwarder::receive(remote_rows rows) {
   auto& list = lists_.at(number);
   if (rows.redirect) {
     const auto& part = list.parts.at(rows.ticket);
-    for (const auto partition : part.partitions) leaders_.clear_leader(partition, part.node);
+    leaders_.clear_leader(rows.redirect->partition, part.node);
     leaders_.update_from_hint(*rows.redirect);
     return retry_scan_part_later(rows.ticket);
   }

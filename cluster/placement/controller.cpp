@@ -242,7 +242,7 @@ decision_result on(const state& s, const record_members& c) {
   if (c.changed.size() > recorded_partitions_max)
     return problem{code::limit_exceeded, "too many partitions at once"};
   for (const auto& one : c.changed) {
-    if (one.partition >= s.partitions_count)
+    if (one.partition >= s.partitions_count + s.map.added.size())
       return invalid_field("/changed", code::out_of_range, "there is no such partition");
     if (one.members.voters.empty() || !is_valid_member_list(s, one.members.voters) ||
         !is_valid_member_list(s, one.members.learners) ||
@@ -263,6 +263,74 @@ decision_result on(const state& s, const record_members& c) {
   }
   if (made.changed.empty()) return decision_with_empty_reply({});
   return decision_with_empty_reply({std::move(made)});
+}
+
+// -- decide: splits and merges --------------------------------------------------------------------
+
+std::optional<problem> check_move_from(const state& s, placement::partition_number source) {
+  if (auto refused = require_format(s.format, 6)) return refused;
+  if (source >= map_of(s).ranges.size())
+    return problem{code::not_found, "there is no partition with this number"};
+  if (s.map.move) return problem{code::invalid_transition, "another split or merge is running"};
+  return std::nullopt;
+}
+
+decision<event> start_move(partition_map map, placement::partition_number source,
+                           std::ptrdiff_t target, slot_range slots) {
+  ++map.version;
+  const slot_move move{.version = map.version + 1,
+                       .source = source,
+                       .target = static_cast<placement::partition_number>(target),
+                       .slots = slots};
+  map.move = move;
+  return {{map_changed{std::move(map)}}, {reply_bytes{packed(move)}}, {}, {}};
+}
+
+decision_result on(const state& s, const split& c) {
+  if (auto refused = check_move_from(s, c.partition)) return *std::move(refused);
+  auto map = map_of(s);
+  auto upper = map.ranges[c.partition];
+  if (c.slots != 0 && c.slots != upper.size())
+    return problem{code::invalid_transition, "this partition has another number of slots"};
+  if (upper.size() < 2)
+    return problem{code::invalid_transition, "a partition needs two slots to be split"};
+  upper.first = static_cast<slot_number>((upper.first + upper.end) / 2);
+  const auto target = std::ranges::find_if(map.ranges, &slot_range::empty) - map.ranges.begin();
+  if (target < std::ssize(map.ranges)) return start_move(std::move(map), c.partition, target, upper);
+
+  if (map.added.size() == added_partitions_max)
+    return problem{code::limit_exceeded, "splits have added too many partitions"};
+  added_group group{.partition = static_cast<placement::partition_number>(target), .founders = {}};
+  partition_members first{.partition = group.partition, .members = {}, .index = 1};
+  if (const auto* source = recorded_members_of(s, c.partition))
+    for (const auto& one : s.nodes) {
+      if (is_removed(one) || std::ranges::count(source->members.voters, one.number, node_of) == 0) continue;
+      group.founders.push_back(one.number);
+      first.members.voters.push_back(make_member_number(one.number, 1));
+    }
+  if (group.founders.empty())
+    return problem{code::shard_unavailable, "the replicas of this partition are not known yet"};
+  map.added.push_back(std::move(group));
+  auto made = start_move(std::move(map), c.partition, target, upper);
+  made.events.emplace_back(members_recorded{{first}});
+  return made;
+}
+
+decision_result on(const state& s, const merge& c) {
+  if (auto refused = check_move_from(s, c.partition)) return *std::move(refused);
+  const auto map = map_of(s);
+  const auto slots = map.ranges[c.partition];
+  if (slots.empty()) return problem{code::invalid_transition, "this partition has no slots"};
+  const auto below = std::ranges::find_if(
+      map.ranges, [&](slot_range other) { return !other.empty() && other.end == slots.first; });
+  if (below == map.ranges.end())
+    return problem{code::invalid_transition, "partition 0 stays: merge its neighbour instead"};
+  return start_move(map, c.partition, below - map.ranges.begin(), slots);
+}
+
+decision_result on(const state& s, const record_map& c) {
+  if (c.map.version <= s.map.version) return decision_with_empty_reply({});
+  return decision_with_empty_reply({map_changed{c.map}});
 }
 
 }  // namespace
@@ -287,6 +355,7 @@ void apply_event(state& s, const founded& e) {
   s.format = e.format;
 }
 void apply_event(state& s, const format_opened& e) { s.format = e.format; }
+void apply_event(state& s, const map_changed& e) { s.map = e.map; }
 void apply_event(state& s, const joined& e) {
   s.nodes.push_back({e.number, e.name, e.key, e.region, e.address, e.http, e.admin,
                      node_standing::active, e.profile});
@@ -321,6 +390,7 @@ void apply_event(state& s, const members_recorded& e) {
 
 view view_of(const state& s) {
   view made{s.partitions_count, {}, s.partitions, s.version};
+  made.map = map_of(s);
   made.format = s.format;
   for (const auto& one : s.nodes)
     made.nodes.push_back({one.number, one.name, one.region, one.address, one.http, one.admin,

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "actors/entity/entity_kind.hpp"
+#include "actors/runtime/partition_map.hpp"
 #include "cluster/placement/placement.hpp"
 
 namespace resalehub {
@@ -69,15 +70,16 @@ struct partition_members {
 RESALEHUB_DESCRIBE(partition_members, partition, members, index)
 
 struct state {
-  std::uint32_t partitions_count = 0;  ///< number of partitions; 0 until the first node joins
+  std::uint32_t partitions_count = 0;  ///< initial partitions; 0 until the first node joins
   node_number next_number = 1;
   std::vector<node> nodes;  ///< all nodes that have ever joined, sorted by number
   /// The members of each partition that has been recorded so far, sorted by partition.
   std::vector<partition_members> partitions;
   std::uint64_t version = 0;
   std::uint32_t format = oldest_data_format;  ///< the data format of the cluster
+  partition_map map = {};  ///< empty until the first split or merge
 };
-RESALEHUB_DESCRIBE(state, partitions_count, next_number, nodes, partitions, version, format)
+RESALEHUB_DESCRIBE(state, partitions_count, next_number, nodes, partitions, version, format, map)
 
 // -- commands: accepted from the system only, not from users --------------------------------------
 
@@ -134,8 +136,24 @@ struct open_format {
   std::uint32_t format = 0;
   node_number last_node = 0;
 };
+/// Sent by an operator to move the upper half of a partition's slots to a partition that has none,
+/// or else to a new one. The reply is a packed `slot_move`. Refused while another move runs.
+struct split {
+  placement::partition_number partition = 0;
+  /// If not 0, the partition must have this many slots, so that a retry does not split it again.
+  std::uint32_t slots = 0;
+};
+/// Like `split`, but moves all slots to the partition that has the slots below them.
+struct merge {
+  placement::partition_number partition = 0;
+};
+/// Sent by the node that leads partition 0 when a move has advanced, or after a restore. The reply
+/// is empty. An older map than the recorded one is ignored.
+struct record_map {
+  partition_map map;
+};
 using command = std::variant<join, announce, drain, cancel_drain, remove, remove_dead,
-                             record_members, open_format>;
+                             record_members, open_format, split, merge, record_map>;
 RESALEHUB_DESCRIBE(join, key, name, region, address, http, admin, partitions, replaces, format,
                    profile)
 RESALEHUB_DESCRIBE(announce, number, key, region, address, http, admin, profile)
@@ -145,6 +163,9 @@ RESALEHUB_DESCRIBE(remove, node)
 RESALEHUB_DESCRIBE(remove_dead, node)
 RESALEHUB_DESCRIBE(open_format, format, last_node)
 RESALEHUB_DESCRIBE(record_members, changed)
+RESALEHUB_DESCRIBE(split, partition, slots)
+RESALEHUB_DESCRIBE(merge, partition)
+RESALEHUB_DESCRIBE(record_map, map)
 
 // -- events ---------------------------------------------------------------------------------------
 
@@ -177,8 +198,11 @@ struct members_recorded {
 struct format_opened {
   std::uint32_t format = 0;
 };
+struct map_changed {
+  partition_map map;
+};
 using event = std::variant<founded, joined, addresses_changed, drain_begun, drain_cancelled,
-                           removed, members_recorded, format_opened>;
+                           removed, members_recorded, format_opened, map_changed>;
 RESALEHUB_DESCRIBE(founded, partitions, format)
 RESALEHUB_DESCRIBE(joined, number, key, name, region, address, http, admin, profile)
 RESALEHUB_DESCRIBE(addresses_changed, number, region, address, http, admin, profile)
@@ -187,6 +211,7 @@ RESALEHUB_DESCRIBE(drain_cancelled, node)
 RESALEHUB_DESCRIBE(removed, node)
 RESALEHUB_DESCRIBE(format_opened, format)
 RESALEHUB_DESCRIBE(members_recorded, changed)
+RESALEHUB_DESCRIBE(map_changed, map)
 
 // -- queries --------------------------------------------------------------------------------------
 
@@ -223,17 +248,23 @@ struct view {
   std::vector<partition_members> partitions;
   std::uint64_t version = 0;
   std::uint32_t format = oldest_data_format;
+  partition_map map = {};  ///< empty only if a node of the previous version responds
 };
 RESALEHUB_DESCRIBE(peer_node, number, name, address)
 RESALEHUB_DESCRIBE(join_outcome, number, replaces, partitions, peers, format)
 RESALEHUB_DESCRIBE(node_summary, number, name, region, address, http, admin, standing, profile)
-RESALEHUB_DESCRIBE(view, partitions_count, nodes, partitions, version, format)
+RESALEHUB_DESCRIBE(view, partitions_count, nodes, partitions, version, format, map)
 
 // -- rules ----------------------------------------------------------------------------------------
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx);
 void apply(state& s, const event& e);
 result<answer> ask(const state& s, const query& q, const context& ctx);
+/// Returns the map of a `state` or `view`, also if the cluster was never split or merged.
+template <class Record>
+partition_map map_of(const Record& record) {
+  return record.map.version > 0 ? record.map : partition_map::initial(record.partitions_count);
+}
 /// Returns the `view` as JSON, for the system only.
 std::string view_json(const state& s, const entity_id& viewer);
 

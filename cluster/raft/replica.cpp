@@ -19,7 +19,7 @@ constexpr std::uint64_t caught_up_entries = 64;
 /// Raft messages to one member travel together up to this size. A larger one travels alone.
 constexpr std::size_t raft_batch_bytes_max = 1u << 20;
 
-/// Every group begins as if its log had one entry that named the first member. That entry is not
+/// Every group begins as if its log had one entry that named the first members. That entry is not
 /// stored, so the log never reaches back to the beginning. Every later member therefore starts from
 /// a snapshot, which contains the list of members.
 constexpr applied_position first_position{.index = 1, .term = 1};
@@ -54,11 +54,10 @@ void replica::open(stored_log stored) {
   retired_up_to_ = stored.retired_up_to;
   const auto first = make_member_number(options_.node, 1);
   const bool only_member_so_far = retired_up_to_ == 0 && (member_ == 0 || member_ == first);
-  if (options_.founder && only_member_so_far && at.index == 0 &&
-      stored.compacted_index <= first_position.index) {
-    at = first_position;
-    create_initial_group(stored);
-  }
+  const bool is_founder = std::ranges::binary_search(options_.founders, options_.node);
+  if (is_founder && only_member_so_far &&
+      std::max(at.index, stored.compacted_index) <= first_position.index)
+    create_initial_group(stored, at);
   if (member_ == 0) {
     // The node ended after a member was retired and before its rows were deleted.
     if (at.index > 0 || at.inconsistent_until > 0) drop_partition_rows();
@@ -72,15 +71,18 @@ void replica::open(stored_log stored) {
   start_group(stored, at);
 }
 
-/// Creates the group with this node as its only member. The state is synced later than the log: if
-/// a crash has lost only the state, only the state is written again.
-void replica::create_initial_group(stored_log& stored) {
+/// Creates the group with its founders as voters; each of them writes the same first state. A crash
+/// may have lost the log or the state, so each is written only if it is missing.
+void replica::create_initial_group(stored_log& stored, applied_position& at) {
   if (stored.compacted_index == 0) {
     member_ = make_member_number(options_.node, 1);
     restart_log_after(first_position, stored);
   }
-  members_ = {.members = {.voters = {member_}, .learners = {}, .outgoing = {}},
-              .index = first_position.index};
+  if (at.index > 0) return;
+  at = first_position;
+  members_ = {.members = {}, .index = first_position.index};
+  for (const auto node : options_.founders)
+    members_.members.voters.push_back(make_member_number(node, 1));
   ports_.applier->submit(committed_entries{.partition = options_.partition,
                                            .index = first_position.index,
                                            .term = first_position.term,

@@ -43,9 +43,8 @@ class replica_owner {
 struct replica_options {
   keys::partition_number partition;
   node_number node;  ///< the number of this node
-  /// True on the node that created the cluster. Every Raft group starts on that node, with one
-  /// member.
-  bool founder;
+  /// The nodes of the group's first voters, sorted. Other nodes need not know them.
+  std::vector<node_number> founders;
   raft_timing timing;
   /// The log is compacted when the entries that raft-rs keeps in memory exceed this.
   std::uint64_t log_tail_bytes_max;
@@ -104,6 +103,7 @@ class replica {
   /// complete.
   bool can_serve_scans() const { return leading_; }
   std::uint64_t applied_index() const { return applied_; }
+  std::uint64_t term() const { return known_leader_.term; }
   member_number member() const { return member_; }
   /// Returns true if this member has received nothing from a leader for long. It may have been
   /// removed without noticing, so its owner asks other nodes with a `membership_query`.
@@ -120,7 +120,7 @@ class replica {
  private:
   static constexpr int leader_lost_ticks = 100;
 
-  void create_initial_group(stored_log& stored);
+  void create_initial_group(stored_log& stored, applied_position& at);
   raft_group_options group_options(const applied_position& at) const;
   void restart_log_after(const applied_position& at, stored_log& stored);
   void write_log_reset(std::uint64_t ready, const log_reset& reset);

@@ -78,9 +78,7 @@ struct simulated_node::running_node {
     context->host.metrics = &node.counters;  // they survive a crash
     context->start_storage_workers();
     context->peer_router = system.spawn<lone_peer_router>();
-    for (std::uint32_t p = 0; p < node.options_.partitions; ++p)
-      context->partitions.push_back(
-          system.spawn<partition_actor>(*context, static_cast<keys::partition_number>(p)));
+    context->spawn_missing_partitions(*context->map.current());
     for (const auto& partition : partition_actors()) caf::anon_send(partition, partition_flush{});
   }
 
@@ -107,7 +105,7 @@ struct simulated_node::running_node {
   caf::scheduler::test_coordinator& scheduler() {
     return dynamic_cast<caf::scheduler::test_coordinator&>(system.scheduler());
   }
-  const std::vector<caf::actor>& partition_actors() const { return context->partitions; }
+  const partition_actor_list& partition_actors() const { return context->partitions; }
 
   static node_actors_options options_of(const simulated_node& node, node_actors_options options) {
     options.founder = true;

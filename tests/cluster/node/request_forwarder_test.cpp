@@ -87,9 +87,10 @@ struct fixture {
   testing::test_clock clock;
   testing::test_entropy entropy{1};
   runtime_metrics counters;
+  shared_partition_map map{1};
   host_ports ports = [this] {
     host_ports out;
-    out.clock = &clock, out.entropy = &entropy, out.metrics = &counters;
+    out.clock = &clock, out.entropy = &entropy, out.metrics = &counters, out.map = &map;
     return out;
   }();
   leader_directory leaders{1};

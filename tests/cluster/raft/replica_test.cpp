@@ -65,7 +65,7 @@ struct lone_replica {
                   .value()),
         one({.partition = partition,
              .node = node,
-             .founder = node == 1,
+             .founders = {1},
              .timing = node_options_of(options{}).actors.raft,
              .log_tail_bytes_max = 1u << 20},
             {&writer,

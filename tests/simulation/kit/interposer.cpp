@@ -390,7 +390,7 @@ interposer::planned_exception interposer::exception_for(process& at, std::string
   if (std::holds_alternative<node_report>(*read)) out.actor_name = "controller";
   if (partition) {
     out.actor_name = "partition";
-    out.partition = at.actors().partition_actors().at(*partition).address();
+    out.partition = at.actors().partition_actors()[*partition].address();
   }
   return out;
 }
