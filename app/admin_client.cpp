@@ -181,6 +181,26 @@ result<parsed_json<node_summary>> admin_client::remove_dead_node(const std::stri
   return fetch<node_summary>({"DELETE", admin_url_path_of_node(node) + "?dead=1", ""});
 }
 
+result<parsed_json<move_summary>> admin_client::start_split(std::uint32_t partition) {
+  const auto all = partitions();
+  if (!all) return all.problem();
+  split_body body;  // `send` may repeat the request at another node
+  for (const auto& one : all->value)
+    if (const auto slots = one.slots.value_or(0); one.partition == partition && slots >= 2)
+      body.slots.emplace().value = slots;
+  return fetch<move_summary>(
+      {"POST", "/admin/partitions/" + std::to_string(partition) + "/split", to_json(body)});
+}
+
+result<parsed_json<move_summary>> admin_client::start_merge(std::uint32_t partition) {
+  return fetch<move_summary>(
+      {"POST", "/admin/partitions/" + std::to_string(partition) + "/merge", "{}"});
+}
+
+result<parsed_json<std::vector<move_summary>>> admin_client::moves() {
+  return fetch<std::vector<move_summary>>({"GET", "/admin/moves", ""});
+}
+
 result<parsed_json<partition_summary>> admin_client::start_leader_transfer(
     std::uint32_t partition, const std::string& node) {
   const auto path = "/admin/partitions/" + std::to_string(partition) + "/transfer";

@@ -64,6 +64,10 @@ class admin_client {
   /// Starts to make `node` the leader of the partition. Returns before it leads.
   result<parsed_json<partition_summary>> start_leader_transfer(std::uint32_t partition,
                                                                const std::string& node);
+  /// These two return before the slots have moved.
+  result<parsed_json<move_summary>> start_split(std::uint32_t partition);
+  result<parsed_json<move_summary>> start_merge(std::uint32_t partition);
+  result<parsed_json<std::vector<move_summary>>> moves();
   result<parsed_json<format_status>> read_format();
   /// Starts the change to the new data format. Returns before it has happened.
   result<parsed_json<format_status>> open_format();

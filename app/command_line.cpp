@@ -211,6 +211,10 @@ void add_ctl_actions(CLI::App& ctl, ctl_options& set) {
       add("remove", "Remove a drained node from the cluster for good.", ctl_action::remove);
   auto* transfer =
       add("transfer", "Make another node the leader of a partition.", ctl_action::transfer);
+  auto* split =
+      add("split", "Move half of a partition's slots to another partition.", ctl_action::split);
+  auto* merge =
+      add("merge", "Move all slots of a partition to its lower neighbour.", ctl_action::merge);
   auto* top = add("top", "Show every second what the nodes are doing.", ctl_action::top);
   auto* index = ctl.add_subcommand("index", "Check the search index.");
   index->require_subcommand(1)->fallthrough();
@@ -225,7 +229,8 @@ void add_ctl_actions(CLI::App& ctl, ctl_options& set) {
   inspect->add_option("--as-of", set.as_of, "Show it as it was after the event with this version.");
   remove->add_flag("--dead", set.dead,
                    "The node and its data are lost: remove it without a drain.");
-  transfer->add_option("PARTITION", set.partition, "The partition's number.")->required();
+  for (auto* command : {transfer, split, merge})
+    command->add_option("PARTITION", set.partition, "The partition's number.")->required();
   top->add_option("--times", set.times, "End after so many tables. 0: run until Ctrl-C.")
       ->check(CLI::NonNegativeNumber);
   for (auto* command : {where, inspect})

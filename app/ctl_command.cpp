@@ -18,8 +18,8 @@ namespace resalehub {
 namespace {
 
 constexpr milliseconds poll_interval{1000};
-/// `ctl drain` gives up when more than this many polls in a row have failed.
-constexpr int drain_failures_max = 30;
+/// `ctl drain`, `split` and `merge` give up when more than this many polls in a row have failed.
+constexpr int poll_failures_max = 30;
 /// Time between two checks of who leads the partition. It is short, because the cluster may soon
 /// move the leadership again to balance the nodes.
 constexpr milliseconds transfer_poll_interval{50};
@@ -34,6 +34,10 @@ std::string join_names(const std::vector<std::string>& names) {
   std::string out;
   for (const auto& name : names) out += (out.empty() ? "" : ",") + name;
   return out.empty() ? "none" : out;
+}
+
+std::string format_slots(std::uint32_t first, std::uint32_t count) {
+  return count == 0 ? "none" : std::to_string(first) + "-" + std::to_string(first + count - 1);
 }
 
 std::string format_nodes(const std::vector<node_summary>& nodes) {
@@ -126,6 +130,7 @@ class ctl_command {
   int wait_for_drain();
   int transfer_leader();
   int wait_for_new_leader();
+  int wait_for_move(const result<parsed_json<move_summary>>& started);
   int purge_nodes();
   int show_or_open_gate();
   int verify_market();
@@ -159,6 +164,8 @@ int ctl_command::run() {
       return print_node(options_.dead ? cluster_.remove_dead_node(name)
                                       : cluster_.remove_drained_node(name));
     case ctl_action::transfer: return transfer_leader();
+    case ctl_action::split: return wait_for_move(cluster_.start_split(options_.partition));
+    case ctl_action::merge: return wait_for_move(cluster_.start_merge(options_.partition));
     case ctl_action::verify_index: return verify_index();
     case ctl_action::top: return run_top();
     case ctl_action::purge: return purge_nodes();
@@ -191,8 +198,12 @@ int ctl_command::list_partitions() {
   for (const auto& partition : partitions->value)
     rows.push_back({std::to_string(partition.partition), partition.leader.value_or("none"),
                     join_names(partition.replicas), join_names(partition.learners),
+                    partition.slots
+                        ? format_slots(partition.first_slot.value_or(0), *partition.slots)
+                        : "unknown",
                     partition.home.value_or("none")});
-  return print(format_table({"PARTITION", "LEADER", "REPLICAS", "LEARNERS", "HOME"}, rows));
+  return print(
+      format_table({"PARTITION", "LEADER", "REPLICAS", "LEARNERS", "SLOTS", "HOME"}, rows));
 }
 
 int ctl_command::list_regions() {
@@ -257,7 +268,7 @@ int ctl_command::drain_node() {
 /// Waits until the node has no replicas, and prints the progress.
 int ctl_command::wait_for_drain() {
   std::string last_progress;
-  for (int failures = 0; failures <= drain_failures_max;) {
+  for (int failures = 0; failures <= poll_failures_max;) {
     const auto nodes = cluster_.nodes();
     failures = nodes ? 0 : failures + 1;
     if (nodes) {
@@ -299,6 +310,26 @@ int ctl_command::wait_for_new_leader() {
   }
   return print_refusal(options_.name + " does not lead partition " + partition +
                        " yet: run the command again");
+}
+
+int ctl_command::wait_for_move(const result<parsed_json<move_summary>>& started) {
+  if (!started) return print_refusal(started.problem().detail);
+  const auto& move = started->value;
+  const auto title = "slots " + format_slots(move.first_slot, move.slots) + " from partition " +
+                     std::to_string(move.source) + " to " + std::to_string(move.target) + ": ";
+  std::string last_progress;
+  for (int failures = 0; failures <= poll_failures_max && signals_.pause(poll_interval);) {
+    const auto moves = cluster_.moves();
+    failures = moves ? 0 : failures + 1;
+    if (!moves) continue;
+    if (moves->value.empty() || moves->value.front().source != move.source)
+      return print(options_.json ? started->json : title + "moved");
+    const auto& now = moves->value.front();
+    const auto progress = now.phase + ", " + std::to_string(now.copied_bytes >> 20) + " MiB copied";
+    if (progress != last_progress && !options_.json) print(title + progress);
+    last_progress = progress;
+  }
+  return print_refusal("the cluster continues the move: see resalehub ctl partitions");
 }
 
 int ctl_command::show_or_open_gate() {

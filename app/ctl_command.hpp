@@ -22,6 +22,8 @@ enum class ctl_action {
   keep,
   remove,
   transfer,
+  split,
+  merge,
   purge,
   format,
   top,

@@ -6,12 +6,12 @@
 #include <utility>
 
 #include "actors/runtime/inspection.hpp"
+#include "actors/runtime/row_slots.hpp"
 #include "actors/runtime/runtime_metrics.hpp"
 #include "base/bug.hpp"
 #include "base/check.hpp"
 #include "base/log.hpp"
 #include "base/trace_context.hpp"
-#include "actors/runtime/row_slots.hpp"
 #include "storage/keys.hpp"
 
 namespace resalehub {
@@ -966,16 +966,16 @@ void entity_host::start_leading() {
   };
   reads_.start(
       [partition = number_, initial = ports_.map->initial_count()](const state_store& store) {
- return stored_work{.ownership = read_slot_ownership(store, partition, initial),
-.days = idempotency_days::read(store, partition),
+        return stored_work{.ownership = read_slot_ownership(store, partition, initial),
+                           .days = idempotency_days::read(store, partition),
                            .feed = read_feed_positions(store, partition),
                            .audit_rows = audit_log::read_last_rows(store, partition),
                            .deliveries = read_outbox(store, partition)};
       },
       [this](stored_work stored) {
         leading_ = true;
- ownership_ = stored.ownership;
- served_ = ownership_.slots;
+        ownership_ = stored.ownership;
+        served_ = ownership_.slots;
         idempotency_days_ = std::move(stored.days);
         feed_.start_at(stored.feed);
         audit_log_.start_at(std::move(stored.audit_rows));

@@ -12,8 +12,8 @@
 
 #include "actors/entity/entity_kind.hpp"
 #include "actors/runtime/disk_space.hpp"
-#include "actors/runtime/request.hpp"
 #include "actors/runtime/partition_map.hpp"
+#include "actors/runtime/request.hpp"
 #include "base/ports.hpp"
 
 namespace resalehub {

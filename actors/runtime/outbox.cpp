@@ -7,10 +7,10 @@
 #include <utility>
 
 #include "actors/runtime/commit_rows.hpp"
+#include "actors/runtime/row_slots.hpp"
 #include "actors/runtime/runtime_metrics.hpp"
 #include "base/bug.hpp"
 #include "base/check.hpp"
-#include "actors/runtime/row_slots.hpp"
 #include "storage/keys.hpp"
 
 namespace resalehub {
@@ -36,7 +36,8 @@ milliseconds delivery_retry_delay(const host_limits& limits, int attempts) {
 
 }  // namespace
 
-request_envelope make_delivery_request(const std::string& key, const queued_send& delivery, const shared_partition_map& map) {
+request_envelope make_delivery_request(const std::string& key, const queued_send& delivery,
+                                       const shared_partition_map& map) {
   request_envelope request;
   request.to = delivery.to;
   request.by = keys::parse_outbox(key).entity;
@@ -44,7 +45,8 @@ request_envelope make_delivery_request(const std::string& key, const queued_send
   request.record_refusal = true;
   const auto initial = initial_partition_of(request.by.slot, map.initial_count());
   const bool has_moved = !request.by.is_none() && keys::partition_of_key(key) != initial;
-  request.id = has_moved ? delivery_request_id(key_in_partition(key, initial)) : delivery_request_id(key);
+  request.id =
+      has_moved ? delivery_request_id(key_in_partition(key, initial)) : delivery_request_id(key);
   request.body = delivery.command;
   return request;
 }

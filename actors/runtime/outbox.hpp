@@ -30,7 +30,8 @@ struct external_call_result {
 
 /// Returns the request that delivers a command, without deadline and sink. `key` is the key of the
 /// delivery's row; all attempts get the same request id from it, also after a split or merge.
-request_envelope make_delivery_request(const std::string& key, const queued_send& delivery, const shared_partition_map& map);
+request_envelope make_delivery_request(const std::string& key, const queued_send& delivery,
+                                       const shared_partition_map& map);
 
 /// Returns true if the delivery with this key has a sender with one of the slots.
 bool is_sent_from(slot_range slots, std::string_view key);

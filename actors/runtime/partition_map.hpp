@@ -13,8 +13,8 @@
 #include <optional>
 #include <vector>
 
-#include "base/described.hpp"
 #include "actors/runtime/request.hpp"
+#include "base/described.hpp"
 #include "storage/keys.hpp"
 
 namespace resalehub {

@@ -1,7 +1,7 @@
 #include "actors/runtime/scan_queue.hpp"
 
-#include <utility>
 #include <algorithm>
+#include <utility>
 #include <vector>
 
 #include "actors/runtime/entity_audit.hpp"

@@ -32,7 +32,8 @@ due_timers read_due_timers(const state_store& store, keys::partition_number part
                }
                std::string timer(key);
                const bool is_firing = firing.contains(timer) && !has_bug(bug::timer_twice);
-               if (!is_firing && slots.contains(entity.slot)) due.rows.emplace_back(std::move(timer), command);
+               if (!is_firing && slots.contains(entity.slot))
+                 due.rows.emplace_back(std::move(timer), command);
                return true;
              });
   return due;

@@ -17,10 +17,10 @@
 #include <vector>
 
 #include "actors/entity/entity.hpp"
+#include "actors/runtime/partition_map.hpp"
 #include "actors/runtime/request.hpp"
 #include "cluster/network/links.hpp"
 #include "cluster/network/membership.hpp"
-#include "actors/runtime/partition_map.hpp"
 #include "storage/state_store.hpp"
 
 namespace resalehub {
@@ -107,7 +107,7 @@ struct remote_scan {
   bool accepts_stale = false;
   std::optional<replica_query> query = {};
   std::optional<slot_number> slot = {};  ///< as in `scan`; it overrules `partitions`
-  std::uint64_t map_version = 0;  ///< the version of the sender's partition map
+  std::uint64_t map_version = 0;         ///< the version of the sender's partition map
 };
 struct remote_rows {
   std::uint64_t ticket = 0;

@@ -30,7 +30,9 @@ class leader_directory {
 
   std::uint32_t partition_count() const { return static_cast<std::uint32_t>(known_.size()); }
   /// Returns the node that leads the partition, or 0 if that is unknown.
-  node_number leader(keys::partition_number partition) const { return partition < known_.size() ? known_[partition].node : 0; }
+  node_number leader(keys::partition_number partition) const {
+    return partition < known_.size() ? known_[partition].node : 0;
+  }
   const leader_hint& hint(keys::partition_number partition) const { return known_[partition]; }
 
   /// Records which node leads a partition. A hint with a higher term wins; "no leader" never

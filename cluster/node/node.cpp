@@ -427,7 +427,7 @@ void real_node::hand_over_leadership() {
   while (leads && left.count() > 0) {
     const auto progress = std::make_shared<handover_progress>();
     const auto partitions = actors_->partition_actors().size();
-actors_->hand_over_leadership(progress);
+    actors_->hand_over_leadership(progress);
     while (progress->answered < partitions && left.count() > 0) {
       left = ports_.pause(handover_poll_interval) ? left - handover_poll_interval : milliseconds{0};
     }

@@ -143,8 +143,7 @@ void node_actors::stop() {
 
 bool node_actors::ready() const {
   const auto& node = context_;
-  if (node.partitions_with_leader.load(std::memory_order_relaxed) < node.map.count())
-    return false;
+  if (node.partitions_with_leader.load(std::memory_order_relaxed) < node.map.count()) return false;
   if (!node.active.load(std::memory_order_relaxed)) return false;
   const auto space = node.disk_space.load(std::memory_order_relaxed);
   const bool leads = std::find(node.leads.begin(), node.leads.end(), true) != node.leads.end();
@@ -176,9 +175,9 @@ void node_actors::send(request_envelope request) {
 void node_actors::list(scan request) {
   if (request.index == search::verification_index)
     return context_.search_index->verify(std::move(request));
-  const bool here = request.is_linearizable() &&
-                    context_.leads[context_.map.partition_of(request)].load(
-                        std::memory_order_relaxed);
+  const bool here =
+      request.is_linearizable() &&
+      context_.leads[context_.map.partition_of(request)].load(std::memory_order_relaxed);
   if (here) context_.send_to_partition(std::move(request));
   else context_.send_to_peer_router(std::move(request));
 }

@@ -1,7 +1,7 @@
 #include "cluster/node/node_context.hpp"
 
-#include <caf/send.hpp>
 #include <caf/actor_system.hpp>
+#include <caf/send.hpp>
 #include <utility>
 
 #include "actors/ports/erasure.hpp"
@@ -15,7 +15,7 @@ namespace resalehub {
 namespace {
 
 problem unknown_partition_problem() {
- return {code::shard_unavailable, "this node does not know the partition yet"};
+  return {code::shard_unavailable, "this node does not know the partition yet"};
 }
 
 template <class Request>
@@ -52,9 +52,8 @@ node_context::node_context(const node_actors_options& given_options,
            .pushes = ports.watchers,
            .kinds = ports.kinds,
            .external_ports = ports.external_ports,
-           .partition_of =
-               [this](slot_number slot) { return map.partition_of(slot); },
- .map = &map,
+           .partition_of = [this](slot_number slot) { return map.partition_of(slot); },
+           .map = &map,
            .metrics = &counters,
            .disk_space = &disk_space},
       limits(options.limits),
@@ -103,7 +102,8 @@ format_report node_context::own_format_report() const {
 placement::preference node_context::preference_of(keys::partition_number partition) const {
   const auto known = map.current();
   auto slots = partition < known->ranges.size() ? known->ranges[partition] : slot_range{};
-  if (const auto& move = known->move; slots.empty() && move && move->target == partition) slots = move->slots;
+  if (const auto& move = known->move; slots.empty() && move && move->target == partition)
+    slots = move->slots;
   return placement::preference_of(options.placement.preferences, slots.first, slots.end);
 }
 
@@ -111,9 +111,11 @@ void node_context::spawn_missing_partitions(const partition_map& known) {
   while (partitions.size() < known.group_count()) {
     const auto number = static_cast<keys::partition_number>(partitions.size());
     std::vector<node_number> founders;
-    if (number >= options.partitions) founders = known.added.at(number - options.partitions).founders;
+    if (number >= options.partitions)
+      founders = known.added.at(number - options.partitions).founders;
     else if (options.founder) founders.push_back(options.self);
-    partitions.push_back(ports.system->spawn<partition_actor, caf::lazy_init>(*this, number, founders));
+    partitions.push_back(
+        ports.system->spawn<partition_actor, caf::lazy_init>(*this, number, founders));
   }
 }
 

@@ -18,7 +18,8 @@ problem partition_overloaded_problem() {
   return {code::overloaded, "this partition has too much work"};
 }
 
-replica_options replica_options_of(const node_actors_options& all, keys::partition_number number, const std::vector<node_number>& founders) {
+replica_options replica_options_of(const node_actors_options& all, keys::partition_number number,
+                                   const std::vector<node_number>& founders) {
   return {.partition = number,
           .node = all.self,
           .founders = founders,
@@ -45,16 +46,18 @@ replica_ports replica_ports_of(node_context& node, keys::partition_number number
 }  // namespace
 
 partition_actor::partition_actor(caf::actor_config& config, node_context& node,
-                                 keys::partition_number number, const std::vector<node_number>& founders)
- : event_based_actor(config),
+                                 keys::partition_number number,
+                                 const std::vector<node_number>& founders)
+    : event_based_actor(config),
       node_(node),
       number_(number),
       stored_(node.ports.log->load(number)),
-      replica_(replica_options_of(node.options, number, founders), replica_ports_of(node, number), *this),
+      replica_(replica_options_of(node.options, number, founders), replica_ports_of(node, number),
+               *this),
       host_(*this, number, node.host, node.limits, read_ports_of(node, number)),
       backup_(number, *node.ports.state, read_ports_of(node, number), node.options.backup_pause),
       receiver_(number, host_, node, read_ports_of(node, number)),
-next_read_context_(has_bug(bug::tickets_reused) ? 0 : node.ports.entropy->next()) {
+      next_read_context_(has_bug(bug::tickets_reused) ? 0 : node.ports.entropy->next()) {
   constructed_.store(true, std::memory_order_release);
 }
 
@@ -162,7 +165,8 @@ void partition_actor::accept(request_envelope request) {
     if (request.mode == request_mode::backup)
       backup_.accept(std::move(request), node_.ports.clock->steady_now(), host_.is_moving_slots());
     else if (request.mode == request_mode::move) accept_move_step(std::move(request));
-    else if (request.partition || host_.serves(request.to.slot)) host_.accept_request(std::move(request));
+    else if (request.partition || host_.serves(request.to.slot))
+      host_.accept_request(std::move(request));
     else wait_for_switch(std::move(request), switching_requests_);
   } else if (!replica_.is_leader()) {
     ++node_.peer_router_queue;  // skip the queue limit: the request has passed one already
@@ -224,7 +228,8 @@ void partition_actor::accept_move_step(request_envelope request) {
   move_step step;
   if (!unpack(request.body, step))
     return refuse(request, {code::malformed_request, "the step of the move cannot be decoded"});
-  if (step.action != move_action::report) return receiver_.accept(std::move(request), std::move(step));
+  if (step.action != move_action::report)
+    return receiver_.accept(std::move(request), std::move(step));
   const std::uint64_t bytes = sender_ ? sender_->copied_bytes() : 0;
   request.sink->deliver({{.ticket = request.ticket, .outcome = answer{.bytes = packed(bytes)}}});
 }

@@ -68,7 +68,8 @@ struct handover_request {
 
 class partition_actor : public caf::event_based_actor, private replica_owner {
  public:
-  partition_actor(caf::actor_config& config, node_context& node, keys::partition_number number, const std::vector<node_number>& founders);
+  partition_actor(caf::actor_config& config, node_context& node, keys::partition_number number,
+                  const std::vector<node_number>& founders);
   caf::behavior make_behavior() override;
   const char* name() const override { return "partition"; }
   void on_exit() override;
@@ -135,7 +136,7 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   partition_backup backup_;
   slot_receiver receiver_;
   std::optional<slot_sender> sender_;  ///< set while this node leads the source of a move
-  std::uint64_t map_version_ = 0;  ///< the latest map on which this leader has acted
+  std::uint64_t map_version_ = 0;      ///< the latest map on which this leader has acted
   /// Requests that wait because their slots are switching to another partition.
   std::vector<request_envelope> switching_requests_;
   std::vector<scan> switching_scans_;

@@ -24,7 +24,8 @@ void partition_backup::accept(request_envelope request, steady_instant now, bool
   if (!unpack(request.body, step))
     return refuse(request, {code::malformed_request, "the backup step cannot be decoded"});
   if (step.action == backup_action::pause) {
- if (is_moving_slots) return refuse(request, {code::gone, "A backup cannot start during a split or merge."});
+    if (is_moving_slots)
+      return refuse(request, {code::gone, "A backup cannot start during a split or merge."});
     cancel();
     phase_ = phase::applying;
     backup_ = step.backup;

@@ -111,7 +111,8 @@ caf::behavior peer_router_actor::make_behavior() {
             if (hint.node == 0) leaders_.clear_leader(hint.partition, node_.options.self);
             learn_leader(hint);
             count_partitions_with_leader();
-            if (hint.node == node_.options.self) send_to_all(leadership_announcement{{hint}, roster_.map.version});
+            if (hint.node == node_.options.self)
+              send_to_all(leadership_announcement{{hint}, roster_.map.version});
             forwarder_.deliver_responses();
           },
           [this](message_to_all& order) { send_to_all(order.message); },
@@ -127,7 +128,7 @@ caf::behavior peer_router_actor::make_behavior() {
             connected_.insert(peer.node);
             pushes_missed_ = true;
             if (roster_.version > 0) (void)send(peer.node, roster_);
-announce_leaderships(peer.node);
+            announce_leaderships(peer.node);
           },
           [this](peer_disconnected peer) {
             connected_.erase(peer.node);
@@ -146,7 +147,7 @@ announce_leaderships(peer.node);
           [this](remote_pushes& pushes) { send_to_all(pushes); },
           [this](roster& newer) { update_roster(std::move(newer)); },
           [this](const partition_map& newer) { update_map(newer); },
-[this](cluster_status_request& request) { request.callback(current_cluster_status()); },
+          [this](cluster_status_request& request) { request.callback(current_cluster_status()); },
           [this](peer_router_tick) { tick(); }};
 }
 
@@ -283,7 +284,7 @@ node_number peer_router_actor::nearby_replica(keys::partition_number partition) 
 void peer_router_actor::update_roster(roster newer) {
   update_map(newer.map);
   if (newer.version <= roster_.version) return;
- newer.map = roster_.map;
+  newer.map = roster_.map;
   roster_ = std::move(newer);
   node_.cluster_format = roster_.format;
   node_.ports.save_roster(roster_);
@@ -381,7 +382,8 @@ void peer_router_actor::handle_message(node_number from, remote_scan& remote) {
   if (remote.partitions.size() != 1) return;
   // The sender may be reading one partition after the other, and would miss a new one.
   if (!remote.slot && remote.map_version < roster_.map.version)
-    return sink->deliver_scan({remote.ticket, problem{code::shard_unavailable, "the partition map has changed"}});
+    return sink->deliver_scan(
+        {remote.ticket, problem{code::shard_unavailable, "the partition map has changed"}});
   scan request;
   request.index = std::move(remote.index);
   request.from = std::move(remote.from);

@@ -2,7 +2,8 @@
 /// The connection between the actors of this node and the other nodes. Each node has one. It
 ///   - forwards requests to partitions that other nodes lead (request_forwarder),
 ///   - receives all messages of other nodes and passes them on to the actor that handles them,
-///   - knows who leads each partition, and keeps the list of nodes and the partition map up to date.
+///   - knows who leads each partition, and keeps the list of nodes and the partition map up to
+///   date.
 
 #include <caf/actor.hpp>
 #include <caf/event_based_actor.hpp>

@@ -40,7 +40,7 @@ remote_request make_remote_request(const request_envelope& request, std::uint64_
           .trace = request.trace,
           .record_refusal = request.record_refusal,
           .staff_request = request.staff_request,
-.partition = request.partition};
+          .partition = request.partition};
 }
 
 }  // namespace
@@ -114,7 +114,8 @@ void request_forwarder::receive(node_number from, remote_responses responses) {
       leaders_.clear_leader(one.redirect->partition, from);
       leaders_.update_from_hint(*one.redirect);
       // If the two nodes have different maps, an immediate retry would be redirected again.
-      if (one.redirect->partition == partition_for(found->second.envelope)) send_to_leader(one.ticket);
+      if (one.redirect->partition == partition_for(found->second.envelope))
+        send_to_leader(one.ticket);
       else mark_waiting_for_leader(found->second);
     } else if (one.success) {
       one.success->commit = one.commit;
@@ -169,8 +170,7 @@ void request_forwarder::on_node_lost(node_number peer) {
 // -- lists ----------------------------------------------------------------------------------------
 
 void request_forwarder::route_scan(scan request) {
-  if (request.is_linearizable() &&
-      leaders_.leader(ports_.map->partition_of(request)) == self_)
+  if (request.is_linearizable() && leaders_.leader(ports_.map->partition_of(request)) == self_)
     return owner_.send_to_partition(std::move(request));
   if (pending_count() >= requests_max_)
     return request.sink->deliver_scan({request.ticket, too_many_forwarded_problem()});
@@ -231,8 +231,8 @@ void request_forwarder::send_scan_part(std::uint64_t number, node_number node,
                          .search = request.search,
                          .accepts_stale = request.accepts_stale,
                          .query = request.query,
-.slot = request.slot,
-.map_version = ports_.map->version()};
+                         .slot = request.slot,
+                         .map_version = ports_.map->version()};
   if (node != self_ && !owner_.send(node, part)) {
     list.waiting.insert(list.waiting.end(), part.partitions.begin(), part.partitions.end());
     return;

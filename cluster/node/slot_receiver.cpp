@@ -61,10 +61,10 @@ void slot_receiver::erase_foreign_rows() {
         if (cleared_until_.is_at_end()) {
           cleared_until_ = {};
           ownership.phase = move_phase::none;
-          } else if (found.rows.empty()) {
- return;
- }
- host_.write_ownership(ownership, found.rows);
+        } else if (found.rows.empty()) {
+          return;
+        }
+        host_.write_ownership(ownership, found.rows);
       });
 }
 

@@ -83,14 +83,13 @@ void slot_sender::begin_copy() {
 
 void slot_sender::read_rows() {
   is_waiting_ = true;
-  reads_.start(
-      [move = move_, from = cursor_, bytes = node_.limits.move_step_bytes](
-          const state_store& store) { return read_copies(store, move, from, bytes); },
-      [this](scanned_writes found) {
-        is_waiting_ = false;
-        cursor_ = std::move(found.next);
-        queue_writes(std::move(found.rows));
-      });
+  reads_.start([move = move_, from = cursor_, bytes = node_.limits.move_step_bytes](
+                   const state_store& store) { return read_copies(store, move, from, bytes); },
+               [this](scanned_writes found) {
+                 is_waiting_ = false;
+                 cursor_ = std::move(found.next);
+                 queue_writes(std::move(found.rows));
+               });
 }
 
 void slot_sender::on_batch_closed(std::string_view entry) {
@@ -126,8 +125,7 @@ void slot_sender::release_slots() {
 
 void slot_sender::queue_adoption() {
   stage_ = stage::adopting;
-  queue_step({.action = move_action::adopt,
-              .slots = move_.slots});
+  queue_step({.action = move_action::adopt, .slots = move_.slots});
 }
 
 void slot_sender::queue_step(move_step step) {

@@ -296,7 +296,8 @@ decision_result on(const state& s, const split& c) {
     return problem{code::invalid_transition, "a partition needs two slots to be split"};
   upper.first = static_cast<slot_number>((upper.first + upper.end) / 2);
   const auto target = std::ranges::find_if(map.ranges, &slot_range::empty) - map.ranges.begin();
-  if (target < std::ssize(map.ranges)) return start_move(std::move(map), c.partition, target, upper);
+  if (target < std::ssize(map.ranges))
+    return start_move(std::move(map), c.partition, target, upper);
 
   if (map.added.size() == added_partitions_max)
     return problem{code::limit_exceeded, "splits have added too many partitions"};
@@ -304,7 +305,8 @@ decision_result on(const state& s, const split& c) {
   partition_members first{.partition = group.partition, .members = {}, .index = 1};
   if (const auto* source = recorded_members_of(s, c.partition))
     for (const auto& one : s.nodes) {
-      if (is_removed(one) || std::ranges::count(source->members.voters, one.number, node_of) == 0) continue;
+      if (is_removed(one) || std::ranges::count(source->members.voters, one.number, node_of) == 0)
+        continue;
       group.founders.push_back(one.number);
       first.members.voters.push_back(make_member_number(one.number, 1));
     }

@@ -77,7 +77,7 @@ struct state {
   std::vector<partition_members> partitions;
   std::uint64_t version = 0;
   std::uint32_t format = oldest_data_format;  ///< the data format of the cluster
-  partition_map map = {};  ///< empty until the first split or merge
+  partition_map map = {};                     ///< empty until the first split or merge
 };
 RESALEHUB_DESCRIBE(state, partitions_count, next_number, nodes, partitions, version, format, map)
 

@@ -9,7 +9,7 @@
 
 #include "actors/runtime/causal_trace.hpp"
 #include "actors/runtime/inspection.hpp"
-#include "cluster/node/leader_directory.hpp"
+#include "cluster/node/move_step.hpp"
 #include "cluster/placement/controller.hpp"
 #include "config/metric.hpp"
 #include "gateway/api/cluster_admin_views.hpp"
@@ -57,6 +57,7 @@ task<result<cluster_state>> read_cluster(request_context& context) {
   if (!record) co_return std::move(record).problem();
   cluster_state out;
   out.record = *std::move(record);
+  out.record.map = controller::map_of(out.record);
   out.status = co_await read_cluster_status(context);
   co_return out;
 }
@@ -143,7 +144,13 @@ partition_summary summarize_partition(const cluster_state& cluster, std::uint32_
           .leader = leader_name(cluster, partition),
           .replicas = node_names(cluster, members.voters),
           .learners = node_names(cluster, members.learners),
-          .home = home_of(cluster, partition)};
+          .home = home_of(cluster, partition),
+          .first_slot = cluster.record.map.ranges.at(partition).first,
+          .slots = cluster.record.map.ranges.at(partition).size()};
+}
+
+problem unknown_partition_problem() {
+  return {code::not_found, "The cluster has no partition with this number."};
 }
 
 problem unknown_node_problem() {
@@ -256,7 +263,7 @@ handler_result list_partitions(request_context& context) {
   auto cluster = co_await read_cluster(context);
   if (!cluster) co_return std::move(cluster).problem();
   std::vector<partition_summary> partitions;
-  for (std::uint32_t number = 0; number < cluster->record.partitions_count; ++number)
+  for (std::uint32_t number = 0; number < cluster->record.map.ranges.size(); ++number)
     partitions.push_back(summarize_partition(*cluster, number));
   co_return json_response(200, to_json(partitions));
 }
@@ -265,7 +272,7 @@ std::optional<std::uint32_t> parse_partition(const cluster_state& cluster, std::
   std::uint32_t number = 0;
   const auto* end = text.data() + text.size();
   const auto [stopped, error] = std::from_chars(text.data(), end, number);
-  if (error != std::errc{} || stopped != end || number >= cluster.record.partitions_count)
+  if (error != std::errc{} || stopped != end || number >= cluster.record.map.ranges.size())
     return std::nullopt;
   return number;
 }
@@ -274,11 +281,11 @@ handler_result transfer_partition_leadership(request_context& context) {
   auto cluster = co_await read_cluster(context);
   if (!cluster) co_return std::move(cluster).problem();
   const auto partition = parse_partition(*cluster, context.path_parameters.at(0));
-  if (!partition)
-    co_return problem{code::not_found, "The cluster has no partition with this number."};
+  if (!partition) co_return unknown_partition_problem();
   const auto* node = find_node(*cluster, context.body<transfer_body>().to.value);
   if (node == nullptr) co_return unknown_node_problem();
-  const auto leader = cluster->status.leaders.at(*partition);
+  const auto& leaders = cluster->status.leaders;
+  const auto leader = *partition < leaders.size() ? leaders[*partition] : 0;
   if (leader == 0)
     co_return problem{code::shard_unavailable, "The partition has no leader at the moment."};
   const auto summary = to_json(summarize_partition(*cluster, *partition));
@@ -296,6 +303,48 @@ handler_result transfer_partition_leadership(request_context& context) {
                     "Choose a node from the partition's replicas: this one has none that votes."};
 }
 
+move_summary summarize_move(const slot_move& move, bool is_copying, std::uint64_t copied_bytes) {
+  return {.source = move.source,
+          .target = move.target,
+          .first_slot = move.slots.first,
+          .slots = move.slots.size(),
+          .phase = is_copying ? "copying" : "clearing",
+          .copied_bytes = copied_bytes};
+}
+
+handler_result split_or_merge_partition(request_context& context) {
+  auto cluster = co_await read_cluster(context);
+  if (!cluster) co_return std::move(cluster).problem();
+  const auto named = parse_partition(*cluster, context.path_parameters.at(0));
+  if (!named) co_return unknown_partition_problem();
+  if (auto refused = require_format(cluster->record.format, 6)) co_return *std::move(refused);
+  const auto partition = static_cast<keys::partition_number>(*named);
+  controller::command command = controller::merge{partition};
+  if (context.row.pattern.ends_with("split")) {
+    const auto& slots = context.body<split_body>().slots;
+    command = controller::split{partition, static_cast<std::uint32_t>(slots ? slots->value : 0)};
+  }
+  auto request = context.make_request(controller_id(), request_mode::command, packed(command));
+  request.by = {};
+  auto move = unpack_answer<slot_move>(co_await context.send(std::move(request)));
+  if (!move) co_return std::move(move).problem();
+  co_return json_response(202, to_json(summarize_move(*move, true, 0)));
+}
+
+handler_result list_moves(request_context& context) {
+  auto cluster = co_await read_cluster(context);
+  if (!cluster) co_return std::move(cluster).problem();
+  const auto& map = cluster->record.map;
+  std::vector<move_summary> moves;
+  if (const auto move = map.move) {
+    auto request = context.make_request({}, request_mode::move, packed(move_step{}));
+    request.partition = move->source;
+    const auto copied = unpack_answer<std::uint64_t>(co_await context.send(std::move(request)));
+    moves.push_back(summarize_move(*move, map.is_copying(), copied ? *copied : 0));
+  }
+  co_return json_response(200, to_json(moves));
+}
+
 // -- entities -------------------------------------------------------------------------------------
 
 problem invalid_entity_id_problem() {
@@ -307,7 +356,8 @@ handler_result read_entity_location(request_context& context) {
   if (!id) co_return invalid_entity_id_problem();
   auto cluster = co_await read_cluster(context);
   if (!cluster) co_return std::move(cluster).problem();
-  const auto partition = partition_of(id->slot, cluster->record.partitions_count);
+  std::uint32_t partition = 0;
+  while (!cluster->record.map.ranges.at(partition).contains(id->slot)) ++partition;
   const entity_location location{
       .id = to_text(*id),
       .partition = partition,
@@ -359,6 +409,8 @@ api_resource cluster_admin_routes() {
         "http": "10.0.0.1:8080", "admin": "10.0.0.1:8081", "leaders": 22, "replicas": 64,
         "data_format": 5, "program_format": 6, "directory_format": 5,
         "role": "all", "labels": ["ssd"], "links": "10.0.0.1:7080",
+        "source": 3, "target": 64, "first_slot": 1792, "slots": 256, "phase": "copying",
+        "copied_bytes": 0,
         "leader": "n1", "learners": [], "home": "eu-north", "to": "n2"
       })",
       .routes = {
@@ -447,6 +499,29 @@ api_resource cluster_admin_routes() {
                                      json_response_spec<partition_summary>(202)},
                        .problems = {code::invalid_transition},
                        .example_values = R"({"partition": 0, "replicas": ["n1", "n2", "n3"]})"}),
+          admin_route(
+              {.method = post,
+               .pattern = "/admin/partitions/{number}/split",
+               .summary = "Moves the upper half of a partition's slots to another partition.",
+               .description = "The target is an emptied or a new partition. With `slots`, the "
+                              "partition must have that many slots, which makes a retry safe.",
+               .body = &json_body<split_body>,
+               .handler = split_or_merge_partition,
+               .responses = {json_response_spec<move_summary>(202, "The split has started.")},
+               .problems = {code::invalid_transition, code::limit_exceeded}}),
+          admin_route(
+              {.method = post,
+               .pattern = "/admin/partitions/{number}/merge",
+               .summary = "Moves all slots of a partition to the one with the slots below them.",
+               .body = &json_body<empty_body>,
+               .handler = split_or_merge_partition,
+               .responses = {json_response_spec<move_summary>(202, "The merge has started.")},
+               .problems = {code::invalid_transition}}),
+          admin_route({.method = get,
+                       .pattern = "/admin/moves",
+                       .summary = "Lists the running split or merge, if there is one.",
+                       .handler = list_moves,
+                       .responses = {json_response_spec<std::vector<move_summary>>()}}),
           admin_route(
               {.method = get,
                .pattern = "/admin/where/{id}",

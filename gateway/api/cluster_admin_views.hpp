@@ -9,6 +9,7 @@
 
 #include "base/bounded.hpp"
 #include "base/described.hpp"
+#include "base/id.hpp"
 
 namespace resalehub {
 
@@ -35,8 +36,28 @@ struct partition_summary {
   std::vector<std::string> replicas;  ///< names of the nodes with a voting replica
   std::vector<std::string> learners;  ///< names of the nodes whose replica does not vote yet
   std::optional<std::string> home = {};  ///< the region that should lead
+  /// Nodes of the previous version do not send these two.
+  std::optional<std::uint32_t> first_slot = {};
+  std::optional<std::uint32_t> slots = {};  ///< 0 after a merge
 };
-RESALEHUB_DESCRIBE(partition_summary, partition, leader, replicas, learners, home)
+RESALEHUB_DESCRIBE(partition_summary, partition, leader, replicas, learners, home, first_slot,
+                   slots)
+
+/// A running split or merge.
+struct move_summary {
+  std::uint32_t source;
+  std::uint32_t target;
+  std::uint32_t first_slot;
+  std::uint32_t slots;
+  std::string phase;  ///< copying: the source serves the slots; clearing: the target serves them
+  std::uint64_t copied_bytes;  ///< by the source's current leader
+};
+RESALEHUB_DESCRIBE(move_summary, source, target, first_slot, slots, phase, copied_bytes)
+
+struct split_body {
+  std::optional<bounded_integer<2, slots_max>> slots;  ///< as in `controller::split`
+};
+RESALEHUB_DESCRIBE(split_body, slots)
 
 /// Where an entity is stored.
 struct entity_location {
