@@ -146,7 +146,9 @@ api_resource search_routes() {
   short_limit.default_value = "8";
   return {
       .name = "Search",
-      .description = "Finds published listings by words, filters and place. In a cluster with home regions, the header Data-Age-Ms says how old the results may be.",
+      .description =
+          "Finds published listings by words, filters and place. In a cluster with home regions, "
+          "the header Data-Age-Ms says how old the results may be.",
       .scope = "listings",
       .path_parameters = {{"id", "The id of the listing."}},
       .example_values = R"({

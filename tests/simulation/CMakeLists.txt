@@ -72,6 +72,7 @@ add_library(resalehub_simulated_cluster STATIC
   picture_workload.cpp
   question_workload.cpp
   sign_in_workload.cpp
+  region_workload.cpp
   register_entity.cpp
   register_workload.cpp
   room_workload.cpp
@@ -132,6 +133,6 @@ add_executable(fault_matrix_test fault_matrix_test.cpp)
 target_link_libraries(fault_matrix_test PRIVATE resalehub_test_main resalehub_kit)
 target_compile_definitions(fault_matrix_test PRIVATE RESALEHUB_DOCS="${CMAKE_SOURCE_DIR}/docs")
 add_executable(simulated_cluster_test cluster_test.cpp failover_test.cpp
-  moderation_outage_test.cpp upgrade_test.cpp
+  moderation_outage_test.cpp regions_test.cpp upgrade_test.cpp
   versions_test.cpp)
 target_link_libraries(simulated_cluster_test PRIVATE resalehub_test_main resalehub_kit)

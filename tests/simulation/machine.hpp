@@ -6,6 +6,7 @@
 #include <bit>
 #include <cstdint>
 #include <initializer_list>
+#include <string>
 #include <vector>
 
 #include "base/check.hpp"
@@ -15,6 +16,12 @@ namespace resalehub::simulation {
 /// Counted from 1.
 using machine_number = std::uint32_t;
 inline constexpr machine_number machines_max = 31;
+
+/// In a run with regions, the machines take these in turn.
+inline const std::vector<std::string> region_names{"america", "asia", "europe"};
+inline const std::string& region_of(machine_number machine) {
+  return region_names[(machine - 1) % region_names.size()];
+}
 
 class machine_set {
  public:

@@ -92,7 +92,9 @@ bool network::is_blocked(const link& of, int from) {
 virtual_ns network::draw_travel_time(link& of, int from) {
   auto& sender = of.ends[from];
   const auto state = network_faults_.between(sender.machine, of.ends[1 - from].machine);
-  return sender.latency_random.draw_latency(options_.travel_time) + state.extra_ns;
+  const bool is_distant = region_of(sender.machine) != region_of(of.ends[1 - from].machine);
+  return sender.latency_random.draw_latency(options_.travel_time) + state.extra_ns +
+         (is_distant ? options_.between_regions_ns : 0);
 }
 
 void network::notify(machine_number machine, std::uint64_t process,

@@ -46,6 +46,7 @@ struct network_options {
                       .tail_per_million = 2'000,
                       .tail_ns_max = 200 * millisecond_ns};
   wire_options line = {};
+  virtual_ns between_regions_ns = 0;  ///< added to the travel time, in each direction
   /// How long heartbeats are missing until a side closes the connection.
   virtual_ns silence_ns_min = 1'000 * millisecond_ns;
   virtual_ns silence_ns_max = 3'000 * millisecond_ns;

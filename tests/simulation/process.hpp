@@ -25,6 +25,7 @@ struct persisted_node {
   bool founder = false;
   std::string name;
   std::string key;
+  std::string region;
   std::uint32_t partitions = 0;
   std::uint64_t incarnation = 0;
   roster known;

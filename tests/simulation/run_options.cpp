@@ -71,6 +71,8 @@ class named_values {
 
 }  // namespace
 
+bool run_options::has_regions() const { return std::ranges::count(workloads, "regions") > 0; }
+
 bool run_options::has(fault_class which) const {
   return std::find(faults.begin(), faults.end(), which) != faults.end();
 }

@@ -28,7 +28,10 @@ struct run_options {
   std::int64_t fault_phase_ms = 0;  ///< then with faults; afterwards the cluster must recover
   std::vector<fault_class> faults = {};
   std::vector<std::string> workloads = {};
+  /// Counts with the workload "regions". Only tests change it, so it is not part of the text.
+  std::int64_t region_round_trip_ms = 80;
 
+  bool has_regions() const;
   bool has(fault_class which) const;
   friend bool operator==(const run_options&, const run_options&) = default;
 };

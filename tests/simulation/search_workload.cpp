@@ -72,8 +72,10 @@ class search_workload final : public client_workload {
         .criteria = {.q = now.details.title.value, .seller_id = now.seller_id},
         .limit = all_rows,
         .min_commits = {commit}};
-    list(search::make_scan(wanted), [this, client, id = now.id,
-                                     phase = now.status](const client_rows& rows) {
+    auto request = search::make_scan(wanted);
+    request.accepts_stale = cluster_.options().has_regions();
+    list(std::move(request), [this, client, id = now.id,
+                              phase = now.status](const client_rows& rows) {
       if (rows) {
         ++cluster_.counts()["changes searched"];
         const auto found = search::merge_results(*rows, all_rows);

@@ -32,6 +32,10 @@ node_actors_options options_for(const run_options& of) {
   out.tick = milliseconds{tick_ns / millisecond_ns};
   out.unreachable_after = milliseconds{2000};
   out.replace_after = milliseconds{8000};
+  if (of.has_regions()) {
+    out.placement.preferences = placement::divide_into_homes(region_names);
+    out.read_age_max = *options{}.cluster_read_age_max_ms;
+  }
   if (of.limits == size_limits::small) {
     out.log_tail_bytes_max = 4096 * of.partitions;
     out.sync_every_bytes = 16'384;
@@ -113,7 +117,11 @@ simulated_cluster::simulated_cluster(const run_options& options, trace& log,
                                      node_hooks hooks)
     : options_(options),
       log_(log),
-      network_(time_, log, {.seed = options.seed, .line = {}}),
+      network_(time_, log,
+               {.seed = options.seed,
+                .line = {},
+                .between_regions_ns =
+                    options.has_regions() ? options.region_round_trip_ms * millisecond_ns / 2 : 0}),
       log_checker_([this](std::string invariant, std::string sentence) {
         // Expected after a flipped bit: the next start detects the loss, and the node is replaced.
         const bool has_flipped_bit =
@@ -220,6 +228,7 @@ void simulated_cluster::start(simulated_machine& of) {
   // A flipped bit in the last record of a log looks like a write that was cut off by a crash, so
   // the node would start without it. Give it a new disk instead.
   if (of.has_flipped_bit && options_.machines > 1) replace(of);
+  if (options_.has_regions()) of.persisted.region = region_of(of.number);
   if (of.persisted.node == 0 && !of.persisted.founder) return join(of);
   start_node(of);
 }
@@ -256,6 +265,7 @@ void simulated_cluster::join(simulated_machine& of) {
     const auto other = static_cast<machine_number>(1 + fault_random_.below(options_.machines));
     controller::join who{of.persisted.key,    of.persisted.name, "", address_of(of.number), "", "",
                          options_.partitions, *replaces};
+    who.region = of.persisted.region;
     who.format = of.persisted.program_format;
     auto on_response = [this, &of, generation, replaces](std::string text) {
       const auto response = decode_join_response(text);

@@ -21,6 +21,7 @@ std::unique_ptr<workload> make_ban_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_backup_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_seller_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_list_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_region_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_search_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_bicycle_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_bargain_workload(simulated_cluster& cluster);
@@ -59,6 +60,7 @@ inline constexpr std::array workload_rows{
     workload_row{"notifications", make_notification_workload},
     workload_row{"bans", make_ban_workload},
     workload_row{"backups", make_backup_workload},
+    workload_row{"regions", make_region_workload},
     workload_row{"sellers", make_seller_workload},
     workload_row{"wishes", make_wish_workload},
     workload_row{"takeovers", make_takeover_workload},

@@ -59,8 +59,9 @@ struct fixture {
     one.sink = sink;
     forwarder.send(std::move(one));
   }
-  void list_one() {
+  void list_one(bool accepts_stale = false) {
     scan one;
+    one.accepts_stale = accepts_stale;
     one.slot = slot;
     one.deadline = clock.steady_now() + milliseconds{10'000};
     one.sink = sink;
@@ -218,6 +219,20 @@ TEST_CASE("a request that did not fit into a full link is sent at the next tick"
   f.owner.links_full = false;
   f.pass(50);
   CHECK(f.owner.asked.size() == 1);
+}
+
+TEST_CASE("a stale read asks the nearby replica, and the leader if that one is behind") {
+  fixture f;
+  f.list_one(true);
+  for (const auto node : {third, other}) {
+    REQUIRE(f.owner.listed.back().first == node);
+    f.forwarder.receive(remote_rows{.ticket = f.owner.listed.back().second,
+                                    .rows = {},
+                                    .refused = problem{code::projection_lagging, "no"},
+                                    .redirect = {}});
+    f.pass(50);
+  }
+  CHECK(f.answers() == words{"projection_lagging"});
 }
 
 TEST_CASE("a response from a node that is not currently asked is ignored") {

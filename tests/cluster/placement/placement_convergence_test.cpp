@@ -151,6 +151,38 @@ TEST_CASE("leaders do not move when every disk is full") {
   CHECK(cluster.leaders_on(1) > 0);
 }
 
+TEST_CASE("with more regions than replicas, each group is led at its home") {
+  const std::vector<std::string> regions{"a", "b", "c", "d", "e"};
+  placement_simulator cluster{60, "a"};
+  for (std::size_t node = 1; node < 10; ++node) cluster.join(regions[node % 5]);
+  cluster.converge(1000);
+  for (auto& group : cluster.groups) group.preferred.home = regions[group.partition / 12];
+  const auto count_led_at_home = [&] {
+    cluster.converge(1000);
+    return std::ranges::count_if(cluster.groups, [&](const group_view& group) {
+      return cluster.nodes.at(node_of(group.leader) - 1).region == group.preferred.home;
+    });
+  };
+  CHECK(count_led_at_home() == 60);
+  for (const node_number node : {1, 6}) cluster.mark_dead(node);
+  CHECK(count_led_at_home() == 48);
+  for (const node_number node : {1, 6}) cluster.restart(node);
+  CHECK(count_led_at_home() == 60);
+  CHECK(cluster.leader_spread() <= 1);
+}
+
+TEST_CASE("every slot of a home lies in one of the default partitions with that home") {
+  const auto homes = divide_into_homes({"a", "b", "a"});
+  std::set<slot_number> used;
+  for (const auto* region : {"a", "b"})
+    for (slot_number any = 0; any < slots_max; ++any) {
+      const std::uint32_t slot = *used.insert(slot_at_home(homes, region, any)).first;
+      REQUIRE(preference_of(homes, slot / 512 * 512, slot / 512 * 512 + 512).home == region);
+    }
+  CHECK(used.size() == slots_max);
+  CHECK(slot_at_home(homes, "elsewhere", 7) == 7);
+}
+
 TEST_CASE("no two voters of a group share a region when there are enough regions") {
   placement_simulator cluster{64, "a"};
   cluster.join("a");
