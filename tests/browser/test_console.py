@@ -22,8 +22,8 @@ def check_and_record(page, name):
         page.screenshot(path=ROOT / "docs" / "operations" / f"{name}.png")
 
 
-def test_operator_drains_one_node_and_sees_another_die(browse):
-    with Cluster(nodes=4) as cluster:
+def test_operator_adds_and_drains_nodes_and_sees_one_die(browse):
+    with Cluster(options={"node.region": "eu-north", "node.labels": ["ssd"]}) as cluster:
         cluster.wait_until_fully_replicated()
         page = browse()
         page.on("dialog", lambda question: question.accept())
@@ -34,6 +34,11 @@ def test_operator_drains_one_node_and_sees_another_die(browse):
             killed.get_by_role("button", name="follower").first.click()
         assert transfer.value.ok
 
+        button(page, "Add a node").click()
+        added = region(page, "n4")
+        expect(added).to_contain_text("gateway and data · eu-north · #ssd")
+        expect(page.get_by_text("Data format 6")).to_be_visible()
+
         button(drained, "Drain").click()
         expect(button(drained, "Remove")).to_be_visible()
         assert all(cluster[1].name not in one["replicas"] for one in cluster.partitions())
@@ -43,11 +48,26 @@ def test_operator_drains_one_node_and_sees_another_die(browse):
         expect(killed).to_contain_text(", 0 leading")
         expect(page.get_by_text("16 of 16 partitions have a leader")).to_be_visible()
 
-        visitor = cluster[0].market().visitor()
+        visitor = cluster[1].market().visitor()
         rate = region(page, "Requests per second")
         wait_until(lambda: visitor.get("/v1/categories").expect(200)
-                   and re.search("[1-9]", rate.inner_text()), "the console shows the requests")
+                   and re.search("[1-9]", rate.inner_text()), "another node's requests show")
         check_and_record(page, "console_cluster")
+        page.get_by_label("Load of").select_option(cluster[0].name)
+        assert not re.search("[1-9]", rate.inner_text())
+
+
+def test_operator_splits_and_merges_a_partition(browse):
+    with Cluster(nodes=1, partitions=1) as cluster:
+        page = browse()
+        page.on("dialog", lambda question: question.accept())
+        page.goto(f"http://{cluster[0].admin}/console")
+        slots = region(page, "Slots")
+        button(slots, "Split").click()
+        button(slots, "Partition 1").click()
+        expect(slots).to_contain_text("slots 16384 to 32767")
+        button(slots, "Merge").click()
+        expect(slots).to_contain_text("slots 0 to 32767")
 
 
 def test_operator_follows_an_order_and_refunds_it_in_the_sandbox(browse, market):
@@ -56,6 +76,8 @@ def test_operator_follows_an_order_and_refunds_it_in_the_sandbox(browse, market)
     order = ada.receive(sam.ship(checkout))["id"]
     page = browse()
     page.goto(f"http://{market.admin}/console")
+    button(page, "Add a node").click()
+    expect(region(page, "Add a node")).to_contain_text("--node.name=n2 --join=127.0.0.1:")
     page.get_by_label("Id of an entity").fill(order)
     button(page, "Inspect").click()
     expect(region(page, "State")).to_contain_text("DHL")

@@ -6,6 +6,7 @@ import { useAction } from '../ui/action';
 export const queryClient = new QueryClient({ defaultOptions: { queries: { retry: false, networkMode: 'always' } } });
 
 export class TokenNeeded extends Error {}
+export class Conflict extends Error {}
 
 export async function call<T>(path: string, method = 'GET', body?: object, fields?: HeadersInit): Promise<T> {
   const headers = new Headers(fields);
@@ -19,6 +20,7 @@ export async function call<T>(path: string, method = 'GET', body?: object, field
   if (response.status === 401) throw new TokenNeeded(token ? 'This is not the admin token.' : '');
   if (response.status === 412) throw new Error('This has changed since you read it. Reload the page.');
   const content = await (response.headers.get('Content-Type')?.includes('json') ? response.json() : response.text());
+  if (response.status === 409) throw new Conflict(content.detail);
   if (!response.ok) throw new Error(content.errors?.[0]?.detail ?? content.detail ?? `Status ${response.status}`);
   return content;
 }

@@ -1,23 +1,27 @@
 import { Button } from '../ui/button';
-import { pollMs, useAdmin, useCommand } from './admin';
+import { Conflict, pollMs, useAdmin, useCommand } from './admin';
 import { Load } from './load';
+import { Slots, type Partition } from './partitions';
 import { Alert } from './parts';
 
 interface ClusterNode {
   node: string;
   state: 'active' | 'draining';
   reachable: boolean;
+  role: keyof typeof nodeRoles;
+  region: string;
+  labels: string[];
   admin: string;
+  links: string;
   leaders: number;
   replicas: number;
 }
-interface Partition {
-  partition: number;
-  leader?: string | null;
-  replicas: string[];
-  learners: string[];
+interface Format {
+data_format: number;
+program_format: number;
 }
 
+const nodeRoles = { all: 'gateway and data', gateway: 'gateway only', data: 'data only' };
 const roles = ['leader', 'follower', 'learner', 'absent'] as const;
 
 function roleOf(node: string, { leader, replicas, learners }: Partition): (typeof roles)[number] {
@@ -41,7 +45,8 @@ function NodeCard({ node, partitions }: { node: ClusterNode; partitions: Partiti
         <span className="node-state">{node.reachable ? node.state : 'unreachable'}</span>
       </div>
       <p className="quiet">
-        {node.replicas} replicas, {node.leaders} leading
+{[nodeRoles[node.role], node.region, ...node.labels.map((one) => `#${one}`)].filter(Boolean).join(' · ')}<br />
+{node.replicas} replicas, {node.leaders} leading
       </p>
       <div className="partition-map">
         {partitions.map((one) => {
@@ -82,14 +87,43 @@ function NodeCard({ node, partitions }: { node: ClusterNode; partitions: Partiti
   );
 }
 
+function JoinCommands({ nodes }: { nodes: ClusterNode[] }) {
+  let number = nodes.length + 1;
+  while (nodes.some((one) => one.node === `n${number}`)) number++;
+  const name = `n${number}`;
+  const join = nodes.filter((one) => one.reachable).map((one) => one.links);
+  const lines = [
+    '# In the folder of the certificate authority:',
+    `resalehub cert node ${name} --dir .`,
+    `# On the new machine, with ca.pem, ${name}.pem, ${name}.key and the options of the other nodes:`,
+    `resalehub serve --config node.toml --node.name=${name} --join=${join.join(',')} \\`,
+    `  --links.address=0.0.0.0 --links.advertise="$(hostname -f):7080" \\`,
+    `  --links.authority=ca.pem --links.certificate=${name}.pem --links.key=${name}.key`,
+  ];
+  return (
+    <section className="panel" aria-label="Add a node">
+      <p role="status">This cluster cannot start processes. Run these commands, and the node appears here.</p>
+      <pre>{lines.join('\n')}</pre>
+    </section>
+  );
+}
+
+function DataFormat() {
+  const { data } = useAdmin<Format>('/admin/format', 5 * pollMs);
+  return data && (<p className="quiet">Data format {data.data_format}{data.program_format > data.data_format && `; the gate to ${data.program_format} is shut`}</p>);
+}
+
 export function Cluster() {
+const add = useCommand();
   const nodes = useAdmin<ClusterNode[]>('/admin/nodes', pollMs);
   const { data: partitions = [], error } = useAdmin<Partition[]>('/admin/partitions', pollMs);
   const byName = [...(nodes.data ?? [])].sort((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true }));
   const failure = nodes.error ?? error;
   return (
     <>
-      <h1>Cluster</h1>
+<div className="spread"><h1>Cluster</h1><div className="spread"><DataFormat />
+<Button onPress={() => add.run(['/admin/nodes', 'POST', {}])}>Add a node</Button></div></div>
+{add.error instanceof Conflict ? <JoinCommands nodes={byName} /> : <Alert error={add.error} />}
       <Alert error={failure && new Error(`The map is out of date. ${failure.message}`)} />
       <div className="spread quiet">
         <p>
@@ -109,7 +143,8 @@ export function Cluster() {
           <NodeCard key={node.node} node={node} partitions={partitions} />
         ))}
       </div>
-      <Load />
+      <Slots partitions={partitions} />
+<Load nodes={byName.map((one) => one.node)} />
     </>
   );
 }

@@ -1,35 +1,31 @@
-/** Computes a node's load from two readings of its Prometheus metrics. */
+/** Computes the load of nodes from two responses of /admin/load. */
 
 export interface Sample {
-  atMs: number;
-  commits: number;
-  behind: number;
-  /** The number of API requests that took at most so many seconds. */
-  requests: Map<number, number>;
+  bounds_us: number[];
+  nodes: { node: string; at: string; decisions: number; members_behind: number; requests: number[] }[];
 }
 
-export function parseSample(text: string, atMs: number): Sample {
-  const valueOf = (name: string) => Number(text.match(new RegExp(`^resalehub_${name} (.+)`, 'm'))?.[1] ?? 0);
-  const requests = new Map<number, number>();
-  for (const [, le, count] of text.matchAll(
-    /^resalehub_http_request_duration_seconds_bucket.*"\/v1\/.*le="(.+)"} (.+)/gm,
-  )) {
-    const bound = le === '+Inf' ? Infinity : Number(le);
-    requests.set(bound, (requests.get(bound) ?? 0) + Number(count));
+/** Returns the load of the named node, or that of all nodes together if the name is empty. */
+export function loadBetween(before: Sample, after: Sample, name: string) {
+  const byDuration: number[] = [];
+  let decisions = 0;
+  let behind = 0;
+  for (const now of after.nodes) {
+    const then = before.nodes.find((one) => one.node === now.node);
+    if (!then || then.at >= now.at || (name && name !== now.node)) continue;
+    // The counters of a restarted node fall.
+    const perSecond = (count: number) => (Math.max(0, count) * 1000) / (Date.parse(now.at) - Date.parse(then.at));
+    now.requests.forEach((count, at) => (byDuration[at] = (byDuration[at] ?? 0) + perSecond(count - then.requests[at]!)));
+    decisions += perSecond(now.decisions - then.decisions);
+    behind += now.members_behind;
   }
-  return { atMs, commits: valueOf('commits_total'), behind: valueOf('members_behind'), requests };
-}
-
-export function loadBetween(before: Sample, after: Sample) {
-  // The counters of a restarted node fall.
-  const perSecond = (count: number) => Math.round((Math.max(0, count) * 1000) / (after.atMs - before.atMs));
-  const within = (bound: number) => (after.requests.get(bound) ?? 0) - (before.requests.get(bound) ?? 0);
-  const all = within(Infinity);
-  const p99 = Math.min(...[...after.requests.keys()].filter((bound) => within(bound) >= all * 0.99));
+  let requests = 0;
+  const within = byDuration.map((count) => (requests += count));
+  const p99Us = after.bounds_us[within.findIndex((count) => count >= requests * 0.99)] ?? Infinity;
   return {
-    requests: perSecond(all),
-    commits: perSecond(after.commits - before.commits),
-    p99Ms: all > 0 ? p99 * 1000 : undefined,
-    behind: after.behind,
+    requests: Math.round(requests),
+    decisions: Math.round(decisions),
+    p99Ms: requests > 0 ? p99Us / 1000 : undefined,
+    behind,
   };
 }
