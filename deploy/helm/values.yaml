@@ -29,6 +29,15 @@ resources:
   requests: { cpu: "2", memory: 4Gi }
   limits: { memory: 4Gi }
 
+# Further nodes, RELEASE-gateway-N, that hold no data. If there are any, only they get clients.
+# Add and remove them like the other nodes.
+gateways:
+  replicas: 0
+  storage: { size: 2Gi }
+  resources:
+    requests: { cpu: "2", memory: 2Gi }
+    limits: { memory: 2Gi }
+
 # Without a host there is no ingress.
 ingress:
   host: ""

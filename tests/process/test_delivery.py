@@ -93,16 +93,26 @@ def test_the_nodes_of_the_compose_file_serve_a_chat_behind_a_proxy(containers, p
         assert "Through the proxy" in str(live.receive_chat())
 
 
-def render_chart():
-    return run_tool("helm", "template", "shop", DEPLOY / "helm", "--set",
+def render_chart(*words):
+    return run_tool("helm", "template", "shop", DEPLOY / "helm", *words, "--set",
                     "image=resalehub:1,bootstrap=true,options.stage=staging,"
                     "ingress.host=shop.example")
 
 
 def test_the_chart_follows_the_schemas_of_kubernetes(tmp_path):
-    (tmp_path / "all.yaml").write_text(render_chart())
+    (tmp_path / "all.yaml").write_text(render_chart("--set", "gateways.replicas=2"))
     printed = run_tool("kubernetes-validate", "--strict", tmp_path / "all.yaml")
-    assert printed.count("passed") == 6, printed
+    assert printed.count("passed") == 9, printed
+
+
+def test_the_service_of_the_chart_selects_only_gateway_nodes_if_there_are_any():
+    objects = {(one["kind"], one["metadata"]["name"]): one.get("spec")
+               for one in yaml.safe_load_all(render_chart("--set", "gateways.replicas=2"))}
+    data, gateway = (objects["StatefulSet", name]["template"] for name in ("shop", "shop-gateway"))
+    selector = objects["Service", "shop"]["selector"]
+    assert gateway["metadata"]["labels"] == selector != data["metadata"]["labels"]
+    role = {"name": "RESALEHUB_NODE_ROLE", "value": "gateway"}
+    assert [role in pod["spec"]["containers"][0]["env"] for pod in (data, gateway)] == [False, True]
 
 
 def test_the_pods_of_the_chart_form_one_cluster(containers, tmp_path):

@@ -14,3 +14,7 @@ messaging.site_url = "https://{{ . }}"
 {{ $name }} = {{ toJson $value }}
 {{- end }}
 {{- end }}
+
+{{- define "resalehub.gatewayLabels" -}}
+{ app.kubernetes.io/name: resalehub-gateway, app.kubernetes.io/instance: {{ .Release.Name | quote }} }
+{{- end }}

@@ -3,16 +3,5 @@ kind: Service
 metadata:
   name: {{ .Release.Name }}
 spec:
-  selector: {{ include "resalehub.labels" . }}
+  selector: {{ include (ternary "resalehub.labels" "resalehub.gatewayLabels" (empty .Values.gateways.replicas)) . }}
   ports: [{ name: http, port: 80, targetPort: http }]
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: {{ .Release.Name }}-nodes
-spec:
-  clusterIP: None
-  # A node gets ready only after it has reached the others.
-  publishNotReadyAddresses: true
-  selector: {{ include "resalehub.labels" . }}
-  ports: [{ name: links, port: 7080 }, { name: admin, port: 9080 }]

@@ -1,20 +1,48 @@
+{{- /* The nodes with data, then the gateway nodes if there are any. */}}
+{{- range $isGateway := list false true }}
+{{- $pods := ternary $.Values.gateways $.Values $isGateway }}
+{{- $name := print $.Release.Name (ternary "-gateway" "" $isGateway) }}
+{{- $labels := include (ternary "resalehub.gatewayLabels" "resalehub.labels" $isGateway) $ }}
+{{- if or $pods.replicas (not $isGateway) }}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $name }}-nodes
+spec:
+  clusterIP: None
+  # A node gets ready only after it has reached the others.
+  publishNotReadyAddresses: true
+  selector: {{ $labels }}
+  ports: [{ name: links, port: 7080 }, { name: admin, port: 9080 }]
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: {{ $name }}
+spec:
+  # Any two nodes may hold the majority of a partition.
+  maxUnavailable: 1
+  selector:
+    matchLabels: {{ $labels }}
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ $name }}
 spec:
-  serviceName: {{ .Release.Name }}-nodes
-  replicas: {{ .Values.replicas }}
+  serviceName: {{ $name }}-nodes
+  replicas: {{ $pods.replicas }}
   # After an outage no node gets ready until a majority runs. Upgrades still take one at a time.
   podManagementPolicy: Parallel
   minReadySeconds: 30
   selector:
-    matchLabels: {{ include "resalehub.labels" . }}
+    matchLabels: {{ $labels }}
   template:
     metadata:
-      labels: {{ include "resalehub.labels" . }}
+      labels: {{ $labels }}
       annotations:
-        checksum/config: {{ include "resalehub.config" . | sha256sum | quote }}
+        checksum/config: {{ include "resalehub.config" $ | sha256sum | quote }}
     spec:
       automountServiceAccountToken: false
       # A node would refuse a variable such as RESALEHUB_SERVICE_HOST as an unknown option.
@@ -30,28 +58,31 @@ spec:
           maxSkew: 1
           whenUnsatisfiable: DoNotSchedule
           labelSelector:
-            matchLabels: {{ include "resalehub.labels" . }}
+            matchLabels: {{ $labels }}
       containers:
         - name: node
-          image: {{ required "Set image to your build of the Dockerfile." .Values.image | quote }}
+          image: {{ required "Set image to your build of the Dockerfile." $.Values.image | quote }}
           command:
             - sh
             - -ec
             - |
-              {{- if .Values.bootstrap }}
-              if [ "$RESALEHUB_NODE_NAME" = {{ .Release.Name }}-0 ]; then
+              {{- if $.Values.bootstrap }}
+              if [ "$RESALEHUB_NODE_NAME" = {{ $.Release.Name }}-0 ]; then
                 [ -f "$RESALEHUB_DATA_DIR/identity" ] || resalehub cluster init
               fi
               {{- end }}
               exec resalehub serve
           env:
             - { name: RESALEHUB_NODE_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+            {{- if $isGateway }}
+            - { name: RESALEHUB_NODE_ROLE, value: gateway }
+            {{- end }}
             - { name: RESALEHUB_CONFIG, value: /config/node.toml }
             - { name: RESALEHUB_ADMIN_TOKEN, value: "file:/secrets/admin-token" }
             - { name: RESALEHUB_LINKS_CERTIFICATE, value: /secrets/$(RESALEHUB_NODE_NAME).pem }
             - { name: RESALEHUB_LINKS_KEY, value: /secrets/$(RESALEHUB_NODE_NAME).key }
             - name: RESALEHUB_LINKS_ADVERTISE
-              value: $(RESALEHUB_NODE_NAME).{{ .Release.Name }}-nodes:7080
+              value: $(RESALEHUB_NODE_NAME).{{ $name }}-nodes:7080
           ports:
             - { name: http, containerPort: 8080 }
             - { name: admin, containerPort: 9080 }
@@ -69,7 +100,7 @@ spec:
           lifecycle:
             # Lets the ingress stop sending requests before the listener closes.
             preStop: { exec: { command: [sleep, "5"] } }
-          resources: {{ toJson .Values.resources }}
+          resources: {{ toJson $pods.resources }}
           securityContext:
             readOnlyRootFilesystem: true
             allowPrivilegeEscalation: false
@@ -79,13 +110,15 @@ spec:
             - { name: config, mountPath: /config }
             - { name: secrets, mountPath: /secrets }
       volumes:
-        - { name: config, configMap: { name: {{ .Release.Name }} } }
-        - { name: secrets, secret: { secretName: {{ .Values.secret }}, defaultMode: 0440 } }
+        - { name: config, configMap: { name: {{ $.Release.Name }} } }
+        - { name: secrets, secret: { secretName: {{ $.Values.secret }}, defaultMode: 0440 } }
   volumeClaimTemplates:
     - metadata: { name: data }
       spec:
         accessModes: [ReadWriteOnce]
-        {{- with .Values.storage.className }}
+        {{- with $.Values.storage.className }}
         storageClassName: {{ . }}
         {{- end }}
-        resources: { requests: { storage: {{ .Values.storage.size }} } }
+        resources: { requests: { storage: {{ $pods.storage.size }} } }
+{{- end }}
+{{- end }}
