@@ -9,6 +9,7 @@ export interface Partition {
   leader?: string | null;
   replicas: string[];
   learners: string[];
+  home?: string | null;
   first_slot: number;
   slots: number;
 }
@@ -43,7 +44,7 @@ export function Slots({ partitions }: { partitions: Partition[] }) {
         <p className="quiet" role="status">
           {move
             ? `${move.slots} slots move from partition ${move.source} to ${move.target}: ${move.phase}.`
-            : `Partition ${chosen.partition} has the slots ${chosen.first_slot} to ${chosen.first_slot + chosen.slots - 1}.`}
+            : `Partition ${chosen.partition}${chosen.home ? `, at home in ${chosen.home},` : ''} has the slots ${chosen.first_slot} to ${chosen.first_slot + chosen.slots - 1}.`}
         </p>
         <div className="spread">
           <Button isDisabled={!!move || chosen.slots < 2} onPress={start('split', `Split partition ${chosen.partition} in half?`)}>
