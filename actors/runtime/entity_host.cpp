@@ -308,7 +308,7 @@ void entity_host::send_to_actor(std::uint64_t number, pending_request& entry, ca
   request.ctx.self = envelope.to;
   request.ctx.caller = envelope.by;
   request.ctx.now = ports_.clock->now();
-  request.ctx.parts = ports_.entities->parts();
+  request.ctx.parts = ports_.parts;
   request.ctx.request = envelope.id;
   request.ctx.format = ports_.entities->cluster_format();
   request.ctx.random_bits = ports_.entropy->next();

@@ -57,6 +57,7 @@ struct host_ports {
   runtime_metrics* metrics = nullptr;
   /// The current level of free disk space. If null, the host assumes that there is enough.
   const std::atomic<disk_space_level>* disk_space = nullptr;
+  market_parts parts = {};
 };
 
 /// Returns true if the disk is at this level or has more free space.

@@ -60,6 +60,7 @@ node_context::node_context(const node_actors_options& given_options,
       partition_queues(partitions_max),
       leads(partitions_max),
       readable(partitions_max) {
+  host.parts = options.parts;
   host.external_ports.emplace(index_rows_port_name, &index_rows);
   host.external_ports.emplace(events_port, &account_events);
   host.external_ports.emplace(search::port_name, search_port.get());

@@ -188,7 +188,10 @@ void peer_router_actor::notify_of_missed_pushes() {
 
 void peer_router_actor::count_partitions_with_leader() {
   std::uint32_t count = 0;
-  for (keys::partition_number p = 0; p < node_.map.count(); ++p) count += leaders_.leader(p) != 0;
+  // Chat partitions always count: their outage must not take all nodes out of the load balancer.
+  const auto map = node_.map.current();
+  for (keys::partition_number p = 0; p < node_.map.count(); ++p)
+    count += leaders_.leader(p) != 0 || node_.options.parts.is_chat(map->ranges[p].first);
   node_.partitions_with_leader.store(count, std::memory_order_relaxed);
 }
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "actors/runtime/runtime_metrics.hpp"
+#include "actors/entity/ids.hpp"
 #include "base/bug.hpp"
 
 namespace resalehub {
@@ -24,6 +25,12 @@ bool is_retry_safe(request_mode mode) { return mode != request_mode::command; }
 
 bool is_replica_behind(const problem& why) {
   return why.code == code::shard_unavailable || why.code == code::projection_lagging;
+}
+
+/// Scans that wait for chat count as requests to rooms. All other scans have one share.
+kind_prefix kind_for_share(const scan& request, market_parts parts) {
+  const bool reads_chat = request.slot ? parts.is_chat(*request.slot) : !request.skips_chat;
+  return reads_chat ? room_id::kind : kind_prefix{};
 }
 
 remote_request make_remote_request(const request_envelope& request, std::uint64_t ticket,
@@ -62,19 +69,24 @@ keys::partition_number request_forwarder::partition_for(const request_envelope& 
 
 // -- requests -------------------------------------------------------------------------------------
 
+bool request_forwarder::is_full_for(kind_prefix kind) const {
+  return pending_count() >= requests_max_ && !shares_.is_below_share(kind, requests_max_);
+}
+
 void request_forwarder::send(request_envelope request) {
   if (leaders_.leader(partition_for(request)) == self_)
     return owner_.send_to_partition(std::move(request));
-  if (pending_count() >= requests_max_) {
+  if (is_full_for(request.to.kind)) {
     if (request.sink) responses_.add(request.sink, request.ticket, too_many_forwarded_problem());
     return;
   }
   const auto ticket = ++next_ticket_;
   const auto now = ports_.clock->steady_now();
+  auto share = shares_.add(request.to.kind);
   requests_.emplace(ticket, routed_request{.envelope = std::move(request),
                                            .leader_deadline = now + leader_wait_,
                                            .sent_to = 0,
-                                           .sent_at = now});
+                                           .sent_at = now, .share = std::move(share)});
   send_to_leader(ticket);
 }
 
@@ -172,15 +184,19 @@ void request_forwarder::on_node_lost(node_number peer) {
 void request_forwarder::route_scan(scan request) {
   if (request.is_linearizable() && leaders_.leader(ports_.map->partition_of(request)) == self_)
     return owner_.send_to_partition(std::move(request));
-  if (pending_count() >= requests_max_)
+  const auto kind = kind_for_share(request, ports_.parts);
+  if (is_full_for(kind))
     return request.sink->deliver_scan({request.ticket, too_many_forwarded_problem()});
   const auto number = ++next_ticket_;
   auto& list = lists_[number];
+  list.share = shares_.add(kind);
   list.leader_deadline = ports_.clock->steady_now() + leader_wait_;
   if (request.reads_one_partition()) {
     list.waiting.push_back(ports_.map->partition_of(request));
   } else {
-    for (keys::partition_number p = 0; p < ports_.map->count(); ++p) list.waiting.push_back(p);
+const auto map = ports_.map->current();
+    for (keys::partition_number p = 0; p < ports_.map->count(); ++p)
+      if (!request.skips_chat || !ports_.parts.is_chat(map->ranges[p].first)) list.waiting.push_back(p);
   }
   list.needs_leaders = !request.accepts_stale;
   list.request = std::move(request);

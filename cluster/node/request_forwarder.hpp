@@ -16,6 +16,7 @@
 
 #include "actors/runtime/host_ports.hpp"
 #include "actors/runtime/response_batches.hpp"
+#include "actors/runtime/queue_shares.hpp"
 #include "cluster/node/leader_directory.hpp"
 
 namespace resalehub {
@@ -41,7 +42,7 @@ class request_forwarder {
   static constexpr std::size_t default_requests_max = 16'384;
 
   /// A request waits for its partition's leader for at most `leader_wait`. When `requests_max`
-  /// requests and lists are pending, more are refused.
+  /// requests and lists are pending, more are refused unless their kind is below its share.
   request_forwarder(node_number self, leader_directory& leaders, request_forwarder_owner& owner,
                     const host_ports& ports, milliseconds leader_wait,
                     std::size_t requests_max = default_requests_max);
@@ -68,6 +69,7 @@ class request_forwarder {
     /// The node to which the request was sent; 0 while the request waits for a leader.
     node_number sent_to = 0;
     steady_instant sent_at;
+    queue_shares::entry share;
   };
   /// The part of a list query that one node answers.
   struct scan_part {
@@ -83,8 +85,10 @@ class request_forwarder {
     std::vector<keys::partition_number> waiting;  ///< partitions that no node can scan now
     bool needs_leaders = false;                   ///< false while nearby replicas may answer
     data_age age;
+    queue_shares::entry share;
   };
 
+  bool is_full_for(kind_prefix kind) const;
   void send_to_leader(std::uint64_t ticket);
   void finish_request(std::uint64_t ticket, result<answer> outcome);
   void mark_waiting_for_leader(routed_request& entry) const;
@@ -110,6 +114,7 @@ class request_forwarder {
   /// Tickets start at a random number, so that late responses to an earlier process match no
   /// request.
   std::uint64_t next_ticket_;
+  queue_shares shares_;
   std::map<std::uint64_t, routed_request> requests_;  ///< the unanswered requests, by ticket
   /// The unanswered scans, by scan number. Scan numbers and tickets come from the same counter.
   std::map<std::uint64_t, forwarded_scan> lists_;

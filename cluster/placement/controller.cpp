@@ -318,11 +318,13 @@ decision_result on(const state& s, const split& c) {
   return made;
 }
 
-decision_result on(const state& s, const merge& c) {
+decision_result on(const state& s, const merge& c, market_parts parts) {
   if (auto refused = check_move_from(s, c.partition)) return *std::move(refused);
   const auto map = map_of(s);
   const auto slots = map.ranges[c.partition];
   if (slots.empty()) return problem{code::invalid_transition, "this partition has no slots"};
+  if (slots.first == parts.trade_slots())
+    return problem{code::invalid_transition, "a partition of chat cannot merge into one of trade"};
   const auto below = std::ranges::find_if(
       map.ranges, [&](slot_range other) { return !other.empty() && other.end == slots.first; });
   if (below == map.ranges.end())
@@ -340,7 +342,8 @@ decision_result on(const state& s, const record_map& c) {
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   if (!ctx.caller.is_none())
     return problem{code::not_found, "this id names nothing that you may see"};
-  return std::visit([&](const auto& one) { return on(s, one); }, c);
+  return std::visit([&](const auto& one) { if constexpr (requires { on(s, one, ctx.parts); }) return on(s, one, ctx.parts);
+else return on(s, one); }, c);
 }
 
 // -- apply ----------------------------------------------------------------------------------------
