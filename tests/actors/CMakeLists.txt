@@ -61,6 +61,7 @@ resalehub_test(runtime
   runtime/idempotency_test.cpp
   runtime/inspection_test.cpp
   runtime/outbox_test.cpp
+  runtime/isolation_test.cpp
   runtime/money_crash_test.cpp
   runtime/pending_requests_test.cpp
   runtime/purchase_test.cpp

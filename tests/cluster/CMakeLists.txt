@@ -13,6 +13,7 @@ target_link_libraries(cluster_test PRIVATE resalehub_simulated_disk resalehub_ac
 
 resalehub_test(placement
   placement/controller_test.cpp
+  placement/labels_test.cpp
   placement/placement_convergence_test.cpp
   placement/placement_test.cpp
   raft/election_test.cpp

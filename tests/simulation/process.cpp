@@ -90,6 +90,7 @@ process::process(const process_environment& environment, const process_machine& 
   options.join_request = {persisted_.key,       persisted_.name, "", address_of(machine_), "", "",
                           persisted_.partitions};
   options.join_request.region = persisted_.region;
+  options.join_request.profile = persisted_.profile;
   options.join_request.format = persisted_.program_format;
   open_payment(environment);
   external_ports["webhook"] = &environment.webhook_receiver;

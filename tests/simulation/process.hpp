@@ -31,6 +31,7 @@ struct persisted_node {
   roster known;
   std::uint32_t program_format = data_format;  ///< the newest that the installed version reads
   std::uint32_t directory_format = data_format;
+  controller::node_profile profile = {};
 };
 
 class process;

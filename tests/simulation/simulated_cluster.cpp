@@ -266,6 +266,7 @@ void simulated_cluster::join(simulated_machine& of) {
     controller::join who{of.persisted.key,    of.persisted.name, "", address_of(of.number), "", "",
                          options_.partitions, *replaces};
     who.region = of.persisted.region;
+    who.profile = of.persisted.profile;
     who.format = of.persisted.program_format;
     auto on_response = [this, &of, generation, replaces](std::string text) {
       const auto response = decode_join_response(text);

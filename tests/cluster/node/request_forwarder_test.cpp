@@ -104,6 +104,23 @@ using words = std::vector<std::string>;
 
 }  // namespace
 
+TEST_CASE("requests to one kind leave other kinds a share of the queue") {
+  fixture f;
+  request_forwarder forwarder{self, f.leaders, f.owner, f.ports, milliseconds{1500}, 32};
+  const auto count_accepted = [&](kind_prefix kind) {
+    request_envelope request;
+    request.to.kind = kind;
+    request.deadline = f.clock.steady_now() + milliseconds{1000};
+    for (int i = 0; i < 100; ++i) forwarder.send(request);
+    return std::exchange(f.owner.asked, {}).size();
+  };
+  CHECK(count_accepted("room") == 32);
+  CHECK(count_accepted("crt") == 2);
+  forwarder.refuse_all({code::shard_unavailable, "stopped"});
+  CHECK(count_accepted("crt") == 32);
+  CHECK(count_accepted("room") == 2);
+}
+
 TEST_CASE("requests above the limit are refused") {
   fixture f;
   for (int i = 0; i < 5; ++i) f.ask_one(request_mode::query);

@@ -66,6 +66,21 @@ TEST_CASE("the controller is one entity of partition 0") {
   CHECK(awake->decide(packed(command{joining("ann", "k1")}), {controller_id()}).ok());
 }
 
+TEST_CASE("roles need the open gate, and gateway nodes cannot take over data") {
+  auto gateway = announcing(2, "bob", "k2");
+  gateway.profile.role = node_role::gateway;
+  trio().when(system, gateway).refused(code::invalid_transition);
+
+  auto bob = one_joined(2, "bob", "k2");
+  bob.profile = gateway.profile;
+  const auto pair = [&] { return with({founded{64, data_format}, one_joined(1, "ann", "k1"), bob}); };
+  CHECK(seen(pair()).nodes[1].profile == gateway.profile);
+  pair().when(system, drain{1}).refused(code::invalid_transition);
+  auto last = announcing(1, "ann", "k1");
+  last.profile = gateway.profile;
+  pair().when(system, last).refused(code::invalid_transition);
+}
+
 TEST_CASE("users cannot send requests to the controller") {
   const entity_id user{kind_prefix{"usr"}, 1, ulid{1}};
   trio().when(user, drain{1}).refused(code::not_found);
