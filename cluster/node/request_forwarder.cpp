@@ -4,8 +4,8 @@
 #include <tuple>
 #include <utility>
 
-#include "actors/runtime/runtime_metrics.hpp"
 #include "actors/entity/ids.hpp"
+#include "actors/runtime/runtime_metrics.hpp"
 #include "base/bug.hpp"
 
 namespace resalehub {
@@ -86,7 +86,8 @@ void request_forwarder::send(request_envelope request) {
   requests_.emplace(ticket, routed_request{.envelope = std::move(request),
                                            .leader_deadline = now + leader_wait_,
                                            .sent_to = 0,
-                                           .sent_at = now, .share = std::move(share)});
+                                           .sent_at = now,
+                                           .share = std::move(share)});
   send_to_leader(ticket);
 }
 
@@ -194,9 +195,10 @@ void request_forwarder::route_scan(scan request) {
   if (request.reads_one_partition()) {
     list.waiting.push_back(ports_.map->partition_of(request));
   } else {
-const auto map = ports_.map->current();
+    const auto map = ports_.map->current();
     for (keys::partition_number p = 0; p < ports_.map->count(); ++p)
-      if (!request.skips_chat || !ports_.parts.is_chat(map->ranges[p].first)) list.waiting.push_back(p);
+      if (!request.skips_chat || !ports_.parts.is_chat(map->ranges[p].first))
+        list.waiting.push_back(p);
   }
   list.needs_leaders = !request.accepts_stale;
   list.request = std::move(request);

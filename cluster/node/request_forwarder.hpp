@@ -15,8 +15,8 @@
 #include <vector>
 
 #include "actors/runtime/host_ports.hpp"
-#include "actors/runtime/response_batches.hpp"
 #include "actors/runtime/queue_shares.hpp"
+#include "actors/runtime/response_batches.hpp"
 #include "cluster/node/leader_directory.hpp"
 
 namespace resalehub {

@@ -342,8 +342,12 @@ decision_result on(const state& s, const record_map& c) {
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   if (!ctx.caller.is_none())
     return problem{code::not_found, "this id names nothing that you may see"};
-  return std::visit([&](const auto& one) { if constexpr (requires { on(s, one, ctx.parts); }) return on(s, one, ctx.parts);
-else return on(s, one); }, c);
+  return std::visit(
+      [&](const auto& one) {
+        if constexpr (requires { on(s, one, ctx.parts); }) return on(s, one, ctx.parts);
+        else return on(s, one);
+      },
+      c);
 }
 
 // -- apply ----------------------------------------------------------------------------------------

@@ -23,7 +23,9 @@ TEST_CASE("trade through a gateway node is as fast while the chat nodes hang", "
   const auto is_on = [&](std::size_t partition, const std::vector<machine_number>& machines) {
     return std::ranges::is_permutation(market.partitions()[partition].voters, machines);
   };
-  market.run_until("the parts are separated", [&] { return is_on(0, {1, 2, 3}) && is_on(1, {4, 5, 6}); });
+  market.run_until("the parts are separated", [&] {
+    return is_on(0, {1, 2, 3}) && is_on(1, {4, 5, 6});
+  });
   market.run_for(milliseconds{2000});
 
   const example::account_id in_trade{0, ulid{1}};
@@ -35,7 +37,8 @@ TEST_CASE("trade through a gateway node is as fast while the chat nodes hang", "
     bool has_results = false;
     auto everything = search::make_scan({});
     everything.deadline = cluster.steady_at(gateway) + milliseconds{1000};
-    cluster.list(gateway, everything, [&](const client_rows& rows) { has_results = rows && rows->ok(); });
+    cluster.list(gateway, everything,
+                 [&](const client_rows& rows) { has_results = rows && rows->ok(); });
     market.run_until("a search is answered", [&] { return has_results; });
     return cluster.time().now() - start;
   };

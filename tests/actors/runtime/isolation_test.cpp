@@ -18,7 +18,9 @@ class ailing_tally final : public loaded_entity {
     if (current_ailment == ailment::none) return tally_->decide(command, ctx);
     return tally_->decide(tally::packed_command(tally::wait_for_total{}), ctx);
   }
-  result<answer> ask(std::string_view query, const context& ctx) const override { return tally_->ask(query, ctx); }
+  result<answer> ask(std::string_view query, const context& ctx) const override {
+    return tally_->ask(query, ctx);
+  }
   void apply_event(std::string_view event) override { tally_->apply_event(event); }
   void restore(std::string_view snapshot) override { tally_->restore(snapshot); }
   std::string snapshot() const override { return tally_->snapshot(); }
@@ -28,12 +30,17 @@ class ailing_tally final : public loaded_entity {
 };
 
 const entity_kind* find_tally_or_ailing_kind(kind_prefix prefix) {
-  static const entity_kind ailing{.prefix = "ail", .name = "ailing",
-      .make_entity = []() -> std::unique_ptr<loaded_entity> { return std::make_unique<ailing_tally>(); }};
+  static const entity_kind ailing{.prefix = "ail",
+                                  .name = "ailing",
+                                  .make_entity = []() -> std::unique_ptr<loaded_entity> {
+                                    return std::make_unique<ailing_tally>();
+                                  }};
   return prefix == ailing.prefix ? &ailing : find_tally_kind(prefix);
 }
 
-entity_id ailing(int number, slot_number slot = 0) { return {"ail", slot, numbered(number).unique}; }
+entity_id ailing(int number, slot_number slot = 0) {
+  return {"ail", slot, numbered(number).unique};
+}
 
 struct two_kinds : simulated_node {
   explicit two_kinds(ailment first, simulated_node_options options = {})

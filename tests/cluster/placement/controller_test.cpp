@@ -73,7 +73,9 @@ TEST_CASE("roles need the open gate, and gateway nodes cannot take over data") {
 
   auto bob = one_joined(2, "bob", "k2");
   bob.profile = gateway.profile;
-  const auto pair = [&] { return with({founded{64, data_format}, one_joined(1, "ann", "k1"), bob}); };
+  const auto pair = [&] {
+    return with({founded{64, data_format}, one_joined(1, "ann", "k1"), bob});
+  };
   CHECK(seen(pair()).nodes[1].profile == gateway.profile);
   pair().when(system, drain{1}).refused(code::invalid_transition);
   auto last = announcing(1, "ann", "k1");

@@ -20,7 +20,8 @@ placement_simulator with_chat_on(const node_set& chat_nodes) {
   cluster.nodes[0].labels = {"named-by-no-rule"};
   cluster.options.preferences = *combine_preferences({}, {"chat=talk"}, quarter_for_chat);
   for (auto& group : cluster.groups)
-    group.preferred = preference_of(cluster.options.preferences, group.partition * 4096u, (group.partition + 1) * 4096u);
+    group.preferred = preference_of(cluster.options.preferences, group.partition * 4096u,
+                                    (group.partition + 1) * 4096u);
   cluster.converge(400);
   return cluster;
 }
@@ -47,7 +48,8 @@ TEST_CASE("labelled nodes hold their slots and no others, also after one was rep
 TEST_CASE("a single labelled node leads its slots, which keep three voters") {
   const auto cluster = with_chat_on({7});
   CHECK(cluster.voters_min() == 3);
-  for (const auto& group : cluster.groups) CHECK((node_of(group.leader) == 7) == (group.partition >= 6));
+  for (const auto& group : cluster.groups)
+    CHECK((node_of(group.leader) == 7) == (group.partition >= 6));
 }
 
 TEST_CASE("labels do not put all voters into one region") {
@@ -64,7 +66,8 @@ TEST_CASE("the first matching rule gives the label, and malformed rules are refu
   CHECK(preference_of(all, 19, 20).label == "big");
   CHECK(preference_of(all, 20, 21).label == "ssd");
   CHECK(preference_of(all, 24'576, 24'577).label.empty());
-  for (const auto* rule : {"chat=a", "trade", "trade=", "=a", "5=a", "-5=a", "5-=a", "9-5=a", "0-32768=a", "1-2x=a"})
+  for (const auto* rule :
+       {"chat=a", "trade", "trade=", "=a", "5=a", "-5=a", "5-=a", "9-5=a", "0-32768=a", "1-2x=a"})
     CHECK_FALSE(combine_preferences({}, {rule}, {}).ok());
 }
 
@@ -84,7 +87,8 @@ TEST_CASE("people stay out of the slots of chat, and their rooms keep their home
 TEST_CASE("the slots of chat start where a partition starts") {
   for (std::uint32_t all = 2; all < 40; ++all)
     for (keys::partition_number trade = 1; trade < all; ++trade)
-      REQUIRE(market_parts::of_partitions(all - trade, all).trade_slots() == initial_slots_of(trade, all).first);
+      REQUIRE(market_parts::of_partitions(all - trade, all).trade_slots() ==
+              initial_slots_of(trade, all).first);
 }
 
 }  // namespace resalehub::placement

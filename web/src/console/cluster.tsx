@@ -17,8 +17,8 @@ interface ClusterNode {
   replicas: number;
 }
 interface Format {
-data_format: number;
-program_format: number;
+  data_format: number;
+  program_format: number;
 }
 
 const nodeRoles = { all: 'gateway and data', gateway: 'gateway only', data: 'data only' };
@@ -45,8 +45,9 @@ function NodeCard({ node, partitions }: { node: ClusterNode; partitions: Partiti
         <span className="node-state">{node.reachable ? node.state : 'unreachable'}</span>
       </div>
       <p className="quiet">
-{[nodeRoles[node.role], node.region, ...node.labels.map((one) => `#${one}`)].filter(Boolean).join(' · ')}<br />
-{node.replicas} replicas, {node.leaders} leading
+        {[nodeRoles[node.role], node.region, ...node.labels.map((one) => `#${one}`)].filter(Boolean).join(' · ')}
+        <br />
+        {node.replicas} replicas, {node.leaders} leading
       </p>
       <div className="partition-map">
         {partitions.map((one) => {
@@ -110,20 +111,32 @@ function JoinCommands({ nodes }: { nodes: ClusterNode[] }) {
 
 function DataFormat() {
   const { data } = useAdmin<Format>('/admin/format', 5 * pollMs);
-  return data && (<p className="quiet">Data format {data.data_format}{data.program_format > data.data_format && `; the gate to ${data.program_format} is shut`}</p>);
+  return (
+    data && (
+      <p className="quiet">
+        Data format {data.data_format}
+        {data.program_format > data.data_format && `; the gate to ${data.program_format} is shut`}
+      </p>
+    )
+  );
 }
 
 export function Cluster() {
-const add = useCommand();
+  const add = useCommand();
   const nodes = useAdmin<ClusterNode[]>('/admin/nodes', pollMs);
   const { data: partitions = [], error } = useAdmin<Partition[]>('/admin/partitions', pollMs);
   const byName = [...(nodes.data ?? [])].sort((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true }));
   const failure = nodes.error ?? error;
   return (
     <>
-<div className="spread"><h1>Cluster</h1><div className="spread"><DataFormat />
-<Button onPress={() => add.run(['/admin/nodes', 'POST', {}])}>Add a node</Button></div></div>
-{add.error instanceof Conflict ? <JoinCommands nodes={byName} /> : <Alert error={add.error} />}
+      <div className="spread">
+        <h1>Cluster</h1>
+        <div className="spread">
+          <DataFormat />
+          <Button onPress={() => add.run(['/admin/nodes', 'POST', {}])}>Add a node</Button>
+        </div>
+      </div>
+      {add.error instanceof Conflict ? <JoinCommands nodes={byName} /> : <Alert error={add.error} />}
       <Alert error={failure && new Error(`The map is out of date. ${failure.message}`)} />
       <div className="spread quiet">
         <p>
@@ -144,7 +157,7 @@ const add = useCommand();
         ))}
       </div>
       <Slots partitions={partitions} />
-<Load nodes={byName.map((one) => one.node)} />
+      <Load nodes={byName.map((one) => one.node)} />
     </>
   );
 }

@@ -28,14 +28,23 @@ function Chart({ title, values }: { title: string; values: (number | undefined)[
 }
 
 export function Load({ nodes }: { nodes: string[] }) {
-const [chosen, choose] = useState('');
-const name = nodes.includes(chosen) ? chosen : '';
+  const [chosen, choose] = useState('');
+  const name = nodes.includes(chosen) ? chosen : '';
   const { data = [], error } = useQuery({ queryKey, queryFn: addSample, refetchInterval: pollMs, gcTime: 0 });
   const loads = data.slice(1).map((sample, index) => loadBetween(data[index]!, sample, name));
   return (
     <>
-      <div className="spread"><h2>Load</h2><div><select aria-label="Load of" value={name} onChange={(event) => choose(event.target.value)}>
-<option value="">All nodes</option>{nodes.map((one) => <option key={one}>{one}</option>)}</select></div></div>
+      <div className="spread">
+        <h2>Load</h2>
+        <div>
+          <select aria-label="Load of" value={name} onChange={(event) => choose(event.target.value)}>
+            <option value="">All nodes</option>
+            {nodes.map((one) => (
+              <option key={one}>{one}</option>
+            ))}
+          </select>
+        </div>
+      </div>
       <Alert error={error} />
       <div className="panels">
         <Chart title="Requests per second" values={loads.map((one) => one.requests)} />

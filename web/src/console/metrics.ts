@@ -15,7 +15,9 @@ export function loadBetween(before: Sample, after: Sample, name: string) {
     if (!then || then.at >= now.at || (name && name !== now.node)) continue;
     // The counters of a restarted node fall.
     const perSecond = (count: number) => (Math.max(0, count) * 1000) / (Date.parse(now.at) - Date.parse(then.at));
-    now.requests.forEach((count, at) => (byDuration[at] = (byDuration[at] ?? 0) + perSecond(count - then.requests[at]!)));
+    now.requests.forEach(
+      (count, at) => (byDuration[at] = (byDuration[at] ?? 0) + perSecond(count - then.requests[at]!)),
+    );
     decisions += perSecond(now.decisions - then.decisions);
     behind += now.members_behind;
   }

@@ -35,7 +35,13 @@ export function Slots({ partitions }: { partitions: Partition[] }) {
     <section className="panel" aria-label="Slots">
       <div className="slot-map">
         {bySlot.map((one) => (
-          <button key={one.partition} style={{ flexGrow: one.slots }} aria-label={`Partition ${one.partition}`} aria-pressed={one === chosen} onClick={() => choose(one.partition)}>
+          <button
+            key={one.partition}
+            style={{ flexGrow: one.slots }}
+            aria-label={`Partition ${one.partition}`}
+            aria-pressed={one === chosen}
+            onClick={() => choose(one.partition)}
+          >
             {one.partition}
           </button>
         ))}
@@ -47,10 +53,16 @@ export function Slots({ partitions }: { partitions: Partition[] }) {
             : `Partition ${chosen.partition}${chosen.home ? `, at home in ${chosen.home},` : ''} has the slots ${chosen.first_slot} to ${chosen.first_slot + chosen.slots - 1}.`}
         </p>
         <div className="spread">
-          <Button isDisabled={!!move || chosen.slots < 2} onPress={start('split', `Split partition ${chosen.partition} in half?`)}>
+          <Button
+            isDisabled={!!move || chosen.slots < 2}
+            onPress={start('split', `Split partition ${chosen.partition} in half?`)}
+          >
             Split
           </Button>
-          <Button isDisabled={!!move || !below} onPress={start('merge', `Merge partition ${chosen.partition} into ${below?.partition}?`)}>
+          <Button
+            isDisabled={!!move || !below}
+            onPress={start('merge', `Merge partition ${chosen.partition} into ${below?.partition}?`)}
+          >
             Merge
           </Button>
         </div>
