@@ -10,12 +10,13 @@
 #include "app/backup_store.hpp"
 #include "app/console.hpp"
 #include "app/stop_signals.hpp"
-#include "cluster/node/leader_directory.hpp"
 #include "cluster/node/node.hpp"
 #include "cluster/node/node_settings.hpp"
 #include "cluster/node/partition_backup.hpp"
 #include "cluster/placement/controller.hpp"
 #include "gateway/auth/base64url.hpp"
+#include "actors/runtime/slot_ownership.hpp"
+#include "cluster/network/node_messages.hpp"
 
 namespace resalehub {
 namespace {
@@ -52,6 +53,8 @@ class row_chunker final : public write_visitor {
     if (is_row_of_controller(column_family, key)) return;
     if (column_family == family::rows && keys::is_in_index(key, deletion::erasures_index))
       erasures.push_back(row_key::id_at_end<deletion_id>(key).value());
+    if (column_family == family::rows && keys::is_in_index(key, slot_ownership_index))
+      check(unpack(value, ownership), "the slots of a partition can be read");
     rows_.put(column_family, key, value);
     if (u64_at(cipher_.hash_of(key), 0) % average_chunk_bytes < key.size() + value.size())
       end_chunk();
@@ -66,6 +69,7 @@ class row_chunker final : public write_visitor {
 
   std::vector<std::string> chunks;
   std::vector<deletion_id> erasures;
+  slot_ownership ownership;
 
  private:
   /// The controller lists the nodes, and a restored cluster has other ones.
@@ -236,7 +240,8 @@ result<backup_summary> backup_command::copy_snapshots(const backup_manifest& pre
   backup_summary summary{.moment = source->moment, .manifest = {}, .bytes = 0, .added_bytes = 0};
 
   std::map<std::int64_t, row_chunker> unfinished;
-  for (std::uint32_t i = 0; i < source->partitions; ++i) unfinished.emplace(i, store_.cipher());
+  const auto partitions = std::max(source->partitions, source->map.group_count());
+  for (std::uint32_t i = 0; i < partitions; ++i) unfinished.emplace(i, store_.cipher());
   // The partitions take turns, because a leader closes a snapshot that is not read.
   for (std::int64_t position = 0; !unfinished.empty(); ++position) {
     for (auto next = unfinished.begin(); next != unfinished.end();) {
@@ -246,6 +251,8 @@ result<backup_summary> backup_command::copy_snapshots(const backup_manifest& pre
           decrypt<backup_rows>(node.read_backup({source->backup, partition, position}));
       if (!part) return part.problem();
       check(resalehub::visit(part->rows, chunker), "the rows of a snapshot can be read");
+      // A node with an outdated map may have left out a partition.
+      if (chunker.ownership.version > source->map.version) return slots_moved_problem();
       if (part->is_last) chunker.end_chunk();
       for (const auto& id : std::exchange(chunker.erasures, {})) manifest.erasures.push_back(id);
       for (const auto& chunk : std::exchange(chunker.chunks, {})) {
@@ -332,6 +339,11 @@ result<done> backup_command::fill_data_directory(const std::string& path,
   if (!directory) return directory.problem();
   const auto key = (*directory)->load_or_create_secret("cluster", manifest.source.cluster_secret);
   if (!key) return key.problem();
+  roster known;
+  known.map = manifest.source.map;
+  for (auto& group : known.map.added) group.founders = {static_cast<node_number>(identity->node)};
+  if (known.map.version > 0)
+    if (auto saved = (*directory)->save_peers(encoded(node_message{known})); !saved) return saved;
   auto settings = node_options_of(options_).state_store;
   settings.directory = (*directory)->state_path();
   settings.env = (*directory)->env();
@@ -353,7 +365,7 @@ result<write_list> backup_command::make_later_erasures(const backup_manifest& re
       packed_as<deletion::command>(deletion::erase_now{*options_.limits_request_deadline_ms});
   write_list rows;
   for (const auto& id : find_missing_erasures(restored, *newest)) {
-    const auto partition = partition_of(id.slot, restored.source.partitions);
+    const auto partition = initial_partition_of(id.slot, restored.source.partitions);
     const entity_id no_sender;  // an operator's commands have none
     rows.put(family::queue, keys::outbox_key(partition, no_sender, ports_.entropy.next()),
              encoded(queued_effect{queued_send{.to = id, .command = erase, .tag = {}}}));

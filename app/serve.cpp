@@ -198,7 +198,7 @@ void server::start_gateway(const secret_key& key) {
       .node = monitor_,
       .bucket = services_.bucket(),
       .cluster = &node_->admin(),
-      .partitions = node_->partitions(),
+      .partitions = node_->map(),
       .broadcast = &node_->broadcast(),
       .fetch = services_.make_sign_in_client(),
       .start_node = [this] { return ask_up_for_node(*options_.node_up_pid); }};

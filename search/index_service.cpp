@@ -6,6 +6,7 @@
 #include "actors/entity/row_key.hpp"
 #include "base/check.hpp"
 #include "base/log.hpp"
+#include "actors/runtime/slot_ownership.hpp"
 
 namespace resalehub::search {
 namespace {
@@ -39,6 +40,7 @@ index_service::index_service(const index_ports& ports, std::size_t searches_max)
     : ports_(ports), searches_max_(searches_max), build_from_(documents_prefix(0)) {
   ports_.store.watch_index(documents_index);
   ports_.store.watch_index(auction::bids_index);
+  ports_.store.watch_index(slot_ownership_index);
   schedule_step();
 }
 
@@ -62,7 +64,7 @@ void index_service::step() {
     if (build_from_.empty()) read_all_bids();
     built_percent_ = build_from_.empty() ? 100
                                          : 100 * std::size_t{keys::partition_of_key(build_from_)} /
-                                               ports_.readable.size();
+                                               group_count();
     if (is_built() && index_.size() > 0)
       log_event(log_level::info, "search_index_built", {{"listings", index_.size()}});
   }
@@ -79,7 +81,7 @@ std::string index_service::read_page(const std::string& from, const row_visitor&
   std::string next;
   std::size_t rows = 0;
   for (auto partition = keys::partition_of_key(from);
-       partition < ports_.readable.size() && next.empty(); ++partition) {
+       partition < group_count() && next.empty(); ++partition) {
     const auto prefix = documents_prefix(partition);
     ports_.store.scan({family::rows, std::max(from, prefix), keys::prefix_end_key(prefix)},
                       [&](std::string_view key, std::string_view value) {
@@ -97,9 +99,22 @@ std::optional<document> index_service::read_document(const std::string& key) con
 }
 
 void index_service::take_changes() {
-  for (auto& key : ports_.store.take_changed_keys())
-    changed_[keys::partition_of_key(key)].insert(std::move(key));
+  for (auto& key : ports_.store.take_changed_keys()) {
+    const auto partition = keys::partition_of_key(key);
+    if (keys::is_in_index(key, slot_ownership_index)) owned_slots_.erase(partition);
+    else changed_[partition].insert(std::move(key));
+  }
   if (!changed_.empty()) schedule_step();
+}
+
+bool index_service::owns_slots_of(const local_search& part) {
+  take_changes();
+  return std::ranges::equal(part.partitions, part.slots, [this](auto partition, slot_range slots) {
+    const auto [owned, is_new] = owned_slots_.try_emplace(partition);
+    if (is_new)
+      owned->second = read_slot_ownership(ports_.store, partition, ports_.map.initial_count()).slots;
+    return owned->second == slots;
+  });
 }
 
 /// Indexes some of the changed rows of a partition.
@@ -111,23 +126,24 @@ void index_service::refresh(keys::partition_number partition) {
     const auto key = rows.extract(rows.begin());
     if (keys::is_in_index(key.value(), auction::bids_index)) refresh_bid(key.value());
     else if (const auto listing = read_document(key.value())) index_.put(partition, *listing);
-    else index_.erase(*row_key::id_at_end<listing_id>(key.value()));
+    else index_.erase(partition, *row_key::id_at_end<listing_id>(key.value()));
   }
   if (rows.empty()) changed_.erase(found);
 }
 
 void index_service::refresh_bid(std::string_view key) {
-  if (const auto row = ports_.store.get(family::rows, key)) return index_.put_bid(decode_bid(*row));
-  index_.erase_bid(*row_key::id_at_end<campaign_id>(key.substr(0, key.size() - row_key::id_bytes)),
+  const auto partition = keys::partition_of_key(key);
+  if (const auto row = ports_.store.get(family::rows, key)) return index_.put_bid(partition, decode_bid(*row));
+  index_.erase_bid(partition, *row_key::id_at_end<campaign_id>(key.substr(0, key.size() - row_key::id_bytes)),
                    *row_key::id_at_end<listing_id>(key));
 }
 
 void index_service::read_all_bids() {
-  for (keys::partition_number partition = 0; partition < ports_.readable.size(); ++partition) {
+  for (keys::partition_number partition = 0; partition < group_count(); ++partition) {
     const auto prefix = keys::index_row_key(partition, auction::bids_index, "");
     ports_.store.scan({family::rows, prefix, keys::prefix_end_key(prefix)},
-                      [this](std::string_view, std::string_view value) {
-                        index_.put_bid(decode_bid(value));
+                      [&](std::string_view, std::string_view value) {
+                        index_.put_bid(partition, decode_bid(value));
                         return true;
                       });
   }
@@ -166,10 +182,10 @@ result<results> index_service::try_search(const local_search& part) {
   const auto is_readable = [&] {
     return std::ranges::all_of(part.partitions, [&](keys::partition_number partition) {
       return partition < readable.size() && readable[partition];
-    });
+    }) && owns_slots_of(part);
   };
   const problem not_leading{code::shard_unavailable,
-                            "this node does not lead a partition any more"};
+                            "the leader or the slots of a partition have changed"};
   if (part.deadline <= ports_.clock.steady_now())
     return problem{code::deadline_exceeded, "the search was not served in time"};
   if (!is_readable()) return not_leading;
@@ -195,7 +211,7 @@ result<results> index_service::try_search(const local_search& part) {
   auto found =
       index_.search(part.wanted, part.partitions, [this](auto partition, const listing_id& id) {
         return read_document(document_key(partition, id));
-      });
+      }, part.slots);
   if (!is_readable()) return not_leading;  // a snapshot may have replaced some of the rows
   found.index_seq = index_seq;
   return found;
@@ -222,7 +238,7 @@ result<std::vector<listed_row>> index_service::verify_page(const std::string& fr
   const auto next = read_page(from, [&](auto partition, const document& listing) {
     is_equal[document_key(partition, listing.card.id)] = index_.contains(partition, listing);
   });
-  const auto end = next.empty() ? documents_prefix(ports_.readable.size()) : next;
+  const auto end = next.empty() ? documents_prefix(group_count()) : next;
   for (auto partition = keys::partition_of_key(from); documents_prefix(partition) < end;
        ++partition)
     for (const auto& id : index_.ids_in(partition))

@@ -24,12 +24,14 @@ struct index_ports {
   /// For each partition: true while this node may answer for it.
   const std::vector<std::atomic<bool>>& readable;
   metric_list& metrics;
+  const shared_partition_map& map;
 };
 
 /// The part of a search that one node answers.
 struct local_search {
   request wanted;
   partition_list partitions;
+  std::vector<slot_range> slots;  ///< the slots that each of these partitions must own
   steady_instant deadline;
   std::uint64_t ticket;
   std::shared_ptr<scan_sink> sink;
@@ -66,6 +68,8 @@ class index_service {
   std::string read_page(const std::string& from, const row_visitor& visit) const;
   std::optional<document> read_document(const std::string& key) const;
   void take_changes();
+  bool owns_slots_of(const local_search& part);
+  keys::partition_number group_count() const { return ports_.map.current()->group_count(); }
   void refresh(keys::partition_number partition);
   void refresh_bid(std::string_view key);
   void read_all_bids();
@@ -89,6 +93,8 @@ class index_service {
   std::string build_from_;  ///< key of the next row that the build reads
   /// The keys of the rows to read again. A partition without any has no element.
   std::map<keys::partition_number, std::set<std::string>> changed_;
+  /// A cache, from which `take_changes` removes outdated elements.
+  std::map<keys::partition_number, slot_range> owned_slots_;
   std::vector<waiting_search> waiting_;
 };
 

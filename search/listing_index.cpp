@@ -37,21 +37,23 @@ std::vector<std::pair<std::string, std::uint64_t>> most_frequent(const counts& w
 // -- changes --------------------------------------------------------------------------------------
 
 void listing_index::put(keys::partition_number partition, const document& listing) {
-  erase(listing.card.id);
+  const listing_key key{partition, listing.card.id};
+  erase(partition, listing.card.id);
   auto category = std::ranges::find(categories_, listing.card.category, &category_entries::id);
   if (category == categories_.end())
     category = categories_.insert(category, {.id = listing.card.category, .entries = {}});
   const auto number = static_cast<std::uint32_t>(entries_.size());
-  numbers_.emplace(listing.card.id, number);
+  numbers_.emplace(key, number);
   words_.add(number, listing);
   category->entries.push_back(number);
   sellers_[listing.card.seller_id].push_back(number);
   attributes_.push_back(attributes_of(listing.card, listing.created_at));
-  entries_.push_back({.category = static_cast<std::uint32_t>(category - categories_.begin()),
+  entries_.push_back({.category = static_cast<std::uint16_t>(category - categories_.begin()),
                       .partition = partition,
+.slot = listing.card.id.slot,
                       .condition = static_cast<std::uint8_t>(listing.card.condition),
                       .is_dead = false,
-                      .has_bids = bids_.contains(listing.card.id)});
+                      .has_bids = bids_.contains(key)});
   add_to_last_block(number);
 }
 
@@ -60,8 +62,8 @@ void listing_index::add_to_last_block(std::uint32_t number) {
   latest_in_block_.back() = std::max(latest_in_block_.back(), attributes_[number].published_at);
 }
 
-void listing_index::erase(const listing_id& id) {
-  const auto found = numbers_.find(id);
+void listing_index::erase(keys::partition_number partition, const listing_id& id) {
+  const auto found = numbers_.find({partition, id});
   if (found == numbers_.end()) return;
   entries_[found->second].is_dead = true;
   numbers_.erase(found);
@@ -79,41 +81,41 @@ void listing_index::drop_dead_entries() {
   std::erase_if(entries_, [](const entry& one) { return one.is_dead; });
   latest_in_block_.clear();
   for (std::uint32_t number = 0; number < alive; ++number) add_to_last_block(number);
-  for (auto& [id, number] : numbers_) number = new_numbers[number];
+  for (auto& [key, number] : numbers_) number = new_numbers[number];
   words_.renumber(new_numbers);
   for (auto& category : categories_) renumber_postings(category.entries, new_numbers);
   for (auto& [seller, entries] : sellers_) renumber_postings(entries, new_numbers);
   std::erase_if(sellers_, [](const auto& seller) { return seller.second.empty(); });
 }
 
-void listing_index::put_bid(const auction::bid& offered) {
-  erase_bid(offered.campaign, offered.listing);
-  auto& bids = bids_[offered.listing];
+void listing_index::put_bid(keys::partition_number partition, const auction::bid& offered) {
+  erase_bid(partition, offered.campaign, offered.listing);
+  auto& bids = bids_[{partition, offered.listing}];
   const auto rank = [](const auction::bid& one) { return std::pair{-one.amount, one.campaign}; };
   bids.insert(std::ranges::lower_bound(bids, rank(offered), {}, rank), offered);
-  update_has_bids(offered.listing);
+  update_has_bids({partition, offered.listing});
 }
 
-void listing_index::erase_bid(const campaign_id& campaign, const listing_id& listing) {
-  auto& bids = bids_[listing];
+void listing_index::erase_bid(keys::partition_number partition, const campaign_id& campaign, const listing_id& listing) {
+  const listing_key key{partition, listing};
+  auto& bids = bids_[key];
   std::erase_if(bids, [&](const auction::bid& one) { return one.campaign == campaign; });
-  if (bids.empty()) bids_.erase(listing);
-  update_has_bids(listing);
+  if (bids.empty()) bids_.erase(key);
+  update_has_bids(key);
 }
 
-void listing_index::update_has_bids(const listing_id& id) {
-  if (const auto found = numbers_.find(id); found != numbers_.end())
-    entries_[found->second].has_bids = bids_.contains(id);
+void listing_index::update_has_bids(const listing_key& key) {
+  if (const auto found = numbers_.find(key); found != numbers_.end())
+    entries_[found->second].has_bids = bids_.contains(key);
 }
 
 // -- verification ---------------------------------------------------------------------------------
 
 bool listing_index::contains(keys::partition_number partition, const document& listing) const {
-  const auto found = numbers_.find(listing.card.id);
+  const auto found = numbers_.find({partition, listing.card.id});
   if (found == numbers_.end()) return false;
   const auto& one = entries_[found->second];
-  return !one.is_dead && one.partition == partition &&
-         attributes_[found->second] == attributes_of(listing.card, listing.created_at) &&
+  return !one.is_dead && attributes_[found->second] == attributes_of(listing.card, listing.created_at) &&
          categories_[one.category].id == listing.card.category &&
          words_.has_all_words(found->second, listing);
 }
@@ -132,10 +134,11 @@ std::vector<listing_id> listing_index::ids_in(keys::partition_number partition) 
 /// give them points, and the filters decide.
 class listing_index::query_run {
  public:
-  query_run(const listing_index& index, const request& wanted, const partition_list& partitions)
+  query_run(const listing_index& index, const request& wanted, const partition_list& partitions, const std::vector<slot_range>& slots)
       : index_(index), wanted_(wanted), matcher_(wanted), by_category_(index.categories_.size()) {
-    if (!partitions.empty()) is_wanted_partition_.resize(std::ranges::max(partitions) + 1);
-    for (const auto partition : partitions) is_wanted_partition_[partition] = true;
+    if (!partitions.empty()) wanted_slots_.resize(std::ranges::max(partitions) + 1);
+    for (std::size_t i = 0; i < partitions.size(); ++i)
+      wanted_slots_[partitions[i]] = slots.empty() ? slot_range{.first = 0, .end = slots_max} : slots[i];
     for (const auto& one : index.categories_)
       is_wanted_category_.push_back(matcher_.accepts_category(one.id));
     for (const auto& terms : matcher_.words())
@@ -263,8 +266,7 @@ class listing_index::query_run {
 
   bool passes_filters(std::uint32_t number) const {
     const auto& one = index_.entries_[number];
-    return !one.is_dead && one.partition < is_wanted_partition_.size() &&
-           is_wanted_partition_[one.partition] && is_wanted_category_[one.category] &&
+    return !one.is_dead && one.partition < wanted_slots_.size() && wanted_slots_[one.partition].contains(one.slot) && is_wanted_category_[one.category] &&
            (!filters_attributes_ || matcher_.accepts(index_.attributes_[number]));
   }
 
@@ -286,17 +288,18 @@ class listing_index::query_run {
       const std::optional<std::vector<candidate>>& candidates) const {
     std::vector<auction::bid> ranking;
     const auto offer = [&](std::uint32_t number) {
-      if (index_.entries_[number].has_bids && passes_filters(number))
-        auction::add_bid(ranking, index_.bids_.at(index_.attributes_[number].id).front(),
+      const auto& one = index_.entries_[number];
+      if (one.has_bids && passes_filters(number))
+        auction::add_bid(ranking, index_.bids_.at({one.partition, index_.attributes_[number].id}).front(),
                          *wanted_.auction_seed);
     };
     if (candidates) {
       for (const auto& one : *candidates) offer(one.number);
       return ranking;
     }
-    for (const auto& [id, bids] : index_.bids_) {
+    for (const auto& [key, bids] : index_.bids_) {
       if (auction::is_too_low(ranking, bids.front())) continue;
-      if (const auto found = index_.numbers_.find(id); found != index_.numbers_.end())
+      if (const auto found = index_.numbers_.find(key); found != index_.numbers_.end())
         offer(found->second);
     }
     return ranking;
@@ -305,12 +308,18 @@ class listing_index::query_run {
   /// One hit beyond the limit shows that there is a next page.
   bool is_page_full() const { return best_.size() > wanted_.limit; }
 
+  keys::partition_number partition_of_hit(const listing_id& id) const {
+    keys::partition_number partition = 0;
+    while (!wanted_slots_.at(partition).contains(id.slot) || !index_.numbers_.contains({partition, id})) ++partition;
+    return partition;
+  }
+
   hit make_hit(const position& at, const document_reader& read) const {
     const auto& [rank, id] = at;
     hit made{.key = row_key::ascending(rank) + row_key::of_id(id), .id = id};
     if (!wanted_.with_json) return made;
     // The stored listing may be newer than its entry.
-    const auto listing = read(index_.entries_[index_.numbers_.at(id)].partition, id);
+    const auto listing = read(partition_of_hit(id), id);
     if (listing && matcher_.passes_filters(listing->card))
       made.json = to_json(matcher_.make_view(*listing));
     return made;
@@ -334,7 +343,7 @@ class listing_index::query_run {
   const request& wanted_;
   const matcher matcher_;
   const bool filters_attributes_ = matcher_.filters_attributes();
-  std::vector<std::uint8_t> is_wanted_partition_;
+  std::vector<slot_range> wanted_slots_;  ///< by partition
   std::vector<std::uint8_t> is_wanted_category_;
   std::vector<alternatives> words_;
   std::optional<position> after_;
@@ -344,8 +353,8 @@ class listing_index::query_run {
 };
 
 results listing_index::search(const request& wanted, const partition_list& partitions,
-                              const document_reader& read) const {
-  query_run run{*this, wanted, partitions};
+                              const document_reader& read, const std::vector<slot_range>& slots) const {
+  query_run run{*this, wanted, partitions, slots};
   return wanted.words == word_mode::complete ? run.find_completions() : run.find_hits(read);
 }
 

@@ -2,6 +2,8 @@
 /// The inverted index of the published listings of all partitions on one node, in memory. It holds
 /// no texts. A change appends a new entry and marks the old one as dead; dead entries are dropped
 /// when they are a quarter of all. Results do not depend on the order of the changes. One thread.
+///
+/// During a split or merge, two partitions have rows of the same listing. Each gets its own entry.
 
 #include <boost/unordered/unordered_flat_map.hpp>
 #include <functional>
@@ -11,6 +13,7 @@
 #include "search/dictionary.hpp"
 #include "search/matcher.hpp"
 #include "storage/keys.hpp"
+#include "actors/runtime/partition_map.hpp"
 
 namespace resalehub::search {
 
@@ -25,14 +28,15 @@ std::vector<std::pair<std::string, std::uint64_t>> most_frequent(const counts& w
 class listing_index {
  public:
   void put(keys::partition_number partition, const document& listing);
-  void erase(const listing_id& id);
+  void erase(keys::partition_number partition, const listing_id& id);
   /// A bid counts only while the index has its listing.
-  void put_bid(const auction::bid& offered);
-  void erase_bid(const campaign_id& campaign, const listing_id& listing);
+  void put_bid(keys::partition_number partition, const auction::bid& offered);
+  void erase_bid(keys::partition_number partition, const campaign_id& campaign, const listing_id& listing);
 
   /// Searches the listings of these partitions. Calls `read` for each hit that needs JSON.
+  /// `slots` may limit each of the partitions to a range.
   results search(const request& wanted, const partition_list& partitions,
-                 const document_reader& read) const;
+                 const document_reader& read, const std::vector<slot_range>& slots = {}) const;
 
   /// Returns true if the index has this listing with its attributes and all its words.
   bool contains(keys::partition_number partition, const document& listing) const;
@@ -41,11 +45,16 @@ class listing_index {
   std::size_t dead_entries() const { return entries_.size() - size(); }
 
  private:
+  using listing_key = std::pair<keys::partition_number, listing_id>;
+  struct listing_key_hash {
+    std::size_t operator()(const listing_key& key) const { return std::hash<listing_id>{}(key.second); }
+  };
   /// The fields that a search reads to count a match. They are apart from the attributes, so that
   /// they fit into the processor's cache.
   struct entry {
-    std::uint32_t category;  ///< position in `categories_`
+    std::uint16_t category;  ///< position in `categories_`
     keys::partition_number partition;
+    slot_number slot;
     std::uint8_t condition;
     bool is_dead : 1;
     bool has_bids : 1;
@@ -58,18 +67,18 @@ class listing_index {
 
   void add_to_last_block(std::uint32_t number);
   void drop_dead_entries();
-  void update_has_bids(const listing_id& id);
+  void update_has_bids(const listing_key& key);
 
   std::vector<entry> entries_;
   std::vector<attributes> attributes_;  ///< one for each entry
   /// The latest publication in each block of entries. Ranking skips blocks that are too old.
   std::vector<instant> latest_in_block_;
-  boost::unordered_flat_map<listing_id, std::uint32_t, std::hash<listing_id>> numbers_;
+  boost::unordered_flat_map<listing_key, std::uint32_t, listing_key_hash> numbers_;
   dictionary words_;
   std::vector<category_entries> categories_;
   std::map<user_id, postings> sellers_;
   /// The bids for each listing, the highest first. No list is empty.
-  boost::unordered_flat_map<listing_id, std::vector<auction::bid>, std::hash<listing_id>> bids_;
+  boost::unordered_flat_map<listing_key, std::vector<auction::bid>, listing_key_hash> bids_;
 };
 
 }  // namespace resalehub::search

@@ -66,6 +66,8 @@ result<done> category_tree::add_categories(const std::vector<category>& siblings
     if (name == one.names.end() || name->second.empty())
       return invalid_category(one, "needs a name in English (en)");
     if (!ids_.insert(one.id).second) return invalid_category(one, "appears twice");
+    // The search index numbers the categories with 16 bits.
+    if (ids_.size() > INT16_MAX) return invalid_category(one, "is one too many");
     if (auto added = add_categories(one.children, id); !added) return added;
   }
   return done{};

@@ -37,7 +37,8 @@ struct feed_event {
   std::string data;  ///< a JSON object
   /// The accounts whose event logs receive the event. It is empty in these logs.
   std::vector<user_id> accounts = {};
-  std::uint64_t position = 0;  ///< in the feed of the entity's partition: 1, 2, 3, ...
+  /// Grows along the feed of a partition, and differs for all events of an entity.
+  std::uint64_t position = 0;
   /// Position in the sequence from which the event was read: that feed, or an account's event log.
   std::uint64_t seq = 0;
 };

@@ -29,17 +29,29 @@ constexpr auto table = make_state_machine<phase>({
 /// Returns what a member may lease of a partition now: a redriven dead letter, or else everything
 /// after the position.
 std::optional<range> available_range(const state& s, std::uint16_t partition, instant now) {
-  if (partition >= s.partitions.size() || now < s.partitions[partition].available_at)
-    return std::nullopt;
+  const auto current = progress_in(s, partition);
+  if (now < current.available_at) return std::nullopt;
   for (const auto& [failed, at, is_redriven] : s.dead_letters)
     if (is_redriven && failed.partition == partition)
       return range{.partition = partition, .after = failed.seq - 1, .until = failed.seq};
   return range{.partition = partition,
-               .after = s.partitions[partition].position,
+               .after = current.position,
                .until = UINT64_MAX};
 }
 
 }  // namespace
+
+progress progress_in(const state& s, std::size_t partition) {
+  return partition < s.partitions.size() ? s.partitions[partition] : progress{};
+}
+
+std::uint64_t limit_by_barriers(const state& s, std::uint64_t last_seq,
+                                const std::vector<feed_barrier>& barriers) {
+  for (const auto& [after, awaited] : barriers)
+    if (progress_in(s, awaited.partition).position < awaited.seq)
+      last_seq = std::min(last_seq, after);
+  return last_seq;
+}
 
 std::vector<range> plan_lease(const state& s, std::span<const std::uint64_t> last_seqs,
                               std::uint64_t limit, instant now) {
@@ -49,7 +61,7 @@ std::vector<range> plan_lease(const state& s, std::span<const std::uint64_t> las
         one && one->after < last_seqs[partition])
       ranges.push_back(*one);
   std::stable_sort(ranges.begin(), ranges.end(), [&](const range& a, const range& b) {
-    return s.partitions[a.partition].lease < s.partitions[b.partition].lease;
+    return progress_in(s, a.partition).lease < progress_in(s, b.partition).lease;
   });
   for (auto& one : ranges) {
     one.until = std::min({one.until, last_seqs[one.partition], one.after + limit});
@@ -142,7 +154,7 @@ decision_result handle(const state& s, const acknowledge& c, const context& ctx)
 }
 
 decision_result handle(const state& s, const replay& c, const context&) {
-  if (c.positions.size() != s.partitions.size())
+  if (c.positions.size() < s.partitions.size())
     return problem{code::validation_failed, "a replay needs a position for each partition"};
   return only(replayed{c.positions});
 }
@@ -173,10 +185,11 @@ auto is_letter_of(std::uint16_t partition, std::uint64_t seq) {
 void apply_event(state& s, const defined& e) {
   s.phase = phase::active;
   s.definition = e.definition;
-  s.partitions.resize(e.partitions);
+  if (e.partitions > s.partitions.size()) s.partitions.resize(e.partitions);
 }
 void apply_event(state& s, const leased& e) {
   for (const auto& one : e.ranges) {
+    if (one.partition >= s.partitions.size()) s.partitions.resize(one.partition + 1U);
     auto& at = s.partitions[one.partition];
     at.lease = e.lease;
     at.leased = one;
@@ -209,6 +222,7 @@ void apply_event(state& s, const redriven&) {
 }
 void apply_event(state& s, const dead_letters_discarded&) { s.dead_letters.clear(); }
 void apply_event(state& s, const replayed& e) {
+  s.partitions.resize(e.positions.size());
   for (std::size_t i = 0; i < s.partitions.size(); ++i)
     s.partitions[i] = {.position = e.positions[i]};
   std::erase_if(s.dead_letters, [&](const dead_letter& one) {

@@ -11,6 +11,7 @@
 
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
+#include "actors/ports/event_rows.hpp"
 
 namespace resalehub::consumer {
 
@@ -80,6 +81,13 @@ struct state {
   std::uint64_t version = 0;
 };
 RESALEHUB_DESCRIBE(state, phase, definition, partitions, dead_letters, version)
+
+/// A partition that a split has added is in the state only after its first lease.
+progress progress_in(const state& s, std::size_t partition);
+
+/// Returns the `seq` up to which the barriers of a feed that ends at `last_seq` let it be leased.
+std::uint64_t limit_by_barriers(const state& s, std::uint64_t last_seq,
+                                const std::vector<feed_barrier>& barriers);
 
 /// Chooses at most `limit` events for the next lease. `last_seqs` has the end of each partition's
 /// feed. The partitions that have waited longest come first.

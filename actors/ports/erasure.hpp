@@ -20,10 +20,11 @@ enum class stage {
   // These two go through all partitions after the last round.
   redact_responses,
   drop_holder_rows,
+  redact_earlier_feed,  ///< only after a split or merge
   ended,
 };
 BOOST_DESCRIBE_ENUM(stage, find_open_money, find_holder, notify_holder, rewrite_holder,
-                    redact_responses, drop_holder_rows, ended)
+                    redact_responses, drop_holder_rows, redact_earlier_feed, ended)
 
 struct step {
   user_id person;
@@ -33,8 +34,13 @@ struct step {
   std::string from = {};  ///< the position in the rows of the stage
   /// An earlier step has found personal data, a pending delivery or open money.
   bool has_found_work = false;
+  /// `holder` and `from` are valid only while the slots of the partition have this version.
+  std::uint64_t slots_version = 0;
+  /// The partitions that may have had the person's slot, and how many of them are finished.
+  std::vector<std::uint16_t> earlier_feeds = {};
+  std::uint32_t redacted_feeds = 0;
 };
-RESALEHUB_DESCRIBE(step, person, stage, slot, holder, from, has_found_work)
+RESALEHUB_DESCRIBE(step, person, stage, slot, holder, from, has_found_work, slots_version, earlier_feeds, redacted_feeds)
 
 /// Each partition has one row in this index. Its value changes whenever an erasure is complete.
 inline constexpr std::string_view marker_index = "erasure_marker";

@@ -31,6 +31,18 @@ void read_event_row(std::string_view value, std::uint64_t after, std::vector<fee
     if (event.seq > after) events.push_back(std::move(event));
 }
 
+store_row make_barrier_row(const feed_barrier& barrier) {
+  return {.index = std::string{feed_barriers_index},
+          .key = row_key::ascending(barrier.after) + packed(barrier.awaited),
+          .value = packed(barrier)};
+}
+
+feed_barrier read_barrier_row(std::string_view value) {
+  feed_barrier barrier;
+  check(unpack(value, barrier), "a barrier of a feed can be read");
+  return barrier;
+}
+
 call_port read_account_events(const account_events_request& request, std::string tag) {
   return {.port = std::string{events_port},
           .key = {},

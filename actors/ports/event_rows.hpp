@@ -22,6 +22,29 @@ std::vector<store_row> make_event_rows(std::string_view index, std::span<const f
 /// Appends those events of a row's value to `events` whose `seq` is greater than `after`.
 void read_event_row(std::string_view value, std::uint64_t after, std::vector<feed_event>& events);
 
+// -- the order of events across a split or merge --------------------------------------------------
+
+/// Stands for the events of a partition's feed up to `seq`.
+struct feed_mark {
+  std::uint16_t partition = 0;
+  std::uint64_t seq = 0;
+  friend auto operator<=>(const feed_mark&, const feed_mark&) = default;
+};
+/// A partition stores barriers when it adopts slots, because the earlier events of their entities
+/// stay in other feeds. A reader must process `awaited` before this feed's events after `after`.
+struct feed_barrier {
+  std::uint64_t after = 0;
+  feed_mark awaited;
+  friend auto operator<=>(const feed_barrier&, const feed_barrier&) = default;
+};
+BOOST_DESCRIBE_STRUCT(feed_mark, (), (partition, seq))
+BOOST_DESCRIBE_STRUCT(feed_barrier, (), (after, awaited))
+
+/// The keys start with `after`.
+inline constexpr std::string_view feed_barriers_index = "feed_barriers";
+store_row make_barrier_row(const feed_barrier& barrier);
+feed_barrier read_barrier_row(std::string_view value);
+
 // -- the event log of an account (actors/feed/event_log.hpp) --------------------------------------
 
 using event_log_id = id<kind_prefix{"evl"}.packed>;

@@ -634,9 +634,11 @@ void entity_host::on_applied(std::uint64_t index) {
 void entity_host::accept_scan(scan request) {
   auto refuse = [&](problem why) { request.sink->deliver_scan({request.ticket, std::move(why)}); };
   if (!leading_) return refuse({code::shard_unavailable, "this node does not lead the partition"});
+  if (request.index == fanned_out_index)
+    return request.sink->deliver_scan({request.ticket, std::vector{feed_.fanned_out_row()}});
   if (scans_.size() >= limits_.pending_requests_max)
     return refuse({code::overloaded, "too many scans wait for this partition"});
-  unconfirmed_.push_back(scans_.add(std::move(request), committed_index_));
+  unconfirmed_.push_back(scans_.add(std::move(request), committed_index_, served_));
 }
 
 // -- deliveries -----------------------------------------------------------------------------------

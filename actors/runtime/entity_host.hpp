@@ -116,6 +116,7 @@ class entity_host {
   const slot_ownership& ownership() const { return ownership_; }
   /// Adds the ownership and the rows to the open batch.
   void write_ownership(const slot_ownership& ownership, const write_list& rows);
+  bool serves_all_owned_slots() const { return served_ == ownership_.slots; }
   bool is_ownership_applied() const { return is_applied(ownership_batch_); }
   bool is_moving_slots() const {
     return ownership_.phase != move_phase::none || !is_ownership_applied();

@@ -8,6 +8,8 @@
 #include "actors/runtime/holder_reader.hpp"
 #include "actors/runtime/port_response_sink.hpp"
 #include "actors/runtime/stored_entity.hpp"
+#include "actors/runtime/slot_ownership.hpp"
+#include "actors/runtime/partition_feed.hpp"
 
 namespace resalehub {
 namespace {
@@ -33,25 +35,39 @@ class step_runner {
               erasure::step step)
       : store_(store),
         partition_(partition),
-        ports_(ports),
+        owned_(read_slot_ownership(store, partition, ports.map->initial_count())),
         step_(std::move(step)),
-        reader_(store, partition, ports.kinds, step_.person) {}
+        reader_(store, partition, owned_.slots, ports.kinds, step_.person) {}
 
   erasure_outcome run() && {
+    if (std::exchange(step_.slots_version, owned_.version) == owned_.version) run_stage();
+    else restart_partition();
+    return {.rows = std::move(rows_), .next_step = answer{.bytes = packed(step_)}};
+  }
+
+ private:
+  using stage = erasure::stage;
+
+  void run_stage() {
     switch (step_.stage) {
       case stage::find_open_money: find_open_money(); break;
       case stage::find_holder: find_holder(); break;
       case stage::rewrite_holder: rewrite_holder(); break;
       case stage::redact_responses: redact_responses(); break;
       case stage::drop_holder_rows: drop_holder_rows(); break;
+      case stage::redact_earlier_feed: redact_earlier_feed(); break;
       case stage::notify_holder:
       case stage::ended: break;
     }
-    return {.rows = std::move(rows_), .next_step = answer{.bytes = packed(step_)}};
   }
 
- private:
-  using stage = erasure::stage;
+  /// The slots below `step_.slot` are finished, whichever partitions have them now.
+  void restart_partition() {
+    step_.holder = {};
+    step_.from.clear();
+    if (step_.stage == stage::rewrite_holder) step_.stage = stage::find_holder;
+    if (step_.stage == stage::drop_holder_rows) step_.stage = stage::redact_responses;
+  }
 
   void find_open_money() {
     while (const auto holder = reader_.find_next(step_.holder))
@@ -68,8 +84,15 @@ class step_runner {
   }
 
   void go_to_next_partition(stage first) {
-    while (step_.slot < slots_max && ports_.partition_of(step_.slot) == partition_) ++step_.slot;
-    step_.stage = step_.slot < slots_max ? first : stage::ended;
+    step_.slot = owned_.slots.end;
+    if (step_.slot < slots_max) step_.stage = first;
+    else go_to_earlier_feed();
+  }
+
+  void go_to_earlier_feed() {
+    step_.slot = 0;
+    step_.from.clear();
+    step_.stage = step_.redacted_feeds < step_.earlier_feeds.size() ? stage::redact_earlier_feed : stage::ended;
   }
 
   // -- one holder ---------------------------------------------------------------------------------
@@ -167,9 +190,11 @@ class step_runner {
   // -- after the last round -----------------------------------------------------------------------
 
   /// Empties the texts of the public events that concern only this person, which are in the feed of
-  /// the person's partition. Returns false if another step has to continue.
+  /// each partition that has had the person's slot. Returns false if another step has to continue.
   bool redact_feed() {
-    if (ports_.partition_of(step_.person.slot) != partition_) return true;
+    for (const auto& barrier : read_feed_barriers(store_, partition_))
+      if (std::ranges::count(step_.earlier_feeds, barrier.awaited.partition) == 0)
+        step_.earlier_feeds.push_back(barrier.awaited.partition);
     const auto next = reader_.visit_rows(
         family::rows, keys::index_row_key(partition_, feed_index, {}), step_.from,
         [this](std::string_view key, std::string_view value) {
@@ -188,7 +213,7 @@ class step_runner {
   /// A response has no type, so it is replaced as a whole. The record stays, so that a retry is
   /// still not executed again.
   void redact_responses() {
-    if (!redact_feed()) return;
+    if (owned_.slots.contains(step_.person.slot) && !redact_feed()) return;
     entity_id position;
     if (!reader_.find_next(position) && position.is_none()) return drop_holder_rows();
     step_.from = reader_.visit_rows(
@@ -223,11 +248,22 @@ class step_runner {
         [this](std::string_view key, std::string_view) { rows_.erase(family::rows, key); });
     if (!step_.from.empty()) return;
     // Partitions without a holder get the marker, too: their nodes may have had another replica.
+    change_marker();
+    go_to_next_partition(stage::redact_responses);
+  }
+
+  void redact_earlier_feed() {
+    if (!redact_feed()) return;
+    change_marker();
+    ++step_.redacted_feeds;
+    go_to_earlier_feed();
+  }
+
+  void change_marker() {
     const auto key = keys::index_row_key(partition_, erasure::marker_index, {});
     rows_.put(family::rows, key,
               packed(derive_request_id(store_.get(family::rows, key).value_or(""),
                                        to_text(step_.person))));
-    go_to_next_partition(stage::redact_responses);
   }
 
   std::string holders_prefix() const {
@@ -236,7 +272,7 @@ class step_runner {
 
   const state_store& store_;
   keys::partition_number partition_;
-  const host_ports& ports_;
+  slot_ownership owned_;
   erasure::step step_;
   holder_reader reader_;
   write_list rows_;
@@ -265,6 +301,8 @@ void erasure_port::perform(const std::string&, const std::string& request, stead
     // A step that rewrites no holder names an entity that does not exist.
     envelope.to = deletion_id{step.slot, ulid{1}};
     if (step.stage == erasure::stage::rewrite_holder) envelope.to = step.holder;
+    if (step.stage == erasure::stage::redact_earlier_feed)
+      envelope.partition = step.earlier_feeds.at(step.redacted_feeds);
     envelope.mode = request_mode::erase;
     envelope.body = request;
   }

@@ -6,6 +6,10 @@
 
 namespace resalehub {
 
+event_range feed_range(keys::partition_number partition, std::uint64_t after, std::size_t limit) {
+  return {.index = std::string{feed_index}, .slot = {}, .after = after, .limit = limit, .partition = partition};
+}
+
 scan make_event_scan(const event_range& range) {
   scan request;
   request.index = range.index;
@@ -14,6 +18,7 @@ scan make_event_scan(const event_range& range) {
   request.to = row_key::ascending(range.after + range.limit + events_per_row_max);
   request.limit = static_cast<std::uint32_t>(range.limit);
   request.slot = range.slot;
+  request.partition = range.partition;
   return request;
 }
 
@@ -23,6 +28,21 @@ std::vector<feed_event> events_in_rows(const event_range& range,
   for (const auto& row : rows) read_event_row(row.value, range.after, events);
   if (events.size() > range.limit) events.resize(range.limit);
   return events;
+}
+
+scan make_barrier_scan(keys::partition_number partition, std::uint64_t after) {
+  scan request;
+  request.index = feed_barriers_index;
+  request.from = row_key::ascending(after);
+  request.limit = UINT32_MAX;  // a split or merge adds only a few
+  request.partition = partition;
+  return request;
+}
+
+std::vector<feed_barrier> barriers_in_rows(const std::vector<listed_row>& rows) {
+  std::vector<feed_barrier> barriers;
+  for (const auto& row : rows) barriers.push_back(read_barrier_row(row.value));
+  return barriers;
 }
 
 void account_events_port::perform(const std::string&, const std::string& request,

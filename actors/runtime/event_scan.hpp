@@ -10,15 +10,21 @@ namespace resalehub {
 /// The first `limit` events of an index whose `seq` is greater than `after`.
 struct event_range {
   std::string index;
-  slot_number slot;  ///< any slot of the partition
+  std::optional<slot_number> slot;  ///< any slot of the partition
   std::uint64_t after;
   std::size_t limit;
+  std::optional<keys::partition_number> partition = {};  ///< instead of `slot`, for a feed
 };
+event_range feed_range(keys::partition_number partition, std::uint64_t after, std::size_t limit);
 
 /// Returns the scan for a range, without deadline and sink.
 scan make_event_scan(const event_range& range);
 std::vector<feed_event> events_in_rows(const event_range& range,
                                        const std::vector<listed_row>& rows);
+
+/// Returns the scan of the barriers that concern the events of a feed after `after`.
+scan make_barrier_scan(keys::partition_number partition, std::uint64_t after);
+std::vector<feed_barrier> barriers_in_rows(const std::vector<listed_row>& rows);
 
 /// Carries out the effect `read_account_events`.
 class account_events_port final : public external_port {

@@ -18,7 +18,7 @@ bool stored_holder::has_open_money_of_person() const {
 std::optional<stored_holder> holder_reader::load(const entity_id& id) {
   entity_bytes_ += row_cost_bytes;
   const auto* kind = kinds_(id.kind);
-  if (kind == nullptr) return std::nullopt;
+  if (kind == nullptr || !slots_.contains(id.slot)) return std::nullopt;
   stored_holder holder{.id = id, .person = person_, .kind = kind, .entity = kind->make_entity()};
   holder.data = holder.entity->personal_data();
   if (!holder.data) return std::nullopt;

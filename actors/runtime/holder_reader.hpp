@@ -30,9 +30,9 @@ struct stored_holder {
 
 class holder_reader {
  public:
-  holder_reader(const state_store& store, keys::partition_number partition,
+  holder_reader(const state_store& store, keys::partition_number partition, slot_range slots,
                 const decltype(host_ports::kinds)& kinds, const user_id& person)
-      : store_(store), partition_(partition), kinds_(kinds), person_(person) {}
+      : store_(store), partition_(partition), slots_(slots), kinds_(kinds), person_(person) {}
 
   /// Returns nothing if the entity is no holder.
   std::optional<stored_holder> load(const entity_id& id);
@@ -63,6 +63,7 @@ class holder_reader {
 
   const state_store& store_;
   keys::partition_number partition_;
+  slot_range slots_;  ///< the partition may have rows of other slots during a split or merge
   const decltype(host_ports::kinds)& kinds_;
   user_id person_;
   std::size_t entity_bytes_ = 0;

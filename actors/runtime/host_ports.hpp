@@ -51,8 +51,6 @@ struct host_ports {
   std::function<const entity_kind*(kind_prefix)> kinds;
   /// The external services, by the port name that a `call_port` effect uses.
   std::map<std::string, external_port*> external_ports;
-  /// Returns the partition that contains a slot.
-  std::function<keys::partition_number(slot_number)> partition_of;
   const shared_partition_map* map = nullptr;
   runtime_metrics* metrics = nullptr;
   /// The current level of free disk space. If null, the host assumes that there is enough.

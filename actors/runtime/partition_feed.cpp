@@ -15,9 +15,24 @@ namespace {
 constexpr std::size_t round_events_max = 2048;
 /// The commands of a round share the queues of other partitions with the requests of clients.
 constexpr std::size_t round_accounts_max = 128;
+constexpr int position_partition_shift = 44;
 
 std::string fanned_out_key(keys::partition_number partition) {
-  return keys::index_row_key(partition, "feed_fanned_out", "");
+  return keys::index_row_key(partition, fanned_out_index, "");
+}
+
+std::vector<feed_mark> marks_awaited_after(const feed_positions& feed, std::uint64_t seq) {
+  std::vector<feed_mark> marks;
+  for (const auto& barrier : feed.barriers)
+    if (barrier.after == seq) marks.push_back(barrier.awaited);
+  return marks;
+}
+
+/// A round ends at the next barrier. It leaves out later events too, which may follow a new one.
+std::size_t count_events_of_next_round(const feed_positions& feed) {
+  const auto barrier = feed.barriers.lower_bound({.after = feed.fanned_out + 1, .awaited = {}});
+  const auto end = barrier == feed.barriers.end() ? feed.last : barrier->after;
+  return std::min<std::size_t>(end - feed.fanned_out, round_events_max);
 }
 
 }  // namespace
@@ -31,11 +46,21 @@ feed_positions read_feed_positions(const state_store& store, keys::partition_num
         read_event_row(value, 0, newest);
         return false;
       });
-  if (newest.empty()) return {};
-  const auto fanned_out = store.get(family::rows, fanned_out_key(partition));
-  return {.last = newest.back().position,
+    const auto fanned_out = store.get(family::rows, fanned_out_key(partition));
+  return {.last = newest.empty() ? 0 : newest.back().seq,
           .fanned_out = row_key::leading_number(fanned_out.value_or("")).value_or(0),
-          .slot = newest.back().entity.slot};
+          .barriers = read_feed_barriers(store, partition)};
+}
+
+std::set<feed_barrier> read_feed_barriers(const state_store& store, keys::partition_number partition) {
+std::set<feed_barrier> barriers;
+  const auto first = keys::index_row_key(partition, feed_barriers_index, "");
+  store.scan({family::rows, first, keys::prefix_end_key(first)},
+             [&](std::string_view, std::string_view value) {
+               barriers.insert(read_barrier_row(value));
+               return true;
+             });
+return barriers;
 }
 
 // -- one round of the fan-out ---------------------------------------------------------------------
@@ -50,24 +75,34 @@ class fan_out_round final : public scan_sink,
                 const feed_positions& from)
       : entities_(entities),
         partition_(partition),
-        range_{.index = std::string{feed_index},
-               .slot = from.slot,
-               .after = from.fanned_out,
-               .limit = round_events_max},
+        range_(feed_range(partition, from.fanned_out, count_events_of_next_round(from))),
+        awaited_(marks_awaited_after(from, from.fanned_out)),
         until_(from.fanned_out) {}
 
   void start(steady_instant deadline) {
-    auto request = make_event_scan(range_);
+    scan request;
+    if (awaited_.empty()) {
+      request = make_event_scan(range_);
+    } else {
+      request.index = fanned_out_index;
+      request.partition = awaited_.back().partition;
+    }
     request.deadline = deadline_ = deadline;
     request.sink = shared_from_this();
     ++outstanding_;
     entities_.list(std::move(request));
   }
 
-  /// After a failed scan, the round is complete without any events.
+  /// After a failed scan or at a closed barrier, the round is complete without any events.
   void deliver_scan(scan_response response) override {
-    if (response.outcome) make_commands(events_in_rows(range_, *response.outcome));
-    send_unaccepted_commands(deadline_);
+    const auto& rows = response.outcome;
+    if (rows && awaited_.empty()) {
+      make_commands(events_in_rows(range_, *rows));
+      send_unaccepted_commands(deadline_);
+    } else if (rows && row_key::leading_number(rows->at(0).value) >= awaited_.back().seq) {
+      awaited_.pop_back();
+      start(deadline_);
+    }
     --outstanding_;
   }
 
@@ -97,7 +132,7 @@ class fan_out_round final : public scan_sink,
                        [](const log_command& one) { return one.is_accepted; });
   }
   bool is_full() const {
-    return commands_.size() >= round_accounts_max || until_ == range_.after + range_.limit;
+    return commands_.size() >= round_accounts_max || until_ == range_.after + round_events_max;
   }
   std::uint64_t until() const { return until_; }
 
@@ -114,7 +149,7 @@ class fan_out_round final : public scan_sink,
       if (by_account.size() >= round_accounts_max) break;
       for (const auto& account : std::exchange(event.accounts, {}))
         by_account[account].push_back(event);
-      until_ = event.position;
+      until_ = event.seq;
     }
     for (auto& [account, own] : by_account) {
       const std::variant<append_events> command{
@@ -126,7 +161,8 @@ class fan_out_round final : public scan_sink,
   entity_router& entities_;
   keys::partition_number partition_;
   event_range range_;
-  std::uint64_t until_;  ///< position of the round's last event
+  std::vector<feed_mark> awaited_;
+  std::uint64_t until_;  ///< `seq` of the round's last event
   steady_instant deadline_;
   std::vector<log_command> commands_;
   std::atomic<std::size_t> outstanding_ = 0;
@@ -145,7 +181,9 @@ void partition_feed::start_at(const feed_positions& stored) {
 void partition_feed::append(std::vector<feed_event> events, write_list& rows) {
   for (auto& event : events) {
     event.position = event.seq = ++positions_.last;
-    positions_.slot = event.entity.slot;
+    // An adopted entity may have had this `seq` in another feed, and event ids must not repeat.
+    if (!positions_.barriers.empty())
+      event.position += (std::uint64_t{partition_} + 1) << position_partition_shift;
     unwritten_.push_back(std::move(event));
     if (unwritten_.size() == events_per_row_max) write_rows(rows);
     count(ports_.metrics, &runtime_metrics::feed_events);
@@ -178,6 +216,27 @@ void partition_feed::fan_out() {
   } else {
     round_ = std::make_shared<fan_out_round>(*ports_.entities, partition_, positions_);
     round_->start(deadline);
+  }
+}
+
+listed_row partition_feed::fanned_out_row() const {
+  return {.partition = partition_, .key = {}, .value = row_key::ascending(positions_.fanned_out)};
+}
+
+std::vector<feed_mark> partition_feed::end_marks() const {
+  // A reader reaches the last event without passing the barriers that follow it.
+  auto marks = marks_awaited_after(positions_, positions_.last);
+  marks.push_back({.partition = partition_, .seq = positions_.last});
+  return marks;
+}
+
+void partition_feed::add_barriers(const std::vector<feed_mark>& marks, write_list& rows) {
+  for (const auto& mark : marks) {
+    feed_barrier barrier{.after = positions_.last, .awaited = mark};
+    if (has_bug(bug::feed_barrier_ignored)) barrier.awaited.seq = 0;
+    positions_.barriers.insert(barrier);
+    const auto row = make_barrier_row(barrier);
+    rows.put(family::rows, keys::index_row_key(partition_, row.index, row.key), row.value);
   }
 }
 

@@ -6,24 +6,31 @@
 /// The fan-out works in rounds. A round reads committed events, sends one command to each account,
 /// and repeats it until it is accepted; only then the next round starts. An event log ignores
 /// positions that it has seen. So a new leader may start from an outdated position, and the fan-out
-/// needs no outbox rows, idempotency records or log entries in this partition.
+/// needs no outbox rows, idempotency records or log entries in this partition. At a
+/// `feed_barrier` it waits for the fan-out of the other partition.
 
 #include <memory>
 #include <vector>
+#include <set>
 
 #include "actors/runtime/host_ports.hpp"
 #include "storage/state_store.hpp"
 #include "storage/write_list.hpp"
+#include "actors/ports/event_rows.hpp"
 
 namespace resalehub {
 
+/// Has one row. The leader answers a scan from memory, because the stored row may be outdated.
+inline constexpr std::string_view fanned_out_index = "feed_fanned_out";
+
 struct feed_positions {
   std::uint64_t last = 0;
-  std::uint64_t fanned_out = 0;  ///< the event logs have all events up to this position
-  slot_number slot = 0;          ///< any slot of the partition, if the feed has events
+  std::uint64_t fanned_out = 0;  ///< the event logs have all events up to this `seq`
+  std::set<feed_barrier> barriers;
 };
-/// Reads the state store, which may block.
+/// These two read the state store, which may block.
 feed_positions read_feed_positions(const state_store& store, keys::partition_number partition);
+std::set<feed_barrier> read_feed_barriers(const state_store& store, keys::partition_number partition);
 
 class fan_out_round;
 
@@ -41,6 +48,13 @@ class partition_feed {
   void write_rows(write_list& rows);
   /// Continues the fan-out. Call this on every tick while this node leads.
   void fan_out();
+  listed_row fanned_out_row() const;
+
+  /// Returns the marks that cover all events of this partition's entities so far.
+  std::vector<feed_mark> end_marks() const;
+  /// Call this in the batch that adopts slots, with the `end_marks` of their previous partition.
+  /// The events up to these marks must be committed.
+  void add_barriers(const std::vector<feed_mark>& marks, write_list& rows);
 
  private:
   keys::partition_number partition_;

@@ -103,14 +103,14 @@ bool is_personal_data_index(std::string_view index) {
 }
 
 result<std::vector<listed_row>> read_personal_data(const state_store& store,
-                                                   keys::partition_number partition,
+                                                   keys::partition_number partition, slot_range slots,
                                                    const scan& request,
                                                    const decltype(host_ports::kinds)& kinds) {
   const auto person = id_from_text<user_id>(request.index.substr(request.index.find('/') + 1));
   export_position at;
   if (!person || (!request.from.empty() && !unpack(request.from, at)))
     return problem{code::malformed_request, "the scan of personal data cannot be read"};
-  holder_reader reader{store, partition, kinds, *person};
+  holder_reader reader{store, partition, slots, kinds, *person};
   const auto found = request.index.starts_with(erasure::export_prefix)
                          ? read_export(reader, at)
                          : read_open_money(reader, at);

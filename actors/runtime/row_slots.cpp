@@ -32,8 +32,8 @@ found_slot id_in_index_name(std::string_view index, std::string_view) {
   return id_text_starts_key(index, index.substr(index.find('/') + 1));
 }
 found_slot slot_of_consumers(std::string_view, std::string_view) { return consumer::shared_slot; }
-found_slot slot_of_legal_pages(std::string_view, std::string_view) {
-  return legal_pages::market_pages_id().slot;
+found_slot slot_of_legal_pages(std::string_view index, std::string_view key) {
+  return id_ends_key(index, key).value_or(legal_pages::market_pages_id({}).slot);
 }
 found_slot slot_of_sandbox_outbox(std::string_view, std::string_view key) {
   const auto message = row_key::id_at_end<messaging::outgoing_id>(key);
@@ -117,6 +117,11 @@ std::optional<slot_number> slot_of_row(family column_family, std::string_view ke
 std::optional<slot_number> slot_of_index_row(std::string_view index, std::string_view key) {
   const auto rule = find_slot_rule(index);
   return rule == nullptr ? std::nullopt : rule(index, key);
+}
+
+bool is_foreign_row(slot_range owned, std::string_view index, std::string_view key) {
+  const auto slot = slot_of_index_row(index, key);
+  return slot && !owned.contains(*slot);
 }
 
 bool stays_in_partition(std::string_view index) { return find_slot_rule(index) == nullptr; }

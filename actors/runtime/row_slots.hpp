@@ -3,12 +3,13 @@
 /// slot of that entity, and moves with it to another partition. The history of a partition, such as
 /// its feed, belongs to no slot and stays. Pure functions, any thread.
 ///
-/// Each index needs a line in row_slots.cpp. The entity tests check that for every row.
+/// Each index needs a line in row_slots.cpp. The gateway tests and the simulator check that.
 
 #include <optional>
 
 #include "storage/keys.hpp"
 #include "storage/write_list.hpp"
+#include "actors/runtime/partition_map.hpp"
 
 namespace resalehub {
 
@@ -17,6 +18,8 @@ std::optional<slot_number> slot_of_row(family column_family, std::string_view ke
                                        std::string_view value);
 /// Like `slot_of_row`, for a key within an index.
 std::optional<slot_number> slot_of_index_row(std::string_view index, std::string_view key);
+/// Returns true if the row belongs to a slot outside `owned`, so that a list must skip it.
+bool is_foreign_row(slot_range owned, std::string_view index, std::string_view key);
 /// Returns true if no row of the index belongs to a slot.
 bool stays_in_partition(std::string_view index);
 

@@ -18,7 +18,7 @@ class scan_queue {
 
   /// Adds a scan that waits until the log is applied up to `committed_index`. Returns the number to
   /// pass to `mark_leadership_proved`.
-  std::uint64_t add(scan request, std::uint64_t committed_index);
+  std::uint64_t add(scan request, std::uint64_t committed_index, slot_range slots);
   /// Records that Raft has confirmed this node's leadership for the scan with this number. Ignores
   /// numbers that belong to no scan.
   void mark_leadership_proved(std::uint64_t number);
@@ -33,10 +33,11 @@ class scan_queue {
   struct waiting_scan {
     scan request;
     std::uint64_t index;
+    slot_range slots;  ///< the scan skips the rows of other slots
     bool leadership_confirmed = false;
     bool is_reading = false;
   };
-  void read_rows_and_respond(std::uint64_t number, const scan& request);
+  void read_rows_and_respond(std::uint64_t number, const scan& request, slot_range slots);
 
   keys::partition_number partition_;
   const host_ports& ports_;

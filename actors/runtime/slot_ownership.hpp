@@ -34,13 +34,12 @@ struct slot_ownership {
   std::uint64_t version = 0;  ///< the first version of the partition map that shows these slots
   move_phase phase = move_phase::none;
   move_fence received = {};  ///< the latest step that this partition has stored as a target
-
-  /// Returns true if readers must skip the rows whose slots are not among `slots`.
-  bool has_foreign_rows() const {
-    return phase == move_phase::receiving || phase == move_phase::clearing;
-  }
 };
 RESALEHUB_DESCRIBE(slot_ownership, slots, version, phase, received)
+
+inline problem slots_moved_problem() {
+  return {code::shard_unavailable, "a split or merge has changed the slots of a partition"};
+}
 
 /// Reads the state store, which may block. The cluster was created with `initial_partitions`.
 slot_ownership read_slot_ownership(const state_store& store, keys::partition_number partition,

@@ -22,8 +22,8 @@ T decoded_row(std::string_view value) {
 
 }  // namespace
 
-verifier::verifier(std::vector<slot_number> slots, instant now)
-    : slots_(std::move(slots)), now_(now) {
+verifier::verifier(std::uint32_t partitions, instant now)
+    : partitions_(partitions), now_(now) {
   add_ranges(audit_index, small_rows_max);
   add_ranges(ledger::transactions_index, small_rows_max);
   add_ranges(balance::items_index, small_rows_max);
@@ -31,10 +31,9 @@ verifier::verifier(std::vector<slot_number> slots, instant now)
 }
 
 void verifier::add_ranges(std::string_view index, std::uint32_t limit) {
-  std::uint16_t partition = 0;
-  for (const auto slot : slots_)
+  for (std::uint16_t partition = 0; partition < partitions_; ++partition)
     ranges_.push_back(
-        {.partition = partition++, .slot = slot, .index = std::string{index}, .limit = limit});
+        {.partition = partition, .index = std::string{index}, .limit = limit});
 }
 
 void verifier::add_row(const std::string& key, const std::string& value) {
@@ -67,7 +66,6 @@ void verifier::add_entity(audited_entity audit) {
     const auto index = room::messages_index(room_id{id});
     room_of_index_[index] = id;
     ranges_.push_back({.partition = ranges_.front().partition,
-                       .slot = id.slot,
                        .index = index,
                        .limit = large_rows_max});
     return;

@@ -12,7 +12,6 @@ namespace resalehub::verify {
 
 struct row_range {
   std::uint16_t partition;
-  slot_number slot;
   std::string index;
   std::string from = {};  ///< the range goes to the end of the index
   std::uint32_t limit;
@@ -20,8 +19,8 @@ struct row_range {
 
 class verifier {
  public:
-  /// `slots` has one slot of each partition, in their order.
-  verifier(std::vector<slot_number> slots, instant now);
+  /// The facts are valid only if the partition map keeps its version until all are collected.
+  verifier(std::uint32_t partitions, instant now);
 
   /// Returns null when all facts are collected.
   const row_range* next_scan() const { return ranges_.empty() ? nullptr : &ranges_.front(); }
@@ -44,7 +43,7 @@ class verifier {
   void add_feed_row(const std::string& value);
   void end_page(std::size_t rows);
 
-  std::vector<slot_number> slots_;
+  std::uint32_t partitions_;
   instant now_;
   std::deque<row_range> ranges_;
   bool is_second_pass_ = false;

@@ -25,7 +25,7 @@ BOOST_DESCRIBE_STRUCT(remote_response, (), (ticket, success, refused, redirect, 
 BOOST_DESCRIBE_STRUCT(remote_responses, (), (answers))
 BOOST_DESCRIBE_STRUCT(remote_scan, (),
                       (ticket, index, from, to, descending, limit, linearizable, partitions,
-                       remaining_ms, search, accepts_stale, query, slot, map_version))
+                       remaining_ms, search, accepts_stale, query, slot, map_version, slots))
 BOOST_DESCRIBE_STRUCT(remote_rows, (), (ticket, rows, refused, redirect, age))
 BOOST_DESCRIBE_STRUCT(leadership_announcement, (), (partitions, load, recent, map_version))
 BOOST_DESCRIBE_STRUCT(remote_pushes, (), (pushes, missed))

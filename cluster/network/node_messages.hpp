@@ -108,6 +108,8 @@ struct remote_scan {
   std::optional<replica_query> query = {};
   std::optional<slot_number> slot = {};  ///< as in `scan`; it overrules `partitions`
   std::uint64_t map_version = 0;         ///< the version of the sender's partition map
+  /// The slots of each of `partitions` in that map; empty if its version is 0.
+  std::vector<slot_range> slots = {};
 };
 struct remote_rows {
   std::uint64_t ticket = 0;

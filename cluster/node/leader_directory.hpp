@@ -1,7 +1,7 @@
 #pragma once
 /// Records which node leads which partition, as far as this node knows. A partition's leader may
 /// change at any time.
-/// peer_router_actor owns the directory; the functions for slots are pure.
+/// peer_router_actor owns the directory.
 
 #include <vector>
 
@@ -9,16 +9,6 @@
 #include "cluster/network/node_messages.hpp"
 
 namespace resalehub {
-
-/// Returns the partition of a slot. Each partition has a range of consecutive slots.
-inline keys::partition_number partition_of(slot_number slot, std::uint32_t partitions) {
-  return static_cast<keys::partition_number>(std::uint32_t{slot} * partitions / slots_max);
-}
-
-inline slot_number first_slot_of(keys::partition_number partition, std::uint32_t partitions) {
-  const std::uint32_t rounded_up = std::uint32_t{partition} * slots_max + partitions - 1;
-  return static_cast<slot_number>(rounded_up / partitions);
-}
 
 class leader_directory {
  public:

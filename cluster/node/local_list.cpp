@@ -5,8 +5,22 @@
 #include <utility>
 
 #include "storage/keys.hpp"
+#include "actors/runtime/row_slots.hpp"
+#include "actors/runtime/slot_ownership.hpp"
+#include "base/bug.hpp"
 
 namespace resalehub {
+
+std::optional<std::uint64_t> read_slots_version(const state_store& store, const remote_scan& request,
+                                                std::uint32_t initial_partitions) {
+  std::uint64_t sum = 0;
+  for (std::size_t i = 0; i < request.partitions.size(); ++i) {
+    const auto owned = read_slot_ownership(store, request.partitions[i], initial_partitions);
+    if (owned.slots != request.slots[i] && !has_bug(bug::moved_slots_unchecked)) return std::nullopt;
+    sum += owned.version;
+  }
+  return sum;
+}
 
 /// Keeps the best rows in a heap and leaves a partition as soon as its next key cannot enter a full
 /// heap: that takes about one seek for each partition and `limit` rows.
@@ -23,7 +37,8 @@ result<std::vector<listed_row>> merge_partition_rows(
   };
   const auto direction =
       request.descending ? state_store::scan_order::descending : state_store::scan_order::ascending;
-  for (const auto number : request.partitions) {
+  for (std::size_t i = 0; i < request.partitions.size(); ++i) {
+    const auto number = request.partitions[i];
     if (number >= readable.size() || !readable[number]) return not_leading;
     const auto from = keys::index_row_key(number, request.index, request.from);
     const auto to = request.to.empty()
@@ -34,7 +49,8 @@ result<std::vector<listed_row>> merge_partition_rows(
         {family::rows, from, to, direction}, [&](std::string_view key, std::string_view value) {
           listed_row row{number, std::string(keys::key_after_index_name(key)), std::string(value)};
           if (page.size() == request.limit && !before(row, page.front())) return false;
-          page.push_back(std::move(row));
+          if (is_foreign_row(request.slots[i], request.index, row.key)) return true;
+page.push_back(std::move(row));
           std::push_heap(page.begin(), page.end(), before);
           if (page.size() > request.limit) {
             std::pop_heap(page.begin(), page.end(), before);

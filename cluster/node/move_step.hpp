@@ -5,6 +5,7 @@
 #include <string>
 
 #include "actors/runtime/slot_ownership.hpp"
+#include "actors/ports/event_rows.hpp"
 
 namespace resalehub {
 
@@ -22,8 +23,9 @@ struct move_step {
   move_fence fence = {};
   std::string rows = {};  ///< an uncompressed write_list with keys of the target
   slot_range slots = {};
+  std::vector<feed_mark> earlier_events = {};  ///< of the adopted entities
 };
-RESALEHUB_DESCRIBE(move_step, action, fence, rows, slots)
+RESALEHUB_DESCRIBE(move_step, action, fence, rows, slots, earlier_events)
 
 /// The position of a scan over all column families of a partition.
 struct partition_cursor {

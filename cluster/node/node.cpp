@@ -128,7 +128,6 @@ class real_node final : public node {
   result<done> open();
 
   entity_router& entities() override { return *actors_; }
-  std::uint32_t partitions() const override { return options_.actors.partitions; }
   const shared_partition_map& map() const override { return actors_->shared_context().map; }
   push_sink& broadcast() override { return actors_->broadcast(); }
   cluster_admin& admin() override { return *actors_; }

@@ -60,7 +60,6 @@ class node {
   virtual cluster_admin& admin() = 0;
   /// Sends pushes that are not stored to the clients of all nodes. Any thread may use it.
   virtual push_sink& broadcast() = 0;
-  virtual std::uint32_t partitions() const = 0;
   virtual const shared_partition_map& map() const = 0;
 
   virtual bool ready() const = 0;  ///< returns true if this node should get client requests

@@ -10,6 +10,7 @@
 #include "cluster/node/partition_actor.hpp"
 #include "cluster/node/stale_reads.hpp"
 #include "search/index_service.hpp"
+#include "actors/runtime/slot_ownership.hpp"
 
 namespace resalehub {
 namespace {
@@ -52,7 +53,6 @@ node_context::node_context(const node_actors_options& given_options,
            .pushes = ports.watchers,
            .kinds = ports.kinds,
            .external_ports = ports.external_ports,
-           .partition_of = [this](slot_number slot) { return map.partition_of(slot); },
            .map = &map,
            .metrics = &counters,
            .disk_space = &disk_space},
@@ -79,7 +79,8 @@ void node_context::start_storage_workers() {
                           .worker = search_worker ? *search_worker : *reader,
                           .clock = *ports.clock,
                           .readable = readable,
-                          .metrics = counters.all},
+                          .metrics = counters.all,
+.map = map},
       limits.pending_requests_max);
   writer = ports.make_writer(*ports.log, [this](std::vector<durable_append_notice> appends) {
     for (const auto& append : appends)
@@ -152,6 +153,9 @@ void node_context::list_local_rows(remote_scan request, std::shared_ptr<scan_sin
           {request.ticket, problem{code::shard_unavailable, "a replica of this node is too old"}});
     sink = std::move(aged);
   }
+  if (request.slots.empty())
+    for (const auto partition : request.partitions)
+      request.slots.push_back(initial_slots_of(partition, map.initial_count()));
   if (!request.search.empty()) {
     search::request wanted;
     if (!unpack(request.search, wanted))
@@ -160,6 +164,7 @@ void node_context::list_local_rows(remote_scan request, std::shared_ptr<scan_sin
     return search_index->search(
         {.wanted = std::move(wanted),
          .partitions = std::move(request.partitions),
+.slots = std::move(request.slots),
          .deadline = ports.clock->steady_now() + milliseconds{request.remaining_ms},
          .ticket = request.ticket,
          .sink = std::move(sink),
@@ -172,9 +177,13 @@ void node_context::list_local_rows(remote_scan request, std::shared_ptr<scan_sin
   reader->submit([this, usable, request = std::move(request),
                   sink = std::move(sink)](const state_store& store) {
     --list_queue;
-    sink->deliver_scan({request.ticket, request.query
-                                            ? query_stored_entity(ports, request, *usable)
-                                            : merge_partition_rows(store, request, *usable)});
+    const auto before = read_slots_version(store, request, map.initial_count());
+    result<std::vector<listed_row>> rows = slots_moved_problem();
+    if (before)
+      rows = request.query ? query_stored_entity(ports, request, *usable, map.initial_count())
+                           : merge_partition_rows(store, request, *usable);
+    if (before != read_slots_version(store, request, map.initial_count())) rows = slots_moved_problem();
+    sink->deliver_scan({request.ticket, std::move(rows)});
   });
 }
 

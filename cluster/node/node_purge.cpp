@@ -44,7 +44,7 @@ bool node_purge::start_if_due() {
     return false;
   }
   applied_.clear();
-  for (keys::partition_number number = 0; number < node_.options.partitions; ++number)
+  for (keys::partition_number number = 0; number < node_.partitions.size(); ++number)
     applied_.push_back(node_.ports.state->applied(number).index);
   log_event(log_level::info, "purge_started", {});
   phase_ = phase::compacting_logs;
@@ -56,12 +56,12 @@ bool node_purge::start_if_due() {
 request_id node_purge::hash_erasure_markers() const {
   std::string markers;
   std::string replicas;
-  for (keys::partition_number number = 0; number < node_.options.partitions; ++number) {
+  for (keys::partition_number number = 0; number < node_.partitions.size(); ++number) {
     const auto position = node_.ports.state->applied(number);
     replicas += position.index == 0 ? '-' : position.inconsistent_until != 0 ? '?' : '+';
-    markers +=
-        node_.ports.state->get(family::rows, keys::index_row_key(number, erasure::marker_index, {}))
-            .value_or("");
+    // A partition that has given its slots away gets no more markers, but its files have their rows.
+    for (const auto index : {erasure::marker_index, slot_ownership_index})
+      markers += node_.ports.state->get(family::rows, keys::index_row_key(number, index, {})).value_or("");
   }
   return markers.empty() ? request_id{} : derive_request_id(markers, replicas);
 }
@@ -69,7 +69,7 @@ request_id node_purge::hash_erasure_markers() const {
 bool node_purge::compact_logs() {
   node_.state_applier->sync_now();
   bool are_compacted = true;
-  for (keys::partition_number number = 0; number < node_.options.partitions; ++number) {
+  for (keys::partition_number number = 0; number < applied_.size(); ++number) {
     if (!node_.ports.log->has_entries_up_to(number, applied_[number])) continue;
     caf::anon_send(node_.partitions[number], log_compaction_request{});
     are_compacted = false;

@@ -192,17 +192,25 @@ void request_forwarder::route_scan(scan request) {
   auto& list = lists_[number];
   list.share = shares_.add(kind);
   list.leader_deadline = ports_.clock->steady_now() + leader_wait_;
-  if (request.reads_one_partition()) {
-    list.waiting.push_back(ports_.map->partition_of(request));
-  } else {
-    const auto map = ports_.map->current();
-    for (keys::partition_number p = 0; p < ports_.map->count(); ++p)
-      if (!request.skips_chat || !ports_.parts.is_chat(map->ranges[p].first))
-        list.waiting.push_back(p);
-  }
   list.needs_leaders = !request.accepts_stale;
   list.request = std::move(request);
   send_scan_parts(number);
+}
+
+/// Starts the scan with the current map, and discards the parts that used an older one.
+void request_forwarder::plan_scan(forwarded_scan& list) {
+  for (const auto& [ticket, part] : std::exchange(list.parts, {})) list_of_part_.erase(ticket);
+  list.rows.clear();
+  list.waiting.clear();
+  list.map = ports_.map->current();
+  const auto& request = list.request;
+  if (request.reads_one_partition()) {
+    list.waiting.push_back(ports_.map->partition_of(request));
+  } else {
+    for (keys::partition_number p = 0; p < list.map->ranges.size(); ++p)
+      if (!request.skips_chat || !ports_.parts.is_chat(list.map->ranges[p].first))
+        list.waiting.push_back(p);
+  }
 }
 
 /// A scan over all partitions reads this node's own rows where they are up to date, and asks the
@@ -210,7 +218,7 @@ void request_forwarder::route_scan(scan request) {
 /// replicas if it accepts stale rows.
 void request_forwarder::send_scan_parts(std::uint64_t number) {
   auto& list = lists_.at(number);
-  if (list.request.slot) list.waiting = {ports_.map->partition_of(list.request)};  // it may move
+  if (!list.map || list.map->version != ports_.map->version()) plan_scan(list);
   std::map<node_number, std::vector<keys::partition_number>> by_node;
   for (const auto partition : std::exchange(list.waiting, {})) {
     const auto leader = leaders_.leader(partition);
@@ -237,6 +245,9 @@ void request_forwarder::send_scan_part(std::uint64_t number, node_number node,
   auto& list = lists_.at(number);
   const auto& request = list.request;
   const auto now = ports_.clock->steady_now();
+  std::vector<slot_range> slots;
+  if (list.map->version > 0 && !request.is_linearizable())
+    for (const auto partition : partitions) slots.push_back(list.map->ranges.at(partition));
   const remote_scan part{.ticket = ++next_ticket_,
                          .index = request.index,
                          .from = request.from,
@@ -250,7 +261,8 @@ void request_forwarder::send_scan_part(std::uint64_t number, node_number node,
                          .accepts_stale = request.accepts_stale,
                          .query = request.query,
                          .slot = request.slot,
-                         .map_version = ports_.map->version()};
+                         .map_version = list.map->version,
+.slots = std::move(slots)};
   if (node != self_ && !owner_.send(node, part)) {
     list.waiting.insert(list.waiting.end(), part.partitions.begin(), part.partitions.end());
     return;

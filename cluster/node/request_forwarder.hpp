@@ -86,6 +86,8 @@ class request_forwarder {
     bool needs_leaders = false;                   ///< false while nearby replicas may answer
     data_age age;
     queue_shares::entry share;
+    /// All parts use this map, so that together they read each slot once.
+    std::shared_ptr<const partition_map> map;
   };
 
   bool is_full_for(kind_prefix kind) const;
@@ -93,6 +95,7 @@ class request_forwarder {
   void finish_request(std::uint64_t ticket, result<answer> outcome);
   void mark_waiting_for_leader(routed_request& entry) const;
 
+  void plan_scan(forwarded_scan& list);
   void send_scan_parts(std::uint64_t number);
   void send_scan_part(std::uint64_t number, node_number node,
                       std::vector<keys::partition_number> partitions);

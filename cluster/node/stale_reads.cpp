@@ -4,6 +4,8 @@
 
 #include "actors/entity/refusals.hpp"
 #include "actors/runtime/stored_entity.hpp"
+#include "cluster/node/local_list.hpp"
+#include "actors/runtime/slot_ownership.hpp"
 
 namespace resalehub {
 namespace {
@@ -38,7 +40,7 @@ std::shared_ptr<scan_sink> with_age_of(const replica_ages& ages,
 
 result<std::vector<listed_row>> query_stored_entity(
     const node_actors_ports& ports, const remote_scan& request,
-    const std::vector<std::atomic<bool>>& readable) {
+    const std::vector<std::atomic<bool>>& readable, std::uint32_t initial_partitions) {
   const auto& query = *request.query;
   const auto* kind = ports.kinds(query.to.kind);
   if (kind == nullptr || request.partitions.size() != 1) return entity_not_found();
@@ -47,6 +49,8 @@ result<std::vector<listed_row>> query_stored_entity(
   if (partition >= readable.size() || !readable[partition]) return unreadable;
   auto stored = read_entity(*ports.state, partition, query.to);
   if (!readable[partition]) return unreadable;
+  // The rows of an entity that has moved may be partly erased, and then cannot be replayed.
+  if (!read_slots_version(*ports.state, request, initial_partitions)) return slots_moved_problem();
   try {
     const auto entity = kind->make_entity();
     const auto version = restore_entity(std::move(stored), *entity).version;

@@ -1,7 +1,6 @@
 #include "actors/runtime/audit_log.hpp"
 
 #include "actors/money/ledger.hpp"
-#include "cluster/node/leader_directory.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
 
@@ -63,12 +62,13 @@ handler_result list_audit_blocks(request_context& context) {
   co_return list_response(context, items, page->last_key);
 }
 
-task<result<done>> read_audit_chain(request_context& context, const list_query& blocks,
+task<result<done>> read_audit_chain(request_context& context, const list_query& blocks, keys::partition_number partition,
                                     audit_log::chain_verifier& verifier) {
   constexpr std::size_t rows_per_scan = 200;
   for (std::optional<std::string> after;;) {
     context.deadline = context.services().deadline();
     auto wanted = make_scan_after_key(context, blocks, after, rows_per_scan);
+    wanted.partition = partition;
     const auto rows = co_await context.loop.entities->scan_index(std::move(wanted));
     if (!rows) co_return rows.problem();
     for (const auto& row : *rows) verifier.add_row(row);
@@ -78,16 +78,15 @@ task<result<done>> read_audit_chain(request_context& context, const list_query& 
 }
 
 handler_result verify_audit_log(request_context& context) {
-  const auto partitions = context.services().ports.partitions;
+  const auto& partitions = context.services().ports.partitions;
   const auto earlier =
       context.body<audit_checkpoint>().heads.value_or(std::vector<audit_log::link>{});
   audit_log::verification found;
-  for (keys::partition_number partition = 0; partition < partitions; ++partition)
+  for (keys::partition_number partition = 0; partition < partitions.count(); ++partition)
     for (const auto topic : audit_log::topics) {
-      const list_query blocks{.index = audit_log::index_of(topic),
-                              .slot = first_slot_of(partition, partitions)};
+      const list_query blocks{.index = audit_log::index_of(topic)};
       audit_log::chain_verifier verifier{topic, partition, earlier};
-      const auto outcome = co_await read_audit_chain(context, blocks, verifier);
+      const auto outcome = co_await read_audit_chain(context, blocks, partition, verifier);
       if (!outcome) co_return outcome.problem();
       verifier.finish(found);
     }

@@ -3,7 +3,6 @@
 
 #include "gateway/api/backups.hpp"
 
-#include "cluster/node/leader_directory.hpp"
 #include "cluster/node/partition_backup.hpp"
 #include "cluster/placement/controller.hpp"
 #include "gateway/auth/backup_cipher.hpp"
@@ -15,10 +14,11 @@ namespace {
 
 request_envelope make_backup_request(const request_context& context, std::size_t partition,
                                      const backup_step& step) {
-  auto to = controller_id();  // only the slot matters: no entity receives the request
-  to.slot = first_slot_of(static_cast<keys::partition_number>(partition),
-                          context.services().ports.partitions);
-  return context.make_request(to, request_mode::backup, packed(step));
+  // No entity receives the request. A node of data format 5 finds the partition by the slot.
+  auto request = context.make_request(controller_id(), request_mode::backup, packed(step));
+  request.partition = static_cast<keys::partition_number>(partition);
+  request.to.slot = initial_slots_of(*request.partition, context.services().ports.partitions.initial_count()).first;
+  return request;
 }
 
 auto encrypted_response(const backup_cipher& cipher, std::string_view bytes) {
@@ -29,18 +29,22 @@ handler_result start_backup(request_context& context) {
   const auto& services = context.services();
   const auto cipher = backup_cipher::make(services.options.backup_secret);
   if (!cipher) co_return cipher.problem();
+  const auto map = services.ports.partitions.current();
+  if (map->move)
+    co_return problem{code::shard_unavailable, "A backup must wait for the split or merge."};
   const auto backup = services.ports.entropy.next() % backup_number::high;
 
   std::vector<request_envelope> pauses, resumes;
-  for (std::size_t i = 0; i < services.ports.partitions; ++i)
+  for (std::size_t i = 0; i < map->ranges.size(); ++i)
     pauses.push_back(make_backup_request(context, i, {backup_action::pause, backup, 0}));
   const auto paused = co_await context.loop.entities->send_all(std::move(pauses));
   const started_backup started{
       .backup = static_cast<std::int64_t>(backup),
       .moment = services.ports.clock.now(),
       .format = services.ports.entities.cluster_format(),
-      .partitions = services.ports.partitions,
+      .partitions = services.ports.partitions.initial_count(),
       .cluster_secret = {services.keys.cluster.begin(), services.keys.cluster.end()},
+.map = *map,
       .chat_slots = context.parts().chat_slots};
   for (std::size_t i = 0; i < paused.size(); ++i)
     if (backup_step resume{}; paused[i] && unpack(paused[i]->bytes, resume))
@@ -58,7 +62,7 @@ handler_result read_backup(request_context& context) {
   const auto cipher = backup_cipher::make(context.services().options.backup_secret);
   if (!cipher) co_return cipher.problem();
   const auto& body = context.body<backup_read_body>();
-  if (body.partition.value >= context.services().ports.partitions)
+  if (body.partition.value >= context.services().ports.partitions.count())
     co_return invalid_field("/partition", code::out_of_range, "the cluster has fewer partitions");
   auto request = make_backup_request(context, body.partition.value,
                                      {.action = backup_action::read,

@@ -4,6 +4,7 @@
 #include "base/bounded.hpp"
 #include "base/described.hpp"
 #include "base/id.hpp"
+#include "actors/runtime/partition_map.hpp"
 
 namespace resalehub {
 
@@ -13,12 +14,13 @@ struct started_backup {
   std::int64_t backup;
   instant moment;  ///< the snapshots hold the state of this time, by the responding node's clock
   std::uint32_t format;
-  std::uint32_t partitions;
+  std::uint32_t partitions;  ///< the number with which the cluster was created
   /// A restored cluster needs it to accept API keys and sessions, and to sign webhooks.
   std::string cluster_secret;
+  partition_map map = {};  ///< without ranges in a backup of an earlier version
   std::uint32_t chat_slots = 0;
 };
-RESALEHUB_DESCRIBE(started_backup, backup, moment, format, partitions, cluster_secret, chat_slots)
+RESALEHUB_DESCRIBE(started_backup, backup, moment, format, partitions, cluster_secret, map, chat_slots)
 
 struct backup_read_body {
   backup_number backup;

@@ -1,5 +1,4 @@
 #include "actors/verify/verifier.hpp"
-#include "cluster/node/leader_directory.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
 
@@ -52,26 +51,34 @@ handler_result list_transactions(request_context& context) {
 
 /// A scan is repeated, because a long verification should survive a change of leader.
 constexpr int verify_scan_attempts_max = 5;
+/// Each split or merge changes the partition map three times.
+constexpr int verify_restarts_max = 9;
 
 handler_result verify_market(request_context& context) {
   const auto& services = context.services();
-  std::vector<slot_number> slots;
-  for (keys::partition_number number = 0; number < services.ports.partitions; ++number)
-    slots.push_back(first_slot_of(number, services.ports.partitions));
-  verify::verifier verifier{std::move(slots), services.now()};
+  const auto& partitions = services.ports.partitions;
+  auto map_version = partitions.version();
+  verify::verifier verifier{partitions.count(), services.now()};
+  int restarts = 0;
   int failures = 0;
   while (const auto* range = verifier.next_scan()) {
     scan wanted;
     wanted.index = range->index;
     wanted.from = range->from;
     wanted.limit = range->limit;
-    wanted.slot = range->slot;
+    wanted.partition = range->partition;
     wanted.deadline =
         services.ports.clock.steady_now() + milliseconds{services.options.request_deadline_ms};
     const auto rows = co_await context.loop.entities->scan_index(std::move(wanted));
     failures = rows ? 0 : failures + 1;
     if (failures == verify_scan_attempts_max) co_return rows.problem();
     if (rows) verifier.add_page(*rows);
+    if (map_version != partitions.version()) {
+      if (++restarts > verify_restarts_max)
+        co_return problem{code::shard_unavailable, "Verify when the splits and merges have ended."};
+      map_version = partitions.version();
+      verifier = {partitions.count(), services.now()};
+    }
     if (verifier.collected_bytes() > services.options.verify_read_bytes)
       co_return problem{code::limit_exceeded, "The market has more data than verify.read_bytes."};
   }

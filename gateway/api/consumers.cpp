@@ -103,7 +103,7 @@ handler_result define_consumer(request_context& context) {
                             .backoff_ms = milliseconds{body.backoff_ms.value_or(1'000).value},
                             .attempts_max =
                                 static_cast<std::uint32_t>(body.attempts_max.value_or(10).value)},
-             .partitions = context.services().ports.partitions});
+             .partitions = context.services().ports.partitions.count()});
   co_return co_await send_command(context, std::move(request));
 }
 
@@ -117,12 +117,30 @@ handler_result read_consumer(request_context& context) {
            .partitions = {}};
   for (std::size_t i = 0; i < ends.size(); ++i) {
     if (!ends[i]) co_return ends[i].problem();
-    const auto& at = s->partitions[i];
+    const auto at = progress_in(*s, i);
     out.partitions.push_back(
         {.position = at.position, .lag = *ends[i] - at.position, .failures = at.failures});
     out.lag += out.partitions.back().lag;
   }
   co_return json_response(200, to_json(out));
+}
+
+/// Lowers the end of each feed to the first barrier at which the consumer must wait.
+task<void> apply_barriers(loop_state& loop, const state& s, std::vector<std::uint64_t>& ends) {
+  std::vector<scan> requests;
+  std::vector<std::uint16_t> unread;
+  for (std::uint16_t partition = 0; partition < ends.size(); ++partition) {
+    const auto position = progress_in(s, partition).position;
+    if (position >= ends[partition]) continue;
+    unread.push_back(partition);
+    requests.emplace_back(make_barrier_scan(partition, position)).deadline = loop.shared.deadline();
+  }
+  if (requests.empty()) co_return;
+  const auto found = co_await loop.entities->scan_all(std::move(requests));
+  for (std::size_t i = 0; i < found.size(); ++i) {
+    auto& end = ends[unread[i]];
+    end = found[i] ? limit_by_barriers(s, end, barriers_in_rows(*found[i])) : 0;
+  }
 }
 
 /// Takes the lease before it reads the events, so that competing members rarely choose the same
@@ -133,6 +151,8 @@ handler_result pull_events(request_context& context) {
   for (const auto& end : ends) reachable_ends.push_back(end ? *end : 0);
   const auto s = co_await fetch_state(context);
   if (!s) co_return s.problem();
+  if (context.services().ports.partitions.version() > 0)
+    co_await apply_barriers(context.loop, *s, reachable_ends);
   const auto limit =
       static_cast<std::uint64_t>(context.body<pull_body>().limit.value_or(100).value);
   auto request = make_command(
@@ -142,7 +162,7 @@ handler_result pull_events(request_context& context) {
   if (granted->ranges.empty()) co_return json_response(200, to_json(pulled{}));
   pulled out{.lease = granted->lease, .expires_at = granted->expires_at, .events = {}};
   for (const auto& one : granted->ranges) {
-    const auto wanted = feed_range(context.loop, one.partition, one.after, one.until - one.after);
+    const auto wanted = feed_range(one.partition, one.after, one.until - one.after);
     const auto events = co_await read_events(context.loop, wanted);
     if (!events) co_return events.problem();
     for (const auto& found : *events)
@@ -165,7 +185,7 @@ handler_result replay_events(request_context& context) {
     if (!ends[partition]) co_return ends[partition].problem();
     std::uint64_t low = 0;
     for (auto high = *ends[partition]; from && low < high;) {
-      const auto middle = feed_range(context.loop, partition, (low + high) / 2, 1);
+      const auto middle = feed_range(partition, (low + high) / 2, 1);
       const auto events = co_await read_events(context.loop, middle);
       if (!events) co_return events.problem();
       if (events->at(0).at < *from) low = middle.after + 1;

@@ -1,21 +1,12 @@
 #include "gateway/api/event_reading.hpp"
 
 #include "actors/entity/row_key.hpp"
-#include "cluster/node/leader_directory.hpp"
 
 namespace resalehub {
 
 event_range account_event_range(const user_id& account, std::uint64_t after, std::size_t limit) {
   return {.index = account_events_index(account),
           .slot = account.slot,
-          .after = after,
-          .limit = limit};
-}
-
-event_range feed_range(const loop_state& loop, std::uint16_t partition, std::uint64_t after,
-                       std::size_t limit) {
-  return {.index = std::string{feed_index},
-          .slot = first_slot_of(partition, loop.shared.ports.partitions),
           .after = after,
           .limit = limit};
 }
@@ -31,8 +22,8 @@ task<result<std::vector<feed_event>>> read_events(loop_state& loop, const event_
 
 task<std::vector<result<std::uint64_t>>> read_feed_ends(loop_state& loop) {
   std::vector<scan> requests;
-  for (std::uint16_t partition = 0; partition < loop.shared.ports.partitions; ++partition) {
-    auto& last_row = requests.emplace_back(make_event_scan(feed_range(loop, partition, 0, 1)));
+  for (std::uint16_t partition = 0; partition < loop.shared.ports.partitions.count(); ++partition) {
+    auto& last_row = requests.emplace_back(make_event_scan(feed_range(partition, 0, 1)));
     last_row.to = row_key::ascending(UINT64_MAX);
     last_row.descending = true;
     last_row.deadline = loop.shared.deadline();

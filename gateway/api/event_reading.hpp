@@ -21,8 +21,6 @@ inline constexpr std::string_view event_example_values = R"({
 })";
 
 event_range account_event_range(const user_id& account, std::uint64_t after, std::size_t limit);
-event_range feed_range(const loop_state& loop, std::uint16_t partition, std::uint64_t after,
-                       std::size_t limit);
 task<result<std::vector<feed_event>>> read_events(loop_state& loop, const event_range& range);
 
 /// Returns the `seq` of the last event of each partition, or why it could not be read.

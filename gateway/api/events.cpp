@@ -98,8 +98,8 @@ handler_result list_feed_events(request_context& context) {
   const auto query = event_query_of(context);
   if (!query) co_return query.problem();
   const auto only = context.query_parameters.integer_value("partition");
-  const std::int64_t partitions = context.services().ports.partitions;
-  if (only ? *only >= partitions : query->after > 0)
+  const auto& partitions = context.services().ports.partitions;
+  if (only ? *only >= partitions.count() : query->after > 0)
     co_return event_parameter_problem("partition", "Name a partition of this cluster.");
   auto partition = static_cast<std::uint16_t>(only.value_or(0));
   auto after = query->after;
@@ -109,8 +109,8 @@ handler_result list_feed_events(request_context& context) {
   }
   std::vector<std::string> items;
   auto unread = query->events_to_read();
-  for (; partition <= only.value_or(partitions - 1); ++partition, after = 0) {
-    const auto range = feed_range(context.loop, partition, after, unread);
+  for (; partition <= only.value_or(partitions.count() - 1); ++partition, after = 0) {
+    const auto range = feed_range(partition, after, unread);
     const auto events = co_await read_events(context.loop, range);
     if (!events) co_return events.problem();
     for (const auto& event : *events) {

@@ -4,10 +4,10 @@
 #include <archive_entry.h>
 
 #include <deque>
+#include <set>
 
 #include "actors/entity_kinds.hpp"
 #include "base/log.hpp"
-#include "cluster/node/leader_directory.hpp"
 #include "gateway/routing/picture_files.hpp"
 
 namespace resalehub {
@@ -59,13 +59,13 @@ class export_archive final : public body_stream {
  public:
   export_archive(loop_state& loop, const user_id& person)
       : loop_(loop),
-        scan_{.index = std::string{erasure::export_prefix} + to_text(person), .slot = 0} {}
+        scan_{.index = std::string{erasure::export_prefix} + to_text(person)} {}
 
   task<std::string> next() override {
     std::string part;
     while (part.empty() && !has_ended_) {
       result<done> added = done{};
-      if (partition_ < loop_.shared.ports.partitions) {
+      if (partition_ < loop_.shared.ports.partitions.count()) {
         added = co_await add_page();
       } else if (!pictures_.empty()) {
         added = co_await add_picture();
@@ -85,12 +85,17 @@ class export_archive final : public body_stream {
 
  private:
   task<result<done>> add_page() {
-    scan_.slot = first_slot_of(partition_, loop_.shared.ports.partitions);
+    scan_.partition = partition_;
     const auto page = co_await scan_.read_page(loop_);
     if (!page) co_return page.problem();
+    if (map_version_ != loop_.shared.ports.partitions.version()) {
+      restart_scan();
+      co_return done{};
+    }
     for (const auto& [holder, json] : *page) {
       if (holder == open_file_) zip_.write(",\n");
-      else start_file(holder);
+      else if (written_.insert(holder).second) start_file(holder);
+      else continue;
       zip_.write(json);
     }
     if (scan_.from.empty()) {
@@ -98,6 +103,16 @@ class export_archive final : public body_stream {
       ++partition_;
     }
     co_return done{};
+  }
+
+  /// Entities may have moved to a partition that was read already. The open file may be incomplete,
+  /// so a second one with its name follows, which replaces it when the archive is unpacked.
+  void restart_scan() {
+    map_version_ = loop_.shared.ports.partitions.version();
+    partition_ = 0;
+    scan_.from.clear();
+    written_.erase(open_file_);
+    end_file();
   }
 
   task<result<done>> add_picture() {
@@ -132,6 +147,8 @@ class export_archive final : public body_stream {
   loop_state& loop_;
   personal_data_scan scan_;
   keys::partition_number partition_ = 0;
+  std::uint64_t map_version_ = loop_.shared.ports.partitions.version();
+  std::set<entity_id> written_;
   entity_id open_file_;
   std::deque<picture_id> pictures_;  ///< their files follow the last partition
   zip_writer zip_;
@@ -146,6 +163,7 @@ task<result<std::vector<erasure::finding>>> personal_data_scan::read_page(loop_s
     wanted.index = index;
     wanted.from = from;
     wanted.slot = slot;
+    wanted.partition = partition;
     wanted.deadline = loop.shared.deadline();
     const auto rows = co_await loop.entities->scan_index(std::move(wanted));
     if (!rows && attempt < export_scan_attempts_max) continue;

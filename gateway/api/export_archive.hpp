@@ -10,7 +10,8 @@ namespace resalehub {
 /// A scan of one computed index in one partition.
 struct personal_data_scan {
   std::string index;
-  slot_number slot;
+  std::optional<slot_number> slot = {};
+  std::optional<keys::partition_number> partition = {};  ///< instead of `slot`
   std::string from = {};  ///< empty at the start and at the end
 
   task<result<std::vector<erasure::finding>>> read_page(loop_state& loop);

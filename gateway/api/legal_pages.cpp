@@ -28,7 +28,7 @@ handler_result read_legal_page(request_context& context) {
                        .slot = legal_pages::market_pages_id(context.parts()).slot};
   if (const auto revision = context.query_parameters.integer_value("revision")) {
     revisions.from = row_key::ascending(static_cast<std::uint64_t>(*revision));
-    revisions.to = revisions.from + '\0';
+    revisions.to = row_key::ascending(static_cast<std::uint64_t>(*revision) + 1);
   }
   auto request = make_scan_after_key(context, revisions, std::nullopt, 1);
   auto rows = co_await context.loop.entities->scan_index(std::move(request));

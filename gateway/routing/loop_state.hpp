@@ -19,6 +19,7 @@
 #include "gateway/routing/node_status.hpp"
 #include "gateway/routing/people.hpp"
 #include "gateway/server/client_request.hpp"
+#include "actors/runtime/partition_map.hpp"
 
 namespace resalehub {
 
@@ -36,6 +37,11 @@ struct moderation_rules_copy {
   steady_instant renew_at;
 };
 
+inline const shared_partition_map& single_partition_map() {
+  static const shared_partition_map map{1};
+  return map;
+}
+
 /// The parts of the node that the gateway uses. They outlive the gateway, and any thread may call
 /// them.
 struct gateway_ports {
@@ -45,7 +51,7 @@ struct gateway_ports {
   node_status& node;
   object_bucket* bucket = nullptr;   ///< null: s3.url is not set
   cluster_admin* cluster = nullptr;  ///< null: the node has no admin listener
-  std::uint32_t partitions = 1;      ///< number of partitions of the cluster
+  const shared_partition_map& partitions = single_partition_map();
   push_sink* broadcast = nullptr;    ///< reaches the clients of all nodes; null: only of this one
   /// `async_client::send` for the sign-up hook and the OpenID Connect provider; empty without them.
   std::function<void(client_request, std::function<void(result<client_response>)>)> fetch = {};

@@ -21,7 +21,7 @@ struct indexed_store : clock_port {
 
   void start() {
     for (auto& one : readable) one = true;
-    service.emplace(index_ports{*store, worker, *this, readable, metrics}, 8);
+    service.emplace(index_ports{*store, worker, *this, readable, metrics, map}, 8);
   }
   void run() {
     service->wake();
@@ -33,7 +33,8 @@ struct indexed_store : clock_port {
   void write(keys::partition_number partition, slot_number from, slot_number to,
              const std::string& title) {
     write_list list;
-    for (listing_id id{from, {1}}; id.slot < to; ++id.slot) {
+    for (auto number = from; number < to; ++number) {
+      const listing_id id(initial_slots_of(partition, 2).first + number, {1});
       const auto key = keys::index_row_key(partition, documents_index, row_key::of_id(id));
       if (title.empty()) list.erase(family::rows, key);
       else list.put(family::rows, key, packed(document{.card = {.id = id, .title = title}}));
@@ -45,7 +46,7 @@ struct indexed_store : clock_port {
   std::shared_ptr<recorded_response> send(request wanted) {
     auto sink = std::make_shared<recorded_response>();
     service->search(
-        {.wanted = std::move(wanted), .partitions = {0, 1}, .deadline = {10'000}, .sink = sink});
+        {.wanted = std::move(wanted), .partitions = {0, 1}, .slots = map.current()->ranges, .deadline = {10'000}, .sink = sink});
     return sink;
   }
   std::uint64_t count(const char* words) {
@@ -74,6 +75,7 @@ struct indexed_store : clock_port {
   testing::manual_reader worker{*store, [] { return 0; }};
   std::vector<std::atomic<bool>> readable = std::vector<std::atomic<bool>>(2);
   metric_list metrics;
+  shared_partition_map map{2};
   std::optional<index_service> service;
 };
 

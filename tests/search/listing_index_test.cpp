@@ -104,7 +104,7 @@ TEST_CASE("completions come from the titles of listings that have the other word
   listing_index index;
   for (const auto* title : {"Red Vélo", "Blue vélo", "Red vest", "Red veil"})
     index.put(0, with_texts(title, "very good"));
-  index.erase(with_texts("Red veil").card.id);
+  index.erase(0, with_texts("Red veil").card.id);
   const auto complete = [&](const char* typed) {
     return index.search({.criteria = {.q = typed}, .words = word_mode::complete}, {0}, {})
         .completions;
@@ -139,7 +139,7 @@ TEST_CASE("merged pages equal a scan while listings change") {
     for (int change = 0; change < 10; ++change) {
       const auto one = samples.next_document(samples.below(listings));
       if (change > 0) put(one);
-      else if (all.erase(one.card.id) > 0) index.erase(one.card.id);
+      else if (all.erase(one.card.id) > 0) index.erase(one.card.id.slot % 3, one.card.id);
     }
     if (found.has_more && wanted.after.empty()) {
       wanted.after = found.hits.back().key;

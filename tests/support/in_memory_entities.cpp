@@ -11,8 +11,19 @@
 #include "base/check.hpp"
 #include "search/client.hpp"
 #include "search/listing_index.hpp"
+#include "actors/runtime/row_slots.hpp"
 
 namespace resalehub::testing {
+namespace {
+
+template <class Row>
+listed_row row_of_slot(slot_number slot, const Row& row) {
+  if (slot_of_index_row(row.index, row.key) != slot)
+    fail("row_slots.cpp finds the slot of each row of the index " + row.index);
+  return {slot, row.key, row.value};
+}
+
+}  // namespace
 
 in_memory_entities::hosted* in_memory_entities::find(const entity_id& id) {
   auto& one = entities_[id];
@@ -75,7 +86,7 @@ result<answer> in_memory_entities::outcome_of(const resalehub::request_envelope&
   there->version += made->events.size();
   for (auto& row : made->rows_erased) rows_.erase({row.index, row.key});
   for (auto& row : made->rows_put)
-    rows_[{row.index, row.key}] = {request.to.slot, row.key, row.value};
+    rows_[{row.index, row.key}] = row_of_slot(request.to.slot, row);
   append_to_feed(std::move(made->feed_events));
   carry_out(request.to, made->effects, request.id);
   if (std::holds_alternative<resalehub::reply_deferred>(made->reply.content)) {
@@ -129,7 +140,7 @@ void in_memory_entities::carry_out(const entity_id& self, std::vector<effect>& e
     } else if (auto* cancelled = std::get_if<cancel_timer>(&one)) {
       timers_.erase({self, cancelled->timer});
     } else if (auto* row = std::get_if<store_row>(&one)) {
-      rows_[{row->index, row->key}] = {self.slot, row->key, row->value};
+      rows_[{row->index, row->key}] = row_of_slot(self.slot, *row);
     } else if (auto* erased = std::get_if<erase_row>(&one)) {
       rows_.erase({erased->index, erased->key});
     } else {
@@ -241,7 +252,7 @@ listed_row in_memory_entities::search_listings(const std::string& packed_request
       index.put(0, listings[one.card.id] = one);
   for (const auto& [place, row] : rows_)
     if (auction::bid one{}; place.first == auction::bids_index && unpack(row.value, one))
-      index.put_bid(one);
+      index.put_bid(0, one);
   search::request wanted;
   check(unpack(packed_request, wanted), "a search can be read");
   const auto read = [&](auto, const listing_id& id) { return listings.at(id); };

@@ -108,13 +108,11 @@ void marketplace_fixture::onboard(const user_id& seller, milliseconds payout_int
 }
 
 verify::market_facts marketplace_fixture::collect_facts(const std::function<void()>& before_scan) {
-  std::vector<slot_number> slots;
-  for (std::uint32_t slot = 0; slot < slots_max; slot += slots_max / node.partitions())
-    slots.push_back(static_cast<slot_number>(slot));
-  verify::verifier reader{slots, node.clock.now()};
+  verify::verifier reader{node.partitions(), node.clock.now()};
   while (const auto* range = reader.next_scan()) {
     before_scan();
-    reader.add_page(node.rows_of(range->index, range->slot, range->from, range->limit));
+    const auto slot = initial_slots_of(range->partition, node.partitions()).first;
+    reader.add_page(node.rows_of(range->index, slot, range->from, range->limit));
   }
   return reader.facts();
 }
