@@ -6,17 +6,17 @@
 
 #include "actors/community/deletion.hpp"
 #include "actors/entity/row_key.hpp"
+#include "actors/runtime/slot_ownership.hpp"
 #include "app/admin_client.hpp"
 #include "app/backup_store.hpp"
 #include "app/console.hpp"
 #include "app/stop_signals.hpp"
+#include "cluster/network/node_messages.hpp"
 #include "cluster/node/node.hpp"
 #include "cluster/node/node_settings.hpp"
 #include "cluster/node/partition_backup.hpp"
 #include "cluster/placement/controller.hpp"
 #include "gateway/auth/base64url.hpp"
-#include "actors/runtime/slot_ownership.hpp"
-#include "cluster/network/node_messages.hpp"
 
 namespace resalehub {
 namespace {

@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "actors/entity/row_key.hpp"
+#include "actors/runtime/slot_ownership.hpp"
 #include "base/check.hpp"
 #include "base/log.hpp"
-#include "actors/runtime/slot_ownership.hpp"
 
 namespace resalehub::search {
 namespace {
@@ -62,9 +62,9 @@ void index_service::step() {
       index_.put(partition, listing);
     });
     if (build_from_.empty()) read_all_bids();
-    built_percent_ = build_from_.empty() ? 100
-                                         : 100 * std::size_t{keys::partition_of_key(build_from_)} /
-                                               group_count();
+    built_percent_ = build_from_.empty()
+                         ? 100
+                         : 100 * std::size_t{keys::partition_of_key(build_from_)} / group_count();
     if (is_built() && index_.size() > 0)
       log_event(log_level::info, "search_index_built", {{"listings", index_.size()}});
   }
@@ -80,8 +80,8 @@ void index_service::step() {
 std::string index_service::read_page(const std::string& from, const row_visitor& visit) const {
   std::string next;
   std::size_t rows = 0;
-  for (auto partition = keys::partition_of_key(from);
-       partition < group_count() && next.empty(); ++partition) {
+  for (auto partition = keys::partition_of_key(from); partition < group_count() && next.empty();
+       ++partition) {
     const auto prefix = documents_prefix(partition);
     ports_.store.scan({family::rows, std::max(from, prefix), keys::prefix_end_key(prefix)},
                       [&](std::string_view key, std::string_view value) {
@@ -112,7 +112,8 @@ bool index_service::owns_slots_of(const local_search& part) {
   return std::ranges::equal(part.partitions, part.slots, [this](auto partition, slot_range slots) {
     const auto [owned, is_new] = owned_slots_.try_emplace(partition);
     if (is_new)
-      owned->second = read_slot_ownership(ports_.store, partition, ports_.map.initial_count()).slots;
+      owned->second =
+          read_slot_ownership(ports_.store, partition, ports_.map.initial_count()).slots;
     return owned->second == slots;
   });
 }
@@ -133,8 +134,10 @@ void index_service::refresh(keys::partition_number partition) {
 
 void index_service::refresh_bid(std::string_view key) {
   const auto partition = keys::partition_of_key(key);
-  if (const auto row = ports_.store.get(family::rows, key)) return index_.put_bid(partition, decode_bid(*row));
-  index_.erase_bid(partition, *row_key::id_at_end<campaign_id>(key.substr(0, key.size() - row_key::id_bytes)),
+  if (const auto row = ports_.store.get(family::rows, key))
+    return index_.put_bid(partition, decode_bid(*row));
+  index_.erase_bid(partition,
+                   *row_key::id_at_end<campaign_id>(key.substr(0, key.size() - row_key::id_bytes)),
                    *row_key::id_at_end<listing_id>(key));
 }
 
@@ -180,9 +183,11 @@ void index_service::respond_or_wait(waiting_search waiting) {
 result<results> index_service::try_search(const local_search& part) {
   const auto& readable = part.readable != nullptr ? *part.readable : ports_.readable;
   const auto is_readable = [&] {
-    return std::ranges::all_of(part.partitions, [&](keys::partition_number partition) {
-      return partition < readable.size() && readable[partition];
-    }) && owns_slots_of(part);
+    return std::ranges::all_of(part.partitions,
+                               [&](keys::partition_number partition) {
+                                 return partition < readable.size() && readable[partition];
+                               }) &&
+           owns_slots_of(part);
   };
   const problem not_leading{code::shard_unavailable,
                             "the leader or the slots of a partition have changed"};
@@ -208,10 +213,12 @@ result<results> index_service::try_search(const local_search& part) {
   if (lag > 0)
     return problem{code::projection_lagging, "The search index has not caught up yet."}.with(
         "lag", static_cast<std::int64_t>(lag));
-  auto found =
-      index_.search(part.wanted, part.partitions, [this](auto partition, const listing_id& id) {
+  auto found = index_.search(
+      part.wanted, part.partitions,
+      [this](auto partition, const listing_id& id) {
         return read_document(document_key(partition, id));
-      }, part.slots);
+      },
+      part.slots);
   if (!is_readable()) return not_leading;  // a snapshot may have replaced some of the rows
   found.index_seq = index_seq;
   return found;

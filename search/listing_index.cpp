@@ -50,7 +50,7 @@ void listing_index::put(keys::partition_number partition, const document& listin
   attributes_.push_back(attributes_of(listing.card, listing.created_at));
   entries_.push_back({.category = static_cast<std::uint16_t>(category - categories_.begin()),
                       .partition = partition,
-.slot = listing.card.id.slot,
+                      .slot = listing.card.id.slot,
                       .condition = static_cast<std::uint8_t>(listing.card.condition),
                       .is_dead = false,
                       .has_bids = bids_.contains(key)});
@@ -96,7 +96,8 @@ void listing_index::put_bid(keys::partition_number partition, const auction::bid
   update_has_bids({partition, offered.listing});
 }
 
-void listing_index::erase_bid(keys::partition_number partition, const campaign_id& campaign, const listing_id& listing) {
+void listing_index::erase_bid(keys::partition_number partition, const campaign_id& campaign,
+                              const listing_id& listing) {
   const listing_key key{partition, listing};
   auto& bids = bids_[key];
   std::erase_if(bids, [&](const auction::bid& one) { return one.campaign == campaign; });
@@ -115,7 +116,8 @@ bool listing_index::contains(keys::partition_number partition, const document& l
   const auto found = numbers_.find({partition, listing.card.id});
   if (found == numbers_.end()) return false;
   const auto& one = entries_[found->second];
-  return !one.is_dead && attributes_[found->second] == attributes_of(listing.card, listing.created_at) &&
+  return !one.is_dead &&
+         attributes_[found->second] == attributes_of(listing.card, listing.created_at) &&
          categories_[one.category].id == listing.card.category &&
          words_.has_all_words(found->second, listing);
 }
@@ -134,11 +136,13 @@ std::vector<listing_id> listing_index::ids_in(keys::partition_number partition) 
 /// give them points, and the filters decide.
 class listing_index::query_run {
  public:
-  query_run(const listing_index& index, const request& wanted, const partition_list& partitions, const std::vector<slot_range>& slots)
+  query_run(const listing_index& index, const request& wanted, const partition_list& partitions,
+            const std::vector<slot_range>& slots)
       : index_(index), wanted_(wanted), matcher_(wanted), by_category_(index.categories_.size()) {
     if (!partitions.empty()) wanted_slots_.resize(std::ranges::max(partitions) + 1);
     for (std::size_t i = 0; i < partitions.size(); ++i)
-      wanted_slots_[partitions[i]] = slots.empty() ? slot_range{.first = 0, .end = slots_max} : slots[i];
+      wanted_slots_[partitions[i]] =
+          slots.empty() ? slot_range{.first = 0, .end = slots_max} : slots[i];
     for (const auto& one : index.categories_)
       is_wanted_category_.push_back(matcher_.accepts_category(one.id));
     for (const auto& terms : matcher_.words())
@@ -266,7 +270,8 @@ class listing_index::query_run {
 
   bool passes_filters(std::uint32_t number) const {
     const auto& one = index_.entries_[number];
-    return !one.is_dead && one.partition < wanted_slots_.size() && wanted_slots_[one.partition].contains(one.slot) && is_wanted_category_[one.category] &&
+    return !one.is_dead && one.partition < wanted_slots_.size() &&
+           wanted_slots_[one.partition].contains(one.slot) && is_wanted_category_[one.category] &&
            (!filters_attributes_ || matcher_.accepts(index_.attributes_[number]));
   }
 
@@ -290,7 +295,8 @@ class listing_index::query_run {
     const auto offer = [&](std::uint32_t number) {
       const auto& one = index_.entries_[number];
       if (one.has_bids && passes_filters(number))
-        auction::add_bid(ranking, index_.bids_.at({one.partition, index_.attributes_[number].id}).front(),
+        auction::add_bid(ranking,
+                         index_.bids_.at({one.partition, index_.attributes_[number].id}).front(),
                          *wanted_.auction_seed);
     };
     if (candidates) {
@@ -310,7 +316,9 @@ class listing_index::query_run {
 
   keys::partition_number partition_of_hit(const listing_id& id) const {
     keys::partition_number partition = 0;
-    while (!wanted_slots_.at(partition).contains(id.slot) || !index_.numbers_.contains({partition, id})) ++partition;
+    while (!wanted_slots_.at(partition).contains(id.slot) ||
+           !index_.numbers_.contains({partition, id}))
+      ++partition;
     return partition;
   }
 
@@ -353,7 +361,8 @@ class listing_index::query_run {
 };
 
 results listing_index::search(const request& wanted, const partition_list& partitions,
-                              const document_reader& read, const std::vector<slot_range>& slots) const {
+                              const document_reader& read,
+                              const std::vector<slot_range>& slots) const {
   query_run run{*this, wanted, partitions, slots};
   return wanted.words == word_mode::complete ? run.find_completions() : run.find_hits(read);
 }

@@ -10,10 +10,10 @@
 #include <map>
 #include <vector>
 
+#include "actors/runtime/partition_map.hpp"
 #include "search/dictionary.hpp"
 #include "search/matcher.hpp"
 #include "storage/keys.hpp"
-#include "actors/runtime/partition_map.hpp"
 
 namespace resalehub::search {
 
@@ -31,7 +31,8 @@ class listing_index {
   void erase(keys::partition_number partition, const listing_id& id);
   /// A bid counts only while the index has its listing.
   void put_bid(keys::partition_number partition, const auction::bid& offered);
-  void erase_bid(keys::partition_number partition, const campaign_id& campaign, const listing_id& listing);
+  void erase_bid(keys::partition_number partition, const campaign_id& campaign,
+                 const listing_id& listing);
 
   /// Searches the listings of these partitions. Calls `read` for each hit that needs JSON.
   /// `slots` may limit each of the partitions to a range.
@@ -47,7 +48,9 @@ class listing_index {
  private:
   using listing_key = std::pair<keys::partition_number, listing_id>;
   struct listing_key_hash {
-    std::size_t operator()(const listing_key& key) const { return std::hash<listing_id>{}(key.second); }
+    std::size_t operator()(const listing_key& key) const {
+      return std::hash<listing_id>{}(key.second);
+    }
   };
   /// The fields that a search reads to count a match. They are apart from the attributes, so that
   /// they fit into the processor's cache.

@@ -32,6 +32,7 @@ PYTHON = str(ROOT / "build" / "python" / "bin" / "python")  # has tests/requirem
 JOB_SECONDS_MAX = 1200
 SIMULATED_SEEDS = 200  # on two cores: two to four minutes; `./test sim --seeds N` runs more
 SIMULATED_SEEDS_SANITIZED = 100  # a run takes ten times as long
+SPLIT_SEEDS = 12  # with splits and merges; `./test sim --splits --seeds 1000` is the full check
 # Variants of base/bugs.inc that fail within a few seeds; docs/broken-variants.md has all of them.
 BROKEN_VARIANTS = ["log_unsynced", "state_unsynced", "hard_state_dropped", "acknowledged_unsynced",
                    "answered_before_commit", "reads_unconfirmed", "idempotency_records_ignored",
@@ -212,6 +213,9 @@ def simulation_jobs(folder, sanitizer, name, output):
     command = [str(program), "--seeds", str(seeds), "--jobs", str(os.cpu_count() or 1),
                "--regressions", str(ROOT / "tests" / "simulation" / "regressions.txt")]
     yield Job("simulation", command, output / "simulation.none", parse_simulation)
+    command = [str(program), "--splits", "--seeds", str(SPLIT_SEEDS),
+               "--jobs", str(os.cpu_count() or 1)]
+    yield Job("simulated splits", command, output / "splits.none", parse_simulation)
 
 
 def broken_jobs(folder, sanitizer, name, output):
@@ -226,6 +230,9 @@ def broken_jobs(folder, sanitizer, name, output):
     command = [str(program), "--broken", ",".join(BROKEN_MONEY_VARIANTS),
                "--workloads", "histories", "--seeds", str(BROKEN_SEEDS_MAX)]
     yield Job("broken money variants", command, output / "broken-money.none", parse_simulation)
+    command = [str(program), "--broken", "move_misses_writes,feed_barrier_ignored", "--splits",
+               "--workloads", "registers", "--seeds", str(BROKEN_SEEDS_MAX)]
+    yield Job("broken split variants", command, output / "broken-split.none", parse_simulation)
 
 
 # -- running ---------------------------------------------------------------------------------------

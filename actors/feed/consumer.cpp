@@ -34,9 +34,7 @@ std::optional<range> available_range(const state& s, std::uint16_t partition, in
   for (const auto& [failed, at, is_redriven] : s.dead_letters)
     if (is_redriven && failed.partition == partition)
       return range{.partition = partition, .after = failed.seq - 1, .until = failed.seq};
-  return range{.partition = partition,
-               .after = current.position,
-               .until = UINT64_MAX};
+  return range{.partition = partition, .after = current.position, .until = UINT64_MAX};
 }
 
 }  // namespace

@@ -40,7 +40,8 @@ struct step {
   std::vector<std::uint16_t> earlier_feeds = {};
   std::uint32_t redacted_feeds = 0;
 };
-RESALEHUB_DESCRIBE(step, person, stage, slot, holder, from, has_found_work, slots_version, earlier_feeds, redacted_feeds)
+RESALEHUB_DESCRIBE(step, person, stage, slot, holder, from, has_found_work, slots_version,
+                   earlier_feeds, redacted_feeds)
 
 /// Each partition has one row in this index. Its value changes whenever an erasure is complete.
 inline constexpr std::string_view marker_index = "erasure_marker";

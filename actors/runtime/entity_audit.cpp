@@ -49,8 +49,8 @@ audited_entity audit_entity(const state_store& store, keys::partition_number par
 
 }  // namespace
 
-std::vector<listed_row> read_audit_rows(const state_store& store, keys::partition_number partition, slot_range slots,
-                                        const scan& request,
+std::vector<listed_row> read_audit_rows(const state_store& store, keys::partition_number partition,
+                                        slot_range slots, const scan& request,
                                         const decltype(host_ports::kinds)& kinds, instant now) {
   // The key of a row is greater than the keys of the entity's events, so the next page starts
   // there.
@@ -60,7 +60,8 @@ std::vector<listed_row> read_audit_rows(const state_store& store, keys::partitio
   std::map<std::string, audited_entity> page;
   const auto end = keys::slot_prefix(partition, slots.end);
   auto from = std::max(request.from, keys::slot_prefix(partition, slots.first));
-  for (std::size_t bytes = 0; from < end && page.size() < request.limit && bytes < audit_page_bytes;) {
+  for (std::size_t bytes = 0;
+       from < end && page.size() < request.limit && bytes < audit_page_bytes;) {
     const auto key = first_key_in(store, {family::events, from, end});
     if (!key) break;
     const auto id = keys::entity_of_event(*key);

@@ -9,8 +9,8 @@
 
 namespace resalehub {
 
-std::vector<listed_row> read_audit_rows(const state_store& store, keys::partition_number partition, slot_range slots,
-                                        const scan& request,
+std::vector<listed_row> read_audit_rows(const state_store& store, keys::partition_number partition,
+                                        slot_range slots, const scan& request,
                                         const decltype(host_ports::kinds)& kinds, instant now);
 
 }  // namespace resalehub

@@ -6,10 +6,10 @@
 #include "actors/ports/erasure.hpp"
 #include "actors/ports/event_rows.hpp"
 #include "actors/runtime/holder_reader.hpp"
-#include "actors/runtime/port_response_sink.hpp"
-#include "actors/runtime/stored_entity.hpp"
-#include "actors/runtime/slot_ownership.hpp"
 #include "actors/runtime/partition_feed.hpp"
+#include "actors/runtime/port_response_sink.hpp"
+#include "actors/runtime/slot_ownership.hpp"
+#include "actors/runtime/stored_entity.hpp"
 
 namespace resalehub {
 namespace {
@@ -92,7 +92,8 @@ class step_runner {
   void go_to_earlier_feed() {
     step_.slot = 0;
     step_.from.clear();
-    step_.stage = step_.redacted_feeds < step_.earlier_feeds.size() ? stage::redact_earlier_feed : stage::ended;
+    step_.stage = step_.redacted_feeds < step_.earlier_feeds.size() ? stage::redact_earlier_feed
+                                                                    : stage::ended;
   }
 
   // -- one holder ---------------------------------------------------------------------------------

@@ -7,7 +7,11 @@
 namespace resalehub {
 
 event_range feed_range(keys::partition_number partition, std::uint64_t after, std::size_t limit) {
-  return {.index = std::string{feed_index}, .slot = {}, .after = after, .limit = limit, .partition = partition};
+  return {.index = std::string{feed_index},
+          .slot = {},
+          .after = after,
+          .limit = limit,
+          .partition = partition};
 }
 
 scan make_event_scan(const event_range& range) {

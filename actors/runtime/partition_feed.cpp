@@ -46,21 +46,22 @@ feed_positions read_feed_positions(const state_store& store, keys::partition_num
         read_event_row(value, 0, newest);
         return false;
       });
-    const auto fanned_out = store.get(family::rows, fanned_out_key(partition));
+  const auto fanned_out = store.get(family::rows, fanned_out_key(partition));
   return {.last = newest.empty() ? 0 : newest.back().seq,
           .fanned_out = row_key::leading_number(fanned_out.value_or("")).value_or(0),
           .barriers = read_feed_barriers(store, partition)};
 }
 
-std::set<feed_barrier> read_feed_barriers(const state_store& store, keys::partition_number partition) {
-std::set<feed_barrier> barriers;
+std::set<feed_barrier> read_feed_barriers(const state_store& store,
+                                          keys::partition_number partition) {
+  std::set<feed_barrier> barriers;
   const auto first = keys::index_row_key(partition, feed_barriers_index, "");
   store.scan({family::rows, first, keys::prefix_end_key(first)},
              [&](std::string_view, std::string_view value) {
                barriers.insert(read_barrier_row(value));
                return true;
              });
-return barriers;
+  return barriers;
 }
 
 // -- one round of the fan-out ---------------------------------------------------------------------

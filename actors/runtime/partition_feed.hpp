@@ -10,13 +10,13 @@
 /// `feed_barrier` it waits for the fan-out of the other partition.
 
 #include <memory>
-#include <vector>
 #include <set>
+#include <vector>
 
+#include "actors/ports/event_rows.hpp"
 #include "actors/runtime/host_ports.hpp"
 #include "storage/state_store.hpp"
 #include "storage/write_list.hpp"
-#include "actors/ports/event_rows.hpp"
 
 namespace resalehub {
 
@@ -30,7 +30,8 @@ struct feed_positions {
 };
 /// These two read the state store, which may block.
 feed_positions read_feed_positions(const state_store& store, keys::partition_number partition);
-std::set<feed_barrier> read_feed_barriers(const state_store& store, keys::partition_number partition);
+std::set<feed_barrier> read_feed_barriers(const state_store& store,
+                                          keys::partition_number partition);
 
 class fan_out_round;
 

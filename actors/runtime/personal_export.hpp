@@ -10,8 +10,8 @@ namespace resalehub {
 bool is_personal_data_index(std::string_view index);
 
 result<std::vector<listed_row>> read_personal_data(const state_store& store,
-                                                   keys::partition_number partition, slot_range slots,
-                                                   const scan& request,
+                                                   keys::partition_number partition,
+                                                   slot_range slots, const scan& request,
                                                    const decltype(host_ports::kinds)& kinds);
 
 }  // namespace resalehub

@@ -7,9 +7,9 @@
 
 #include <optional>
 
+#include "actors/runtime/partition_map.hpp"
 #include "storage/keys.hpp"
 #include "storage/write_list.hpp"
-#include "actors/runtime/partition_map.hpp"
 
 namespace resalehub {
 

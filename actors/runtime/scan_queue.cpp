@@ -6,8 +6,8 @@
 
 #include "actors/runtime/entity_audit.hpp"
 #include "actors/runtime/personal_export.hpp"
-#include "base/bug.hpp"
 #include "actors/runtime/row_slots.hpp"
+#include "base/bug.hpp"
 
 namespace resalehub {
 namespace {
@@ -21,13 +21,13 @@ std::vector<listed_row> read_index_rows(const state_store& store, keys::partitio
   const auto direction =
       request.descending ? state_store::scan_order::descending : state_store::scan_order::ascending;
   std::vector<listed_row> rows;
-  store.scan({family::rows, from, to, direction}, [&](std::string_view key,
-                                                      std::string_view value) {
-    const auto in_index = keys::key_after_index_name(key);
-    if (request.partition && is_foreign_row(slots, request.index, in_index)) return true;
-    rows.push_back({partition, std::string(in_index), std::string(value)});
-    return rows.size() < request.limit;
-  });
+  store.scan({family::rows, from, to, direction},
+             [&](std::string_view key, std::string_view value) {
+               const auto in_index = keys::key_after_index_name(key);
+               if (request.partition && is_foreign_row(slots, request.index, in_index)) return true;
+               rows.push_back({partition, std::string(in_index), std::string(value)});
+               return rows.size() < request.limit;
+             });
   return rows;
 }
 
@@ -35,7 +35,9 @@ std::vector<listed_row> read_index_rows(const state_store& store, keys::partitio
 
 std::uint64_t scan_queue::add(scan request, std::uint64_t committed_index, slot_range slots) {
   const auto number = next_number_++;
-  scans_.emplace(number, waiting_scan{.request = std::move(request), .index = committed_index, .slots = slots});
+  scans_.emplace(
+      number,
+      waiting_scan{.request = std::move(request), .index = committed_index, .slots = slots});
   return number;
 }
 
@@ -65,7 +67,8 @@ void scan_queue::refuse_all(const problem& why) {
   scans_.clear();
 }
 
-void scan_queue::read_rows_and_respond(std::uint64_t number, const scan& request, slot_range slots) {
+void scan_queue::read_rows_and_respond(std::uint64_t number, const scan& request,
+                                       slot_range slots) {
   using scan_outcome = result<std::vector<listed_row>>;
   reads_.start(
       [partition = partition_, clock = ports_.clock, kinds = ports_.kinds, slots,

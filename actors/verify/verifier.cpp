@@ -22,8 +22,7 @@ T decoded_row(std::string_view value) {
 
 }  // namespace
 
-verifier::verifier(std::uint32_t partitions, instant now)
-    : partitions_(partitions), now_(now) {
+verifier::verifier(std::uint32_t partitions, instant now) : partitions_(partitions), now_(now) {
   add_ranges(audit_index, small_rows_max);
   add_ranges(ledger::transactions_index, small_rows_max);
   add_ranges(balance::items_index, small_rows_max);
@@ -32,8 +31,7 @@ verifier::verifier(std::uint32_t partitions, instant now)
 
 void verifier::add_ranges(std::string_view index, std::uint32_t limit) {
   for (std::uint16_t partition = 0; partition < partitions_; ++partition)
-    ranges_.push_back(
-        {.partition = partition, .index = std::string{index}, .limit = limit});
+    ranges_.push_back({.partition = partition, .index = std::string{index}, .limit = limit});
 }
 
 void verifier::add_row(const std::string& key, const std::string& value) {
@@ -65,9 +63,8 @@ void verifier::add_entity(audited_entity audit) {
     if (!room_id::has_same_kind(id)) return;
     const auto index = room::messages_index(room_id{id});
     room_of_index_[index] = id;
-    ranges_.push_back({.partition = ranges_.front().partition,
-                       .index = index,
-                       .limit = large_rows_max});
+    ranges_.push_back(
+        {.partition = ranges_.front().partition, .index = index, .limit = large_rows_max});
     return;
   }
   auto& known = at->second;

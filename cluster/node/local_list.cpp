@@ -4,19 +4,21 @@
 #include <tuple>
 #include <utility>
 
-#include "storage/keys.hpp"
 #include "actors/runtime/row_slots.hpp"
 #include "actors/runtime/slot_ownership.hpp"
 #include "base/bug.hpp"
+#include "storage/keys.hpp"
 
 namespace resalehub {
 
-std::optional<std::uint64_t> read_slots_version(const state_store& store, const remote_scan& request,
+std::optional<std::uint64_t> read_slots_version(const state_store& store,
+                                                const remote_scan& request,
                                                 std::uint32_t initial_partitions) {
   std::uint64_t sum = 0;
   for (std::size_t i = 0; i < request.partitions.size(); ++i) {
     const auto owned = read_slot_ownership(store, request.partitions[i], initial_partitions);
-    if (owned.slots != request.slots[i] && !has_bug(bug::moved_slots_unchecked)) return std::nullopt;
+    if (owned.slots != request.slots[i] && !has_bug(bug::moved_slots_unchecked))
+      return std::nullopt;
     sum += owned.version;
   }
   return sum;
@@ -50,7 +52,7 @@ result<std::vector<listed_row>> merge_partition_rows(
           listed_row row{number, std::string(keys::key_after_index_name(key)), std::string(value)};
           if (page.size() == request.limit && !before(row, page.front())) return false;
           if (is_foreign_row(request.slots[i], request.index, row.key)) return true;
-page.push_back(std::move(row));
+          page.push_back(std::move(row));
           std::push_heap(page.begin(), page.end(), before);
           if (page.size() > request.limit) {
             std::pop_heap(page.begin(), page.end(), before);

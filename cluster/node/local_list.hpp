@@ -10,9 +10,10 @@
 
 namespace resalehub {
 
-/// Returns nothing if this node's replicas own other slots than `request.slots`. Otherwise returns a
-/// number that changes with their slots: a read is complete if it is the same before and after.
-std::optional<std::uint64_t> read_slots_version(const state_store& store, const remote_scan& request,
+/// Returns nothing if this node's replicas own other slots than `request.slots`. Otherwise returns
+/// a number that changes with their slots: a read is complete if it is the same before and after.
+std::optional<std::uint64_t> read_slots_version(const state_store& store,
+                                                const remote_scan& request,
                                                 std::uint32_t initial_partitions);
 
 /// Returns the first `limit` rows of all partitions together, or `shard_unavailable` if one of them

@@ -4,8 +4,8 @@
 
 #include <string>
 
-#include "actors/runtime/slot_ownership.hpp"
 #include "actors/ports/event_rows.hpp"
+#include "actors/runtime/slot_ownership.hpp"
 
 namespace resalehub {
 

@@ -5,12 +5,12 @@
 #include <utility>
 
 #include "actors/ports/erasure.hpp"
+#include "actors/runtime/slot_ownership.hpp"
 #include "cluster/node/leader_directory.hpp"
 #include "cluster/node/local_list.hpp"
 #include "cluster/node/partition_actor.hpp"
 #include "cluster/node/stale_reads.hpp"
 #include "search/index_service.hpp"
-#include "actors/runtime/slot_ownership.hpp"
 
 namespace resalehub {
 namespace {
@@ -80,7 +80,7 @@ void node_context::start_storage_workers() {
                           .clock = *ports.clock,
                           .readable = readable,
                           .metrics = counters.all,
-.map = map},
+                          .map = map},
       limits.pending_requests_max);
   writer = ports.make_writer(*ports.log, [this](std::vector<durable_append_notice> appends) {
     for (const auto& append : appends)
@@ -164,7 +164,7 @@ void node_context::list_local_rows(remote_scan request, std::shared_ptr<scan_sin
     return search_index->search(
         {.wanted = std::move(wanted),
          .partitions = std::move(request.partitions),
-.slots = std::move(request.slots),
+         .slots = std::move(request.slots),
          .deadline = ports.clock->steady_now() + milliseconds{request.remaining_ms},
          .ticket = request.ticket,
          .sink = std::move(sink),
@@ -182,7 +182,8 @@ void node_context::list_local_rows(remote_scan request, std::shared_ptr<scan_sin
     if (before)
       rows = request.query ? query_stored_entity(ports, request, *usable, map.initial_count())
                            : merge_partition_rows(store, request, *usable);
-    if (before != read_slots_version(store, request, map.initial_count())) rows = slots_moved_problem();
+    if (before != read_slots_version(store, request, map.initial_count()))
+      rows = slots_moved_problem();
     sink->deliver_scan({request.ticket, std::move(rows)});
   });
 }

@@ -59,9 +59,11 @@ request_id node_purge::hash_erasure_markers() const {
   for (keys::partition_number number = 0; number < node_.partitions.size(); ++number) {
     const auto position = node_.ports.state->applied(number);
     replicas += position.index == 0 ? '-' : position.inconsistent_until != 0 ? '?' : '+';
-    // A partition that has given its slots away gets no more markers, but its files have their rows.
+    // A partition that has given its slots away gets no more markers, but its files have their
+    // rows.
     for (const auto index : {erasure::marker_index, slot_ownership_index})
-      markers += node_.ports.state->get(family::rows, keys::index_row_key(number, index, {})).value_or("");
+      markers +=
+          node_.ports.state->get(family::rows, keys::index_row_key(number, index, {})).value_or("");
   }
   return markers.empty() ? request_id{} : derive_request_id(markers, replicas);
 }

@@ -181,7 +181,8 @@ void partition_actor::accept(request_envelope request) {
 void partition_actor::accept(scan request) {
   if (accepts_requests()) {
     // The reader of a whole partition must be able to find the slots that have left it.
-    const bool is_served = request.partition ? host_.serves_all_owned_slots() && host_.ownership().version <= node_.map.version()
+    const bool is_served = request.partition ? host_.serves_all_owned_slots() &&
+                                                   host_.ownership().version <= node_.map.version()
                                              : host_.serves(request.slot.value_or(0));
     if (is_served) host_.accept_scan(std::move(request));
     else if (request.partition && request.from_node != 0) refuse(request, slots_moved_problem());

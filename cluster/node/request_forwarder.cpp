@@ -262,7 +262,7 @@ void request_forwarder::send_scan_part(std::uint64_t number, node_number node,
                          .query = request.query,
                          .slot = request.slot,
                          .map_version = list.map->version,
-.slots = std::move(slots)};
+                         .slots = std::move(slots)};
   if (node != self_ && !owner_.send(node, part)) {
     list.waiting.insert(list.waiting.end(), part.partitions.begin(), part.partitions.end());
     return;

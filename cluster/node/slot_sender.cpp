@@ -125,7 +125,9 @@ void slot_sender::release_slots() {
 
 void slot_sender::queue_adoption() {
   stage_ = stage::adopting;
-  queue_step({.action = move_action::adopt, .slots = move_.slots, .earlier_events = host_.feed().end_marks()});
+  queue_step({.action = move_action::adopt,
+              .slots = move_.slots,
+              .earlier_events = host_.feed().end_marks()});
 }
 
 void slot_sender::queue_step(move_step step) {

@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "actors/entity/refusals.hpp"
+#include "actors/runtime/slot_ownership.hpp"
 #include "actors/runtime/stored_entity.hpp"
 #include "cluster/node/local_list.hpp"
-#include "actors/runtime/slot_ownership.hpp"
 
 namespace resalehub {
 namespace {
@@ -38,9 +38,10 @@ std::shared_ptr<scan_sink> with_age_of(const replica_ages& ages,
   return std::make_shared<age_adding_sink>(oldest, std::move(sink));
 }
 
-result<std::vector<listed_row>> query_stored_entity(
-    const node_actors_ports& ports, const remote_scan& request,
-    const std::vector<std::atomic<bool>>& readable, std::uint32_t initial_partitions) {
+result<std::vector<listed_row>> query_stored_entity(const node_actors_ports& ports,
+                                                    const remote_scan& request,
+                                                    const std::vector<std::atomic<bool>>& readable,
+                                                    std::uint32_t initial_partitions) {
   const auto& query = *request.query;
   const auto* kind = ports.kinds(query.to.kind);
   if (kind == nullptr || request.partitions.size() != 1) return entity_not_found();

@@ -15,6 +15,7 @@ std::shared_ptr<scan_sink> with_age_of(const replica_ages& ages,
 /// Answers `request.query` from the stored entity, without an actor. It waits for the disk.
 result<std::vector<listed_row>> query_stored_entity(const node_actors_ports& ports,
                                                     const remote_scan& request,
-                                                    const std::vector<std::atomic<bool>>& readable, std::uint32_t initial_partitions);
+                                                    const std::vector<std::atomic<bool>>& readable,
+                                                    std::uint32_t initial_partitions);
 
 }  // namespace resalehub

@@ -62,7 +62,8 @@ handler_result list_audit_blocks(request_context& context) {
   co_return list_response(context, items, page->last_key);
 }
 
-task<result<done>> read_audit_chain(request_context& context, const list_query& blocks, keys::partition_number partition,
+task<result<done>> read_audit_chain(request_context& context, const list_query& blocks,
+                                    keys::partition_number partition,
                                     audit_log::chain_verifier& verifier) {
   constexpr std::size_t rows_per_scan = 200;
   for (std::optional<std::string> after;;) {

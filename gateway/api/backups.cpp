@@ -17,7 +17,9 @@ request_envelope make_backup_request(const request_context& context, std::size_t
   // No entity receives the request. A node of data format 5 finds the partition by the slot.
   auto request = context.make_request(controller_id(), request_mode::backup, packed(step));
   request.partition = static_cast<keys::partition_number>(partition);
-  request.to.slot = initial_slots_of(*request.partition, context.services().ports.partitions.initial_count()).first;
+  request.to.slot =
+      initial_slots_of(*request.partition, context.services().ports.partitions.initial_count())
+          .first;
   return request;
 }
 
@@ -44,7 +46,7 @@ handler_result start_backup(request_context& context) {
       .format = services.ports.entities.cluster_format(),
       .partitions = services.ports.partitions.initial_count(),
       .cluster_secret = {services.keys.cluster.begin(), services.keys.cluster.end()},
-.map = *map,
+      .map = *map,
       .chat_slots = context.parts().chat_slots};
   for (std::size_t i = 0; i < paused.size(); ++i)
     if (backup_step resume{}; paused[i] && unpack(paused[i]->bytes, resume))

@@ -1,10 +1,10 @@
 #pragma once
 /// The bodies that `resalehub backup create` exchanges with the admin listener.
 
+#include "actors/runtime/partition_map.hpp"
 #include "base/bounded.hpp"
 #include "base/described.hpp"
 #include "base/id.hpp"
-#include "actors/runtime/partition_map.hpp"
 
 namespace resalehub {
 
@@ -20,7 +20,8 @@ struct started_backup {
   partition_map map = {};  ///< without ranges in a backup of an earlier version
   std::uint32_t chat_slots = 0;
 };
-RESALEHUB_DESCRIBE(started_backup, backup, moment, format, partitions, cluster_secret, map, chat_slots)
+RESALEHUB_DESCRIBE(started_backup, backup, moment, format, partitions, cluster_secret, map,
+                   chat_slots)
 
 struct backup_read_body {
   backup_number backup;

@@ -58,8 +58,7 @@ class zip_writer {
 class export_archive final : public body_stream {
  public:
   export_archive(loop_state& loop, const user_id& person)
-      : loop_(loop),
-        scan_{.index = std::string{erasure::export_prefix} + to_text(person)} {}
+      : loop_(loop), scan_{.index = std::string{erasure::export_prefix} + to_text(person)} {}
 
   task<std::string> next() override {
     std::string part;

@@ -12,7 +12,7 @@ struct personal_data_scan {
   std::string index;
   std::optional<slot_number> slot = {};
   std::optional<keys::partition_number> partition = {};  ///< instead of `slot`
-  std::string from = {};  ///< empty at the start and at the end
+  std::string from = {};                                 ///< empty at the start and at the end
 
   task<result<std::vector<erasure::finding>>> read_page(loop_state& loop);
 };

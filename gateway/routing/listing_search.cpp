@@ -38,8 +38,8 @@ result<std::vector<commit_token>> read_min_commits(const request_context& contex
     const auto end = header.find_first_of(", ", at);
     auto& token = tokens.emplace_back();
     if (!read_number_pair(header.substr(at, end - at), ':', token.partition, token.index) ||
-        token.partition >= context.services().ports.partitions.current()->group_count() || token.index > index_max ||
-        tokens.size() > tokens_max)
+        token.partition >= context.services().ports.partitions.current()->group_count() ||
+        token.index > index_max || tokens.size() > tokens_max)
       return problem{
           code::malformed_request,
           "Min-Commit-Token takes up to 16 values of Commit-Token, separated by commas."};

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "actors/runtime/partition_map.hpp"
 #include "actors/runtime/request.hpp"
 #include "base/ports.hpp"
 #include "cluster/node/cluster_admin.hpp"
@@ -19,7 +20,6 @@
 #include "gateway/routing/node_status.hpp"
 #include "gateway/routing/people.hpp"
 #include "gateway/server/client_request.hpp"
-#include "actors/runtime/partition_map.hpp"
 
 namespace resalehub {
 
@@ -52,7 +52,7 @@ struct gateway_ports {
   object_bucket* bucket = nullptr;   ///< null: s3.url is not set
   cluster_admin* cluster = nullptr;  ///< null: the node has no admin listener
   const shared_partition_map& partitions = single_partition_map();
-  push_sink* broadcast = nullptr;    ///< reaches the clients of all nodes; null: only of this one
+  push_sink* broadcast = nullptr;  ///< reaches the clients of all nodes; null: only of this one
   /// `async_client::send` for the sign-up hook and the OpenID Connect provider; empty without them.
   std::function<void(client_request, std::function<void(result<client_response>)>)> fetch = {};
   /// Asks `resalehub up` for another node. Returns false if it does not run this node.

@@ -45,8 +45,11 @@ struct indexed_store : clock_port {
 
   std::shared_ptr<recorded_response> send(request wanted) {
     auto sink = std::make_shared<recorded_response>();
-    service->search(
-        {.wanted = std::move(wanted), .partitions = {0, 1}, .slots = map.current()->ranges, .deadline = {10'000}, .sink = sink});
+    service->search({.wanted = std::move(wanted),
+                     .partitions = {0, 1},
+                     .slots = map.current()->ranges,
+                     .deadline = {10'000},
+                     .sink = sink});
     return sink;
   }
   std::uint64_t count(const char* words) {

@@ -81,6 +81,7 @@ add_library(resalehub_simulated_cluster STATIC
   shopping.cpp
   shopping_checks.cpp
   simulated_cluster.cpp
+  split_workload.cpp
   takeover_workload.cpp
   timer_workload.cpp
   webhook_workload.cpp

@@ -3,7 +3,6 @@
 // moment, and none that was requested after it.
 
 #include "actors/catalog/vacation.hpp"
-#include "cluster/node/leader_directory.hpp"
 #include "cluster/node/partition_backup.hpp"
 #include "cluster/placement/controller.hpp"
 #include "tests/simulation/client_workload.hpp"
@@ -15,8 +14,7 @@ namespace {
 class backup_workload final : public client_workload {
  public:
   explicit backup_workload(simulated_cluster& cluster)
-      : client_workload(cluster, {.name = "backups", .pause_ms = 200, .actions_max = 40}),
-        partitions_(cluster.options().partitions) {}
+      : client_workload(cluster, {.name = "backups", .pause_ms = 200, .actions_max = 40}) {}
 
   void check() override {}  // each backup is checked when it ends
 
@@ -24,6 +22,7 @@ class backup_workload final : public client_workload {
   struct running_backup {
     std::uint32_t client;
     std::uint64_t number;
+    partition_map map;
     std::vector<std::uint64_t> log_indexes = {};
     std::size_t requested_before = 0;
     std::size_t acknowledged_before = 0;
@@ -32,14 +31,16 @@ class backup_workload final : public client_workload {
 
   void act(std::uint32_t client) override {
     if (!backup_ && random_.chance(100'000)) {
-      backup_ = running_backup{.client = client, .number = ++backups_started_};
-      return pause(0);
+      backup_ = running_backup{.client = client,
+                               .number = ++backups_started_,
+                               .map = cluster_.newest_map()};
+      return backup_->map.move ? end_backup() : pause(0);
     }
     const auto key = fresh_key();
     const user_id person{static_cast<slot_number>(random_.below(slots_max)),
                          derive_ulid("person in a backup", key)};
     const auto id = vacation::derive_id(person);
-    const auto row = keys::entity_record_key(partition_of(id.slot, partitions_), id);
+    const auto row = keys::entity_record_key(0, id).substr(sizeof(keys::partition_number));
     requested_.push_back(row);
     send(command_of<vacation::command>(id, person, vacation::start{}, key),
          [this, client, row](const client_response& response) {
@@ -49,7 +50,8 @@ class backup_workload final : public client_workload {
   }
 
   void pause(keys::partition_number partition) {
-    if (partition == partitions_) {  // this is the backup's moment
+    if (partition == backup_->map.ranges.size()) {  // this is the backup's moment
+      if (cluster_.newest_map().version != backup_->map.version) return end_backup();
       backup_->requested_before = requested_.size();
       backup_->acknowledged_before = acknowledged_.size();
       return resume(0);
@@ -63,13 +65,13 @@ class backup_workload final : public client_workload {
   }
 
   void resume(keys::partition_number partition) {
-    if (partition == partitions_) return read(0, 0);
+    if (partition == backup_->map.ranges.size()) return read(0, 0);
     send_step(partition, backup_action::resume, backup_->log_indexes[partition],
               [this, partition](const answer&) { resume(partition + 1); });
   }
 
   void read(keys::partition_number partition, std::uint64_t position) {
-    if (partition == partitions_) return check_backup();
+    if (partition == backup_->map.ranges.size()) return check_backup();
     send_step(partition, backup_action::read, position, [=, this](const answer& given) {
       backup_rows part{};
       resalehub::check(unpack(given.bytes, part), "the rows of a backup can be decoded");
@@ -95,7 +97,7 @@ class backup_workload final : public client_workload {
                  const std::function<void(const answer&)>& on_success) {
     request_envelope request;
     request.to = controller_id();
-    request.to.slot = first_slot_of(partition, partitions_);
+    request.partition = partition;
     request.mode = request_mode::backup;
     request.body = packed(backup_step{action, backup_->number, position});
     send(request, [this, on_success](const client_response& response) {
@@ -104,7 +106,6 @@ class backup_workload final : public client_workload {
     });
   }
 
-  const std::uint32_t partitions_;
   std::vector<std::string> requested_, acknowledged_;  ///< keys of the entities' rows
   std::optional<running_backup> backup_;
   std::uint64_t backups_started_ = 0;

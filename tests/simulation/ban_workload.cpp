@@ -30,16 +30,19 @@ class ban_workload final : public client_workload {
 
   void check() override {
     check_eventually("U4", delivery_limit_ns, [this] { return find_outdated_room(); });
-    audit_log::chain_verifier verifier{audit_log::topic::staff, 0, {}};
     std::multiset<std::string> recorded;
-    for (const auto& row : rows_of(1, {.index = index_of(audit_log::topic::staff),
-                                      .limit = all_rows,
-                                      .slot = person_.slot})) {
-      verifier.add_row(row);
-      for (const auto& one : audit_log::read_block(row.value).entries) recorded.insert(one.action);
-    }
     audit_log::verification found;
-    verifier.finish(found);
+    for (keys::partition_number p = 0; p < cluster_.partition_count(); ++p) {
+      audit_log::chain_verifier verifier{audit_log::topic::staff, p, {}};
+      for (const auto& row : rows_of(
+               1,
+               {.index = index_of(audit_log::topic::staff), .limit = all_rows, .partition = p})) {
+        verifier.add_row(row);
+        for (const auto& one : audit_log::read_block(row.value).entries)
+          recorded.insert(one.action);
+      }
+      verifier.finish(found);
+    }
     for (const auto& one : found.violations) report_violation("R5", "audit log of " + one);
     for (const auto& key : acknowledged_)
       if (recorded.count(key) != 1) report_violation("K1", key + " is not audited exactly once");

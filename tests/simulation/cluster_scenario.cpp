@@ -21,7 +21,7 @@ const entity_kind* kinds(kind_prefix prefix) {
 run_options draw_cluster_options(std::uint64_t seed) {
   std::array<std::string_view, workload_rows.size()> names;
   for (std::size_t n = 0; n < names.size(); ++n) names[n] = workload_rows[n].name;
-  return draw_options(seed, names);
+  return draw_options(seed, std::span{names}.subspan(1));
 }
 
 /// The last applied entry and a hash of all rows of a replica.
@@ -47,7 +47,7 @@ contents contents_of(const state_store& store, keys::partition_number partition)
 /// Invariant L3: all replicas of a partition have the same content. `difference` says how they
 /// differ.
 bool replicas_agree(simulated_cluster& cluster, std::string* difference) {
-  for (keys::partition_number p = 0; p < cluster.options().partitions; ++p) {
+  for (keys::partition_number p = 0; p < cluster.partition_count(); ++p) {
     std::optional<contents> first;
     for (machine_number number = 1; number <= cluster.machines(); ++number) {
       contents here;

@@ -8,7 +8,6 @@
 #include "actors/catalog/question.hpp"
 #include "actors/feed/consumer.hpp"
 #include "actors/runtime/event_scan.hpp"
-#include "cluster/node/leader_directory.hpp"
 #include "tests/simulation/client_workload.hpp"
 #include "tests/simulation/workloads.hpp"
 
@@ -18,9 +17,7 @@ namespace {
 class feed_workload final : public client_workload {
  public:
   explicit feed_workload(simulated_cluster& cluster)
-      : client_workload(cluster, {.name = "feed", .pause_ms = 400, .actions_max = 60}),
-        partitions_(cluster.options().partitions),
-        processed_(partitions_) {}
+      : client_workload(cluster, {.name = "feed", .pause_ms = 400, .actions_max = 60}) {}
 
   void check() override {
     check_eventually("feed", delivery_limit_ns, [this] { return find_problem(); });
@@ -34,12 +31,6 @@ class feed_workload final : public client_workload {
   static user_id account(std::uint64_t number) {
     return {static_cast<slot_number>(number % accounts * slots_max / accounts),
             derive_ulid("feed account")};
-  }
-  event_range range_of(std::uint16_t partition, std::uint64_t after, std::size_t limit) const {
-    return {.index = std::string{feed_index},
-            .slot = first_slot_of(partition, partitions_),
-            .after = after,
-            .limit = limit};
   }
 
   void act(std::uint32_t client) override {
@@ -88,11 +79,11 @@ class feed_workload final : public client_workload {
                                                                 .lease_ms = milliseconds{1'000},
                                                                 .backoff_ms = {},
                                                                 .attempts_max = 1},
-                                                 .partitions = partitions_});
+                                                 .partitions = cluster_.options().partitions});
       check_positions(*s);
-      const auto partition = static_cast<std::uint16_t>(random_.below(partitions_));
+      const auto partition = static_cast<std::uint16_t>(random_.below(cluster_.partition_count()));
       const auto range =
-          range_of(partition, s->partitions[partition].position, 1 + random_.below(20));
+          feed_range(partition, progress_in(*s, partition).position, 1 + random_.below(20));
       list(make_event_scan(range), [this, partition, range](const client_rows& rows) {
         if (rows && *rows && !(*rows)->empty()) process(partition, events_in_rows(range, **rows));
       });
@@ -118,7 +109,7 @@ class feed_workload final : public client_workload {
   }
 
   void check_positions(const consumer::state& s) {
-    for (std::size_t i = 0; i < partitions_; ++i)
+    for (std::size_t i = 0; i < s.partitions.size(); ++i)
       if (s.partitions[i].position > processed_[i].size())
         report_violation("feed", "the consumer skipped events of partition " + std::to_string(i));
   }
@@ -135,12 +126,14 @@ class feed_workload final : public client_workload {
 
   std::string find_problem() {
     std::map<entity_id, int> counts;
+    std::map<event_id, std::uint16_t> feed_of;
     std::map<user_id, events_by_partition> expected;
-    for (std::uint16_t partition = 0; partition < partitions_; ++partition) {
+    for (std::uint16_t partition = 0; partition < cluster_.partition_count(); ++partition) {
       std::vector<event_id> ids;
-      for (const auto& one : read_gapless(range_of(partition, 0, all_rows))) {
+      for (const auto& one : read_gapless(feed_range(partition, 0, all_rows))) {
         ++counts[one.entity];
         ids.push_back(event_id_of(one));
+        if (!feed_of.emplace(ids.back(), partition).second) return "two events have the same id";
         for (const auto& reader : one.accounts) expected[reader][partition].push_back(ids.back());
       }
       ids.resize(processed_[partition].size());
@@ -152,16 +145,15 @@ class feed_workload final : public client_workload {
       const auto reader = account(number);
       events_by_partition found;
       for (const auto& one : read_gapless({account_events_index(reader), reader.slot, 0, all_rows}))
-        found[partition_of(one.entity.slot, partitions_)].push_back(event_id_of(one));
+        found[feed_of[event_id_of(one)]].push_back(event_id_of(one));
       if (found != expected[reader])
         return "the log of " + to_text(reader) + " differs from the feeds";
     }
     return {};
   }
 
-  const std::uint32_t partitions_;
   std::vector<entity_id> questions_;
-  std::vector<std::vector<event_id>> processed_;  ///< by partition, without repetitions
+  events_by_partition processed_;  ///< without repetitions
 };
 
 }  // namespace

@@ -16,7 +16,6 @@
 #include "actors/trade/order.hpp"
 #include "actors/verify/verifier.hpp"
 #include "base/json.hpp"
-#include "cluster/node/leader_directory.hpp"
 #include "tests/simulation/client_workload.hpp"
 #include "tests/simulation/workloads.hpp"
 
@@ -53,8 +52,9 @@ class history_workload final : public client_workload {
         setup, [this] { client_workload::start(); }, setup_retries);
     for (const auto& seller : sellers_)
       play({onboarding(seller), choose_bank(seller, sandbox_bank::behaviour::pays)}, [] {});
-    cluster_.time().after(random_.between(2, 20) * second_ns,
-                          [this] { verify_during_faults(make_verifier()); });
+    cluster_.time().after(random_.between(2, 20) * second_ns, [this] {
+      verify_during_faults(make_verifier(), cluster_.newest_map().version);
+    });
   }
 
   void check() override {
@@ -222,18 +222,14 @@ class history_workload final : public client_workload {
   }
 
   std::shared_ptr<verify::verifier> make_verifier() {
-    std::vector<slot_number> slots;
-    const auto partitions = cluster_.options().partitions;
-    for (keys::partition_number p = 0; p < partitions; ++p)
-      slots.push_back(first_slot_of(p, partitions));
-    return std::make_shared<verify::verifier>(slots, cluster_.now_at(1));
+    return std::make_shared<verify::verifier>(cluster_.partition_count(), cluster_.now_at(1));
   }
   static scan scan_of(const verify::row_range& range) {
     scan wanted;
     wanted.index = range.index;
     wanted.from = range.from;
     wanted.limit = range.limit;
-    wanted.slot = range.slot;
+    wanted.partition = range.partition;
     return wanted;
   }
 
@@ -252,15 +248,16 @@ class history_workload final : public client_workload {
     return unresolved;
   }
 
-  void verify_during_faults(const std::shared_ptr<verify::verifier>& reader) {
-    if (stopped()) return;
+  void verify_during_faults(const std::shared_ptr<verify::verifier>& reader,
+                            std::uint64_t map_version) {
+    if (stopped() || map_version != cluster_.newest_map().version) return;
     if (reader->next_scan() == nullptr) {
       judge(verify::check_invariants(reader->facts()));
       return;
     }
     list(scan_of(*reader->next_scan()), [=, this](const client_rows& rows) {
       if (rows && *rows) reader->add_page(**rows);
-      verify_during_faults(reader);
+      verify_during_faults(reader, map_version);
     });
   }
 

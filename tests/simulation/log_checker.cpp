@@ -88,6 +88,7 @@ class log_checker::event_counter final : public write_visitor {
     if (where != family::events) return;
     const auto version = big_endian_at<std::uint64_t>(key, key.size() - version_bytes);
     key.remove_suffix(version_bytes);
+    key.remove_prefix(sizeof(keys::partition_number));
     auto found = versions_.find(key);
     if (found == versions_.end()) found = versions_.emplace(key, 0).first;
     found->second = std::max(found->second, version);
@@ -247,9 +248,8 @@ void log_checker::count_events(const committed_entries& entries) {
     check(visit(*list, counter), "a committed write list can be read");
 }
 
-std::uint64_t log_checker::committed_version(keys::partition_number partition,
-                                             const entity_id& of) const {
-  auto key = keys::event_key(partition, of, 0);
+std::uint64_t log_checker::committed_version(const entity_id& of) const {
+  auto key = keys::event_key(0, of, 0).substr(sizeof(keys::partition_number));
   key.resize(key.size() - version_bytes);
   const auto found = versions_.find(key);
   return found == versions_.end() ? 0 : found->second;

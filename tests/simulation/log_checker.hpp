@@ -56,7 +56,7 @@ class log_checker {
   std::uint64_t entries_applied() const { return entries_applied_; }
   /// How many events of an entity are committed, according to the entries applied so far on any
   /// node.
-  std::uint64_t committed_version(keys::partition_number partition, const entity_id& of) const;
+  std::uint64_t committed_version(const entity_id& of) const;
 
  private:
   struct entry {

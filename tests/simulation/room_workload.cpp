@@ -10,7 +10,6 @@
 #include "actors/entity/row_key.hpp"
 #include "actors/runtime/stored_rows.hpp"
 #include "base/json.hpp"
-#include "cluster/node/leader_directory.hpp"
 #include "tests/simulation/client_workload.hpp"
 #include "tests/simulation/stable_hash.hpp"
 #include "tests/simulation/workloads.hpp"
@@ -199,7 +198,7 @@ class room_workload final : public client_workload {
   /// Compares the replica on this machine, if it has one, with the messages that all nodes agree
   /// on.
   void check_rows(const simulated_room& one, machine_number at) {
-    const auto partition = partition_of(one.id.slot, cluster_.options().partitions);
+    const auto partition = cluster_.partition_of(one.id.slot);
     if (!cluster_.is_up(at) || cluster_.at(at).has_flipped_bit) return;
     const auto& store = cluster_.at(at).running->state();
     if (store.members(partition).empty()) return;

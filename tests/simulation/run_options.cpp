@@ -98,6 +98,15 @@ run_options draw_options(std::uint64_t seed, std::span<const std::string_view> o
   return drawn;
 }
 
+run_options with_splits(run_options drawn) {
+  drawn.workloads.emplace_back("splits");
+  drawn.warmup_ms = 1'000;
+  drawn.fault_phase_ms = 8'000 + drawn.fault_phase_ms / 10;
+  for (const auto always : {fault_class::links_cut, fault_class::pauses, fault_class::crashes})
+    if (!drawn.has(always)) drawn.faults.push_back(always);
+  return drawn;
+}
+
 std::string to_text(const run_options& of) {
   std::string out = "seed " + std::to_string(of.seed);
   const auto number = [&](std::string_view name, auto value) {

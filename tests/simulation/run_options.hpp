@@ -39,6 +39,9 @@ struct run_options {
 /// Draws the options of a seed. `offered` names all workloads; at least one of them is chosen.
 run_options draw_options(std::uint64_t seed, std::span<const std::string_view> offered);
 
+/// Adds the workload "splits", cut links, pauses and crashes, and makes the run short.
+run_options with_splits(run_options drawn);
+
 std::string to_text(const run_options& options);
 /// Returns nothing if the line is not exactly in the form that `to_text` writes.
 std::optional<run_options> options_from_text(std::string_view line);

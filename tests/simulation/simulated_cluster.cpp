@@ -5,7 +5,6 @@
 
 #include "base/message_pack.hpp"
 #include "cluster/node/joining.hpp"
-#include "cluster/node/leader_directory.hpp"
 #include "cluster/node/node_settings.hpp"
 #include "tests/simulation/fault_effects.hpp"
 
@@ -43,6 +42,7 @@ node_actors_options options_for(const run_options& of) {
     out.limits.outbox_in_flight = 4;
     out.limits.chain_steps_max = of.seed % 8;  // so that chains end after every possible step
     out.limits.batch_bytes_max = 2048;
+    out.limits.move_step_bytes = 8192;
     out.limits.move_step_bytes = 4096;
     out.limits.move_backlog_bytes_max = 65'536;
   }
@@ -88,8 +88,7 @@ class simulated_cluster::client_sink final : public response_sink, public scan_s
  private:
   /// Invariant A2: a response contains only committed changes.
   void check_version(const answer& given, const entity_id& of) {
-    const auto partition = partition_of(of.slot, cluster_.options_.partitions);
-    const auto committed = cluster_.log_checker_.committed_version(partition, of);
+    const auto committed = cluster_.log_checker_.committed_version(of);
     if (given.version > committed)
       cluster_.report_violation("A2", "version " + std::to_string(given.version) + " of " +
                                           to_text(of) + " is in a response, but only " +
@@ -173,10 +172,24 @@ void simulated_cluster::note(machine_number machine, std::string_view what, std:
 void simulated_cluster::report_violation(std::string invariant, std::string sentence) {
   if (first_violation_) return;
   for (const auto& one : machines_)
-    for (keys::partition_number p = 0; p < options_.partitions && is_up(one->number); ++p)
+    for (keys::partition_number p = 0; p < partition_count() && is_up(one->number); ++p)
       one->running->use_stores([&] { note(one->number, "stored", 0, one->running->describe(p)); });
   note(0, "violated", 0, invariant + ": " + sentence);
   first_violation_ = violation{std::move(invariant), std::move(sentence)};
+}
+
+partition_map simulated_cluster::newest_map() const {
+  auto newest = partition_map::initial(options_.partitions);
+  for (const auto& one : machines_)
+    if (one->persisted.known.map.version > newest.version) newest = one->persisted.known.map;
+  return newest;
+}
+
+keys::partition_number simulated_cluster::partition_of(slot_number slot) const {
+  const auto map = newest_map();
+  keys::partition_number partition = 0;
+  while (!map.ranges.at(partition).contains(slot)) ++partition;
+  return partition;
 }
 
 bool simulated_cluster::start_cluster() {
@@ -501,7 +514,7 @@ std::optional<stored_membership> simulated_cluster::members_of(keys::partition_n
 /// Returns whether each partition with a voter on this machine has two more running voters with
 /// intact disks, so that no data is lost with this machine.
 bool simulated_cluster::can_lose(const simulated_machine& of) {
-  for (keys::partition_number p = 0; p < options_.partitions; ++p) {
+  for (keys::partition_number p = 0; p < partition_count(); ++p) {
     const auto known = members_of(p);
     if (!known || known->members.is_joint_consensus()) return false;
     bool here = false;
@@ -518,6 +531,7 @@ bool simulated_cluster::can_lose(const simulated_machine& of) {
 }
 
 void simulated_cluster::apply(const fault& one) {
+  if (newest_map().move) ++counts_["faults begun during a split or merge"];
   note(0, "fault", static_cast<std::uint64_t>(one.kind), to_text(one));
   if (simulation::apply_fault(one, network_, time_)) return;
   for (const auto number : one.machines.list()) {

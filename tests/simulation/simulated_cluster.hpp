@@ -90,6 +90,11 @@ class simulated_cluster {
   trace& log() { return log_; }
   std::uint32_t machines() const { return options_.machines; }
   simulated_machine& at(machine_number number) { return *machines_.at(number - 1); }
+  /// Returns the newest partition map that any node knows.
+  partition_map newest_map() const;
+  /// Includes partitions without slots.
+  std::uint32_t partition_count() const { return newest_map().group_count(); }
+  keys::partition_number partition_of(slot_number slot) const;
   /// Ends the run. Only the first violation is kept.
   void report_violation(std::string invariant, std::string sentence);
   const std::optional<violation>& first_violation() const { return first_violation_; }

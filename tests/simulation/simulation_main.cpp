@@ -19,6 +19,7 @@ struct arguments {
   detail how_much = detail::summary;
   std::string regressions;
   std::string variants;
+  bool has_splits = false;
 };
 
 arguments parse_arguments(int count, char** values) {
@@ -36,6 +37,7 @@ arguments parse_arguments(int count, char** values) {
       .add_option("--workloads", out.plan.workloads,
                   "comma-separated workloads that replace those drawn by the seeds")
       ->delimiter(',');
+  program.add_flag("--splits", out.has_splits, "split and merge partitions in every run");
   const auto everything = [&](std::int64_t) { out.how_much = detail::trace; };
   program.add_flag_function("--trace", everything, "with --seed: print each event of the run");
   program
@@ -72,7 +74,11 @@ std::vector<job> read_regressions(const scenario& what, const std::string& path)
 
 int main(int count, char** values) {
   auto given = parse_arguments(count, values);
-  const auto what = linked_scenario();
+  auto what = linked_scenario();
+  if (given.has_splits) {
+    what.options = [](std::uint64_t seed) { return with_splits(linked_scenario().options(seed)); };
+    if (!given.plan.workloads.empty()) given.plan.workloads.emplace_back("splits");
+  }
   if (!given.variants.empty() && !given.seed)
     return run_broken_variants(what, given.variants, given.plan);
   if (given.seed) {

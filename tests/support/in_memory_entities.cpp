@@ -8,10 +8,10 @@
 #include "actors/ports/sandbox_payout.hpp"
 #include "actors/runtime/event_scan.hpp"
 #include "actors/runtime/index_rows_port.hpp"
+#include "actors/runtime/row_slots.hpp"
 #include "base/check.hpp"
 #include "search/client.hpp"
 #include "search/listing_index.hpp"
-#include "actors/runtime/row_slots.hpp"
 
 namespace resalehub::testing {
 namespace {
@@ -85,8 +85,7 @@ result<answer> in_memory_entities::outcome_of(const resalehub::request_envelope&
   if (!made) return std::move(made).problem();
   there->version += made->events.size();
   for (auto& row : made->rows_erased) rows_.erase({row.index, row.key});
-  for (auto& row : made->rows_put)
-    rows_[{row.index, row.key}] = row_of_slot(request.to.slot, row);
+  for (auto& row : made->rows_put) rows_[{row.index, row.key}] = row_of_slot(request.to.slot, row);
   append_to_feed(std::move(made->feed_events));
   carry_out(request.to, made->effects, request.id);
   if (std::holds_alternative<resalehub::reply_deferred>(made->reply.content)) {

@@ -5,7 +5,6 @@
 #include <caf/send.hpp>
 #include <utility>
 
-#include "cluster/node/leader_directory.hpp"
 #include "tests/simulation/kit/interposed_node.hpp"
 
 namespace resalehub::simulation {
@@ -275,7 +274,7 @@ void interposer::on_decision(const entity_id& who, std::string_view type, stage 
   const auto machine = acting_->machine();
   const entity_actor_place here{.machine = machine, .actor = acting_actor_};
   loaded_[who] = here;
-  leaders_[partition_of(who.slot, cluster_->options().partitions)] = machine;
+  leaders_[cluster_->partition_of(who.slot)] = machine;
   const auto* fault = find_fault(type, [&](const actor_fault& one) {
     const auto& filter = one.message.filter;
     if (one.message.kind != message_kind::to_entity || !hits_receiver(one.action)) return false;

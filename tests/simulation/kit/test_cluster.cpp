@@ -5,7 +5,6 @@
 #include <caf/send.hpp>
 
 #include "actors/entity_kinds.hpp"
-#include "cluster/node/leader_directory.hpp"
 #include "cluster/node/partition_actor.hpp"
 
 namespace resalehub::simulation {
@@ -298,7 +297,7 @@ std::vector<partition_status> test_cluster::partitions() {
 }
 
 keys::partition_number test_cluster::partition_of(const entity_id& who) const {
-  return resalehub::partition_of(who.slot, options_.partitions);
+  return cluster_->partition_of(who.slot);
 }
 
 machine_number test_cluster::leader_of(const entity_id& who) {
