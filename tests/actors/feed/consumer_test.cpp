@@ -72,6 +72,16 @@ TEST_CASE("a partition is leased to one member until the lease expires", "[feed]
   one.when({}, acknowledge{old}).refused(code::lease_lost);
 }
 
+TEST_CASE("a partition from a split waits for the earlier events of its entities", "[feed]") {
+  auto one = after_events({acknowledged{0, 6}});
+  const std::vector<feed_barrier> barriers{{0, {0, 7}}, {3, {1, 1}}};
+  CHECK(limit_by_barriers(one.state(), 10, barriers) == 0);
+  one.after({}, acknowledge{take(one, {{0, 6, 7}})});
+  CHECK(limit_by_barriers(one.state(), 10, barriers) == 3);
+  one.after({}, acknowledge{take(one, {{2, 0, 3}})});
+  CHECK(progress_in(one.state(), 2).position == 3);
+}
+
 TEST_CASE("an acknowledgement counts once, and partitions take turns", "[feed]") {
   auto one = after_events();
   const auto lease = take(one, {{0, 0, 5}});
