@@ -100,9 +100,8 @@ result<decision<event>> handle(const state& s, const open_support_access& c, con
   if (!ctx.caller.is_none()) return entity_not_found();
   if (!s.access.privileges.roles.empty()) return staff_account_problem();
   if (s.access.privileges.standing == account_standing::banned) return account_suspended_problem();
-  // No scope that moves money or writes to other people.
   const api_key key{.name = {},
-                    .scopes = {"carts:write", "listings:write"},
+                    .scopes = {"carts:write"},
                     .created_at = ctx.now,
                     .support = c.support};
   auto d = grant_key({.number = s.sessions_started + 1, .key = key, .is_new = true});

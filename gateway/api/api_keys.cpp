@@ -200,7 +200,7 @@ api_resource api_key_routes() {
               {.method = post,
                .pattern = "/v1/admin/users/{id}/login-as",
                .summary = "Returns a key with which you act as a user for 30 minutes.",
-               .description = "It reads what the user sees, and changes only listings and the "
+               .description = "It reads what the user sees, pauses listings and changes the "
                               "cart. The user is notified. It ends with your own session.",
                .caller = access::support,
                .body = &json_body<empty_body>,

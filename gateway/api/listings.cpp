@@ -279,7 +279,8 @@ api_resource listing_routes() {
                .example_values = R"({
                  "status": "paused",
                  "allowed_actions": ["edit", "resume", "close", "adjust_stock", "remove"]
-               })"}),
+               })",
+               .allows_support = true}),
           api::command<listing::resume>({.method = post,
                                          .pattern = "/v1/listings/{id}/resume",
                                          .summary = "Puts a paused listing on sale again.",

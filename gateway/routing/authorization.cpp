@@ -13,10 +13,16 @@ bool has_required_role(const route& row, const access_rights& rights) {
   }
 }
 
+/// Support must not set a price or put anything on sale: an accomplice could buy it.
+bool admits_acting_support(const route& row) {
+  return !row.is_owner_only &&
+         (row.method == http_method::get || row.scope == "carts" || row.allows_support);
+}
+
 std::optional<problem> check_scope(const route& row, const access_rights& rights) {
-  if (rights.support && row.method == http_method::get && !row.is_owner_only) return std::nullopt;
   const auto scope = row.required_scope();
-  if (std::count(rights.scopes.begin(), rights.scopes.end(), scope) > 0) return std::nullopt;
+  if (rights.support ? admits_acting_support(row) : std::ranges::count(rights.scopes, scope) > 0)
+    return std::nullopt;
   if (scope.empty() || rights.support)
     return problem{code::forbidden, "Only the owner of the account can do this, after signing in."};
   return problem{code::forbidden, "The API key needs the scope " + scope + "."};
@@ -31,6 +37,15 @@ std::optional<problem> check_rights(const route& row, const access_rights& right
     return account_suspended_problem();
   if (rights.is_api_key()) return check_scope(row, rights);
   return std::nullopt;
+}
+
+void remove_pickup_codes(std::string& json) {
+  // No text of a user can look like this, because quotation marks in texts are escaped.
+  constexpr std::string_view start = R"("pickup_code":")";
+  for (auto at = json.find(start); at != std::string::npos; at = json.find(start, at)) {
+    const auto quote = at + start.size() - 1;
+    json.replace(quote, json.find('"', quote + 1) + 1 - quote, "null");
+  }
 }
 
 }  // namespace resalehub

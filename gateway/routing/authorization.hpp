@@ -1,6 +1,6 @@
 #pragma once
 /// Decides whether a caller may use a route at all. Entities decide whether the caller may see or
-/// change them. A pure function.
+/// change them. Any thread.
 
 #include "actors/accounts/access_rights.hpp"
 #include "gateway/routing/route.hpp"
@@ -9,5 +9,8 @@ namespace resalehub {
 
 /// Refuses with forbidden if a role or a scope is missing, and with account_suspended.
 std::optional<problem> check_rights(const route& row, const access_rights& rights);
+
+/// Prepares a response for support that acts as a buyer. An order's pickup code releases its money.
+void remove_pickup_codes(std::string& json);
 
 }  // namespace resalehub

@@ -239,6 +239,7 @@ task<http_response> request_dispatcher::respond(http_request& request) {
   apply_if_none_match(context, response);
   add_route_headers(context, limit, response);
   if (response.content_type.starts_with("image/")) co_return response;  // its bytes must not change
+  if (context.rights.support) remove_pickup_codes(response.body);
   auto* age = context.age ? &context.age : nullptr;
   const auto unnamed_people = fill_in_cached_names(loop, response.body);
   if (!unnamed_people.empty())

@@ -119,8 +119,13 @@ struct route {
   std::string_view scope{};
   /// Refused for API keys and for support that acts as the user.
   bool is_owner_only = false;
+  /// Support that acts as the user may call the route although it changes more than the cart.
+  bool allows_support = false;
   /// A suspended account may call the route although it is no GET.
   bool allows_suspended = false;
+  /// Each request reads the caller's account first. Set this if the route writes to other people
+  /// through an entity that has no copy of the caller's standing.
+  bool checks_standing = false;
   /// The caller must have proved their identity recently (fresh_proof.hpp).
   bool needs_fresh_proof = false;
   /// An operator moves money by hand. Refused if the option admin.moves_money is off.

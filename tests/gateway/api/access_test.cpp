@@ -166,3 +166,13 @@ TEST_CASE_METHOD(staff_fixture, "support acts as a user openly and for a limited
   }
   CHECK(get_as(key, "/v1/me").code() == "session_revoked");
 }
+
+TEST_CASE_METHOD(staff_fixture, "support that acts as a seller cannot sell anything cheaply",
+                 "[access]") {
+  const std::string key = act_on(anna, "login-as").body["secret"];
+  const auto path = "/v1/listings/" + listing;
+  const json cheap{{"price", {{"amount", 1}, {"currency", "EUR"}}}};
+  CHECK(api.call("PATCH", path, {.token = key, .body = cheap}).code() == "forbidden");
+  CHECK(post_as(key, path + "/pause").status == 200);
+  CHECK(post_as(key, path + "/resume").code() == "forbidden");
+}

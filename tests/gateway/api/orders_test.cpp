@@ -87,9 +87,13 @@ TEST_CASE_METHOD(sold_order, "a repeated refund request pays once", "[orders]") 
   CHECK(available() == 1);
 }
 
-TEST_CASE("an order is handed over with the buyer's code", "[orders]") {
+TEST_CASE("an order is handed over with a code that only its buyer sees", "[orders]") {
   sold_order one{json::parse(
       R"({"shipping_options":[{"method":"pickup","price":{"amount":0,"currency":"EUR"}}]})")};
+  auto support = one.api.sign_up_staff("sue", "support");
+  support.token = one.post(support, "/v1/admin/users/" + one.berta.id + "/login-as")["secret"];
+  for (const auto& shown : {one.get(support, one.path), one.get(support, "/v1/orders")["data"][0]})
+    CHECK(shown.at("fulfilment").at("pickup_code").is_null());
   const auto target = one.path + "/hand-over";
   CHECK(one.post(one.anna, target, {{"code", "000000"}})["meta"]["tries_left"] == 4);
   const json right{{"code", one.get(one.berta, one.path)["fulfilment"]["pickup_code"]}};

@@ -66,9 +66,9 @@ std::string expected_code(const route& row, const std::string& caller) {
   if (caller == "key")
     return admitted_if(row.scope == (reads ? "orders" : "listings"), "forbidden");
   if (caller == "acting_support")
-    return admitted_if(
-        !row.is_owner_only && (reads || row.scope == "listings" || row.scope == "carts"),
-        "forbidden");
+    return admitted_if(!row.is_owner_only && (reads || row.pattern == "/v1/listings/{id}/pause" ||
+                                              row.pattern.starts_with("/v1/carts")),
+                       "forbidden");
   return "unknown_parameter";
 }
 

@@ -478,7 +478,7 @@ const de: Texts = {
     reinstate: 'Wieder freigeben',
     actAs: (name: string) => `Als ${name} handeln`,
     actAsHint:
-      'Dieser Tab zeigt 30 Minuten lang, was die Person sieht. Du kannst nur Anzeigen und den Warenkorb ändern. Die Person wird benachrichtigt.',
+      'Dieser Tab zeigt 30 Minuten lang, was die Person sieht. Du kannst nur Anzeigen pausieren und den Warenkorb ändern. Die Person wird benachrichtigt.',
     acting: (name: string) => `Du handelst als ${name}.`,
     stopActing: 'Beenden',
     suspendedNote: 'Dein Konto ist eingeschränkt: Du kannst nicht kaufen, verkaufen oder schreiben.',

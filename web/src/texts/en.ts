@@ -471,7 +471,7 @@ const en = {
     reinstate: 'Reinstate',
     actAs: (name: string) => `Act as ${name}`,
     actAsHint:
-      'For 30 minutes this tab shows what the person sees. You can change only listings and the cart. The person is notified.',
+      'For 30 minutes this tab shows what the person sees. You can only pause listings and change the cart. The person is notified.',
     acting: (name: string) => `You are acting as ${name}.`,
     stopActing: 'Stop',
     suspendedNote: 'Your account is suspended: you cannot buy, sell or write messages.',
