@@ -240,7 +240,7 @@ using command =
                                change_password, save_address, remove_address, merge_guest_cart,
                                set_avatar, set_roles, set_standing, open_support_access, create_key,
                                edit_key, rotate_key, revoke_key, note_key_use, count_review,
-                               erase_person, moderation::verdict>;
+                               erase_person, moderation::verdict, check_standing>;
 RESALEHUB_DESCRIBE(sign_up, profile, password_hash, client, merge, sign_in, name_screening)
 RESALEHUB_DESCRIBE(open_session, client, merge, evidence)
 RESALEHUB_DESCRIBE(refresh, session, generation, device)

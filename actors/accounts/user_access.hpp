@@ -84,6 +84,8 @@ struct revoke_key {  ///< Sent by the user. The reply is empty.
 struct note_key_use {  ///< Sent by the gateway. The reply is empty.
   std::uint64_t key;
 };
+struct check_standing {};  ///< Sent by a checkout. The reply is empty, or account_suspended.
+RESALEHUB_DESCRIBE(check_standing)
 RESALEHUB_DESCRIBE(set_roles, roles)
 RESALEHUB_DESCRIBE(set_standing, standing, reason)
 RESALEHUB_DESCRIBE(open_support_access, support)

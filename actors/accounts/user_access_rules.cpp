@@ -157,6 +157,14 @@ result<decision<event>> handle(const state& s, const note_key_use& c, const cont
   return d;
 }
 
+// -- decide: enforcement --------------------------------------------------------------------------
+
+result<decision<event>> handle(const state& s, const check_standing&, const context& ctx) {
+  if (!checkout_id::has_same_kind(ctx.caller)) return entity_not_found();
+  if (is_restricted(s)) return account_suspended_problem();
+  return decision<event>{.reply = empty_reply()};
+}
+
 result<decision<event>> enforce_access(const state& s, result<decision<event>> made) {
   if (!made) return made;
   const bool is_banned = s.access.privileges.standing == account_standing::banned;

@@ -8,6 +8,7 @@ namespace resalehub::user {
 result<decision<event>> handle(const state& s, const set_roles& c, const context& ctx);
 result<decision<event>> handle(const state& s, const set_standing& c, const context& ctx);
 result<decision<event>> handle(const state& s, const open_support_access& c, const context& ctx);
+result<decision<event>> handle(const state& s, const check_standing& c, const context& ctx);
 result<decision<event>> handle(const state& s, const create_key& c, const context& ctx);
 result<decision<event>> handle(const state& s, const edit_key& c, const context& ctx);
 result<decision<event>> handle(const state& s, const rotate_key& c, const context& ctx);

@@ -428,6 +428,10 @@ void apply_event(state& s, const payment_dropped&) { s.charge.reset(); }
 void apply_event(state& s, const cart_claimed&) {
   s.pending_steps = {{.kind = step_kind::charge, .attempt = s.attempt}};
 }
+void apply_event(state& s, const buyer_check_started&) {
+  s.pending_steps = {{.kind = step_kind::check_buyer, .attempt = s.attempt}};
+}
+void apply_event(state& s, const buyer_checked&) { apply_event(s, cart_claimed{}); }
 void apply_event(state& s, const payment_refused&) { enter_idle_phase(s, phase::reserved); }
 void apply_event(state& s, const voiding_started& e) {
   s.phase = phase::voiding;

@@ -66,18 +66,19 @@ enum class step_kind {
   cancel_charge,  ///< have the payment cancelled
   complete_cart,  ///< remove what was bought from the cart
   place_order,
-  close_cart,  ///< report to the account of the buyer that the cart is empty
-  take_over,   ///< have another checkout of the buyer release the stock of a line
+  close_cart,   ///< report to the account of the buyer that the cart is empty
+  take_over,    ///< have another checkout of the buyer release the stock of a line
+  check_buyer,  ///< without a cart: make sure that the buyer is not suspended or banned
 };
 BOOST_DESCRIBE_ENUM(step_kind, hold, release, claim_cart, charge, cancel_charge, complete_cart,
-                    place_order, close_cart, take_over)
+                    place_order, close_cart, take_over, check_buyer)
 
 /// One action of the saga at another entity. The encoded step is the tag of the delivery, so that
 /// the answer can be matched to its step. The payment answers with `report_payment` instead.
 struct step {
   step_kind kind;
   /// The number of the line's `hold` in `state::holds` for hold, release and take_over;
-  /// the value of `state::attempt` for claim_cart, charge and cancel_charge.
+  /// the value of `state::attempt` for claim_cart, check_buyer, charge and cancel_charge.
   std::uint32_t attempt = 0;
   /// Number of the line (hold, release, take_over) or of the order (place_order).
   std::uint32_t number = 0;
@@ -317,6 +318,8 @@ struct payment_started {
 };
 /// This checkout alone may now pay for the cart, so the buyer is charged next.
 struct cart_claimed {};
+struct buyer_check_started {};
+struct buyer_checked {};
 struct charge_started {
   payment_id id;
 };
@@ -362,13 +365,13 @@ struct orphan_reservation_released {
 };
 struct cart_emptied {};  ///< everything in the cart was bought; the next step is `close_cart`
 struct completed {};
-using event =
-    std::variant<started, updated, extended, reserving_started, line_held, line_refused,
-                 take_over_started, take_over_finished, reserved, payment_started, cart_claimed,
-                 payment_refused, voiding_started, payment_captured, cancel_requested,
-                 releasing_started, line_released, reopened, expired, cancelled, step_finished,
-                 step_refused, step_retried, orphan_reservation_released, cart_emptied, completed,
-                 charge_started, payment_resumed, payment_dropped>;
+using event = std::variant<started, updated, extended, reserving_started, line_held, line_refused,
+                           take_over_started, take_over_finished, reserved, payment_started,
+                           cart_claimed, buyer_check_started, buyer_checked, payment_refused,
+                           voiding_started, payment_captured, cancel_requested, releasing_started,
+                           line_released, reopened, expired, cancelled, step_finished, step_refused,
+                           step_retried, orphan_reservation_released, cart_emptied, completed,
+                           charge_started, payment_resumed, payment_dropped>;
 RESALEHUB_DESCRIBE(started, id, purchase)
 RESALEHUB_DESCRIBE(updated, address, shipments, total)
 RESALEHUB_DESCRIBE(extended, expires_at)
@@ -380,6 +383,8 @@ RESALEHUB_DESCRIBE(take_over_finished, line)
 RESALEHUB_DESCRIBE(reserved)
 RESALEHUB_DESCRIBE(payment_started, waiting, payment_method)
 RESALEHUB_DESCRIBE(cart_claimed)
+RESALEHUB_DESCRIBE(buyer_check_started)
+RESALEHUB_DESCRIBE(buyer_checked)
 RESALEHUB_DESCRIBE(charge_started, id)
 RESALEHUB_DESCRIBE(payment_resumed)
 RESALEHUB_DESCRIBE(payment_dropped)

@@ -142,6 +142,8 @@ effect make_step_effect(const state& s, const context& ctx, const step& which) {
       return send_for_line(s, ctx, which.number, listing::release{which.attempt}, tag);
     case step_kind::claim_cart:
       return to_cart(cart::claim{.attempt = which.attempt, .wanted = bought_lines(s)});
+    case step_kind::check_buyer:
+      return send_to<user::command>(s.purchase.buyer, user::check_standing{}, tag);
     case step_kind::complete_cart: return to_cart(cart::complete{bought_lines(s)});
     case step_kind::charge: return send_to<payment::command>(s.charge->id, make_charge_command(s));
     case step_kind::cancel_charge:
@@ -218,13 +220,16 @@ void saga::extend_reservation(instant expires_at) {
   add_effect(set_timer_at<command>(hold_timer, expires_at, expire_reservation{current_.round}));
 }
 
-/// Claims the cart, if there is one, then charges the buyer. apply_event(payment_started) in
-/// checkout.cpp sets the first step.
+/// Claims the cart, then charges the buyer. A cart refuses a banned buyer; without one, the account
+/// is asked. The events set the first step.
 void saga::pay(const deferred_request& asked, const std::string& payment_method) {
   drop_payment();
   change_phase(payment_started{.waiting = asked, .payment_method = payment_method});
-  if (current_.purchase.cart) send_pending_steps();
-  else charge_buyer();
+  if (!current_.purchase.cart) {
+    if (ctx_.format < 6) return charge_buyer();
+    add_event(buyer_check_started{});
+  }
+  send_pending_steps();
 }
 
 /// Sends the pending charge. A purchase that costs nothing needs none and is paid at once.
@@ -253,6 +258,7 @@ void saga::handle(const receive_answer& c) {
     case step_kind::hold: return on_hold_answer(done, c);
     case step_kind::take_over: return on_take_over_answer(done);
     case step_kind::claim_cart: return on_claim_cart_answer(c);
+    case step_kind::check_buyer: return on_check_buyer_answer(c);
     case step_kind::charge:
     case step_kind::cancel_charge: return;
     case step_kind::complete_cart: return on_complete_cart_answer(done, c);
@@ -331,6 +337,12 @@ void saga::on_take_over_answer(const step& done) {
   add_event(take_over_finished{done.number});
   add_effect(
       make_step_effect(current_, ctx_, current_.make_step_for_line(step_kind::hold, done.number)));
+}
+
+void saga::on_check_buyer_answer(const receive_answer& c) {
+  if (c.refused && c.refused->code == code::account_suspended) return refuse_payment(*c.refused);
+  add_event(buyer_checked{});
+  charge_buyer();
 }
 
 void saga::on_claim_cart_answer(const receive_answer& c) {

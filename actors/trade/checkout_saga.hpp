@@ -114,6 +114,7 @@ class saga {
   bool take_over_buyers_other_reservation(const step& refused, const problem& why);
   void on_take_over_answer(const step& done);
   void on_claim_cart_answer(const receive_answer& c);
+  void on_check_buyer_answer(const receive_answer& c);
   void on_complete_cart_answer(const step& done, const receive_answer& c);
 
   /// Begins the next phase if no step is pending.

@@ -80,7 +80,8 @@ api_resource question_routes() {
                .body = &json_body<question::text_body>,
                .handler = ask_question,
                .responses = {json_response_spec<question::view>(201)},
-               .problems = {code::forbidden, code::user_blocked}},
+               .problems = {code::forbidden, code::user_blocked},
+               .checks_standing = true},
               {.method = get,
                .pattern = "/v1/listings/{id}/questions",
                .summary = "Lists the questions about a listing, newest first.",
@@ -98,7 +99,8 @@ api_resource question_routes() {
                .problems = {code::forbidden, code::invalid_transition, code::content_blocked},
                .example_values = R"({
                  "text": "Yes, and it works.", "status": "answered", "answer": "Yes, and it works."
-               })"},
+               })",
+               .checks_standing = true},
           }};
 }
 

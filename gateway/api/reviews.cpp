@@ -141,7 +141,8 @@ api_resource review_routes() {
            .body = &json_body<review::submit_body>,
            .handler = submit_review,
            .responses = {json_response_spec<review::view>(201)},
-           .problems = {code::invalid_transition}},
+           .problems = {code::invalid_transition},
+           .checks_standing = true},
           {.method = get,
            .pattern = "/v1/orders/{id}/reviews",
            .summary = "Returns your review of an order, and the other side's if it is public.",
@@ -178,7 +179,8 @@ api_resource review_routes() {
            .handler = reply_to_review,
            .responses = {json_response_spec<review::view>()},
            .problems = {code::forbidden, code::invalid_transition},
-           .example_values = R"({"text": "Thank you!"})"},
+           .example_values = R"({"text": "Thank you!"})",
+           .checks_standing = true},
       }};
 }
 

@@ -34,7 +34,7 @@ std::string redact_path(std::string_view path, std::string_view route) {
 // -- the checks of a route, in their order --------------------------------------------------------
 
 freshness freshness_for(const route& row) {
-  if (row.is_for_staff()) return freshness::exact;
+  if (row.is_for_staff() || row.checks_standing) return freshness::exact;
   return row.method == http_method::get ? freshness::for_reading : freshness::for_writing;
 }
 

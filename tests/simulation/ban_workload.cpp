@@ -54,7 +54,7 @@ class ban_workload final : public client_workload {
     if (rooms_.size() < 3 && random_.chance(300'000)) return open_room(client, key);
     auto request = command_of<user::command>(
         person_, {}, user::set_standing{static_cast<account_standing>(random_.below(3))}, key);
-    request.staff_request = packed(audit_log::staff_request{.route = key});
+    request.staff_request = packed(audit_log::staff_request{.by = {}, .route = key});
     send(request, [this, client, key](const client_response& response) {
       if (response && *response) acknowledged_.push_back(key);
       schedule_next(client);

@@ -182,8 +182,9 @@ TEST_CASE("a purchase that costs nothing needs no payment") {
   const bool has_cart = GENERATE(true, false);
   if (!has_cart) free.purchase.cart.reset();
   auto g = with({free}).after(bob, complete{{}, reservation_ms}).after(self, accepted(hold_bike));
-  if (has_cart) g.after(self, accepted(hold_lamp));
-  const auto d = g.when(self, accepted(has_cart ? claim_cart : hold_lamp));
+  g.after(self, accepted(hold_lamp));
+  constexpr step check_buyer{.kind = step_kind::check_buyer, .attempt = 1};
+  const auto d = g.when(self, accepted(has_cart ? claim_cart : check_buyer));
   CHECK(sent_to_payments(d).empty());
   CHECK(d.state().phase == phase::completing);
   CHECK_FALSE(d.state().charge);

@@ -314,7 +314,9 @@ TEST_CASE("golden bytes of checkout events decode") {
        orphan_reservation_released{1, 2},
        completed{},
        cart_emptied{},
-       cart_claimed{}});
+       cart_claimed{},
+       buyer_check_started{},
+       buyer_checked{}});
 }
 
 }  // namespace resalehub::checkout

@@ -83,6 +83,32 @@ TEST_CASE_METHOD(staff_fixture, "entities refuse a banned person whom a gateway 
   CHECK(post(bob, "4", "Hello").code() == "session_revoked");
 }
 
+TEST_CASE_METHOD(staff_fixture, "the account refuses direct purchases, offers and questions",
+                 "[access]") {
+  const std::string checkout =
+      post_as(bob.token, "/v1/checkouts", {{"listing_id", listing}, {"quantity", 1}}).body["id"];
+  auto path = "/v1/listings/" + listing;
+  json body;
+  SECTION("a purchase without a cart") {
+    path = "/v1/checkouts/" + checkout + "/complete";
+    body["payment_method"] = "pm_card_visa";
+  }
+  SECTION("an offer") {
+    path += "/offers";
+    body["amount"] = {{"amount", 500}, {"currency", "EUR"}};
+  }
+  SECTION("a question") {
+    path += "/questions";
+    body["text"] = "Is it red?";
+  }
+  api.market.pushes = nullptr;
+  act_on(bob, "suspend");
+  REQUIRE(post_as(bob.token, "/v1/me/seller").status == 200);  // the gateway has missed it
+  CHECK(post_as(bob.token, path, body).code() == "account_suspended");
+  act_on(bob, "reinstate");
+  CHECK(post_as(bob.token, path, body).status < 300);
+}
+
 TEST_CASE_METHOD(staff_fixture, "without a check for a second, no change is accepted", "[access]") {
   auto socket = connect(bob);
   api.market.unavailable = {user_id::kind};
