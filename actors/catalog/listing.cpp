@@ -164,11 +164,11 @@ decision_result handle(const state& s, const edit& c, const context& ctx) {
   if (auto to = table.next(s.phase, c, role::seller); !to) return to.problem();
   edited e{.changes = c.body, .at = ctx.now};
   e.changes.remove_unchanged(s.details);
-  if (e.changes.is_empty()) return decision<event>{};
   auto after = s.details;
   e.changes.apply_to(after);
   if (auto refusal = check_details(after)) return *refusal;
-  if (!is_private(s.phase)) return review_edit(s, std::move(e), c.screening);
+  if (!is_private(s.phase)) return review_edit(s, c, std::move(e));
+  if (e.changes.is_empty()) return decision<event>{};
   return decision<event>{.events = {std::move(e)}};
 }
 

@@ -342,7 +342,7 @@ struct edit_held {
   partial<details> changes;
   std::uint32_t revision;
 };
-struct held_edit_ended {};  ///< it was approved, or replaced by an edit that needs no review
+struct held_edit_ended {};  ///< it was approved, withdrawn, or replaced by a clean edit
 using event =
     std::variant<created, edited, published, paused, resumed, closed, removed, stock_adjusted,
                  stock_ran_out, restocked, sale_undone, stock_reserved, reservation_released,

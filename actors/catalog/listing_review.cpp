@@ -63,11 +63,15 @@ void review_publication(const state& s, const moderation::screening& screened, i
   if (after.status == moderation::content_status::rejected) d.events.push_back(rejected{now});
 }
 
-result<decision<event>> review_edit(const state& s, edited e,
-                                    const moderation::screening& screened) {
-  decision<event> d{.events = {e}};
+result<decision<event>> review_edit(const state& s, const edit& c, edited e) {
+  decision<event> d;
+  if (!e.changes.is_empty()) d.events.push_back(e);
   const auto texts = take_texts(e.changes);
-  if (texts.is_empty()) return d;
+  if (texts.is_empty()) {
+    if ((c.body.present & s.review.held_edit.present) != 0) d.events.push_back(held_edit_ended{});
+    return d;
+  }
+  const auto& screened = c.screening;
   if (screened.action == moderation::rule_action::block)
     return moderation::content_blocked_problem();
   auto after = s.details;

@@ -15,9 +15,9 @@ std::optional<moderation::case_id> hiding_case(const state& s);
 /// Replaces the events of a decision to publish if the listing needs a review first.
 void review_publication(const state& s, const moderation::screening& screened, instant now,
                         decision<event>& d);
-/// Decides an edit of a public listing. Fields other than its texts change at once.
-result<decision<event>> review_edit(const state& s, edited e,
-                                    const moderation::screening& screened);
+/// Decides an edit of a public listing; `e` has the fields that differ. Fields other than the texts
+/// change at once. Setting a held text back to its public value withdraws the held edit.
+result<decision<event>> review_edit(const state& s, const edit& c, edited e);
 decision<event> carry_out_verdict(const state& s, const moderation::verdict& c, const context& ctx);
 
 }  // namespace resalehub::listing

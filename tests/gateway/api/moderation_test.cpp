@@ -91,6 +91,17 @@ TEST_CASE_METHOD(moderated_market, "a listing stays on sale while its edit is he
   CHECK(get(bob, listing_path)["title"] == (is_replaced ? "A comb" : "Real ivory"));
 }
 
+TEST_CASE_METHOD(moderated_market, "restoring the public text withdraws a held edit",
+                 "[moderation]") {
+  json restored{{"title", get(bob, listing_path)["title"]}};
+  if (GENERATE(false, true)) restored["condition"] = "fair";
+  send(anna, listing_path, {{"title", "Real ivory"}}, "PATCH");
+  CHECK(send(anna, listing_path, {{"condition", "poor"}}, "PATCH").body["case_id"].is_string());
+  CHECK(send(anna, listing_path, restored, "PATCH").body.at("case_id").is_null());
+  decide("approve");
+  CHECK_FALSE(sees_ivory(bob, listing_path));
+}
+
 TEST_CASE_METHOD(moderated_market, "only its sender reads a held message", "[moderation]") {
   auto seller = connect(anna);
   auto buyer = connect(bob);

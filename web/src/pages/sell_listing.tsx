@@ -157,6 +157,7 @@ function Edit({ listing }: { listing: Listing }) {
   if (!listing.allowed_actions.includes('edit')) return null;
   return (
     <section aria-label={t.sell.details}>
+      {listing.case_id && listing.status !== 'changes_requested' && <p className="quiet">{t.moderation.replacesHeld}</p>}
       <ListingForm
         listing={listing}
         submit={t.actions.save}

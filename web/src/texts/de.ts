@@ -219,6 +219,7 @@ const de: Texts = {
     sendAppeal: 'Einspruch senden',
     queue: 'Fälle',
     queueEmpty: 'Kein Fall wartet auf dich',
+    replacesHeld: 'Wenn du speicherst, ersetzt das den Text, den die Moderation zurückhält.',
     earlierText: 'Text vor der Änderung',
     matchedRules: 'Zutreffende Regeln',
     pictureHash: 'Hash für eine Regel mit bekannten Bildern',

@@ -219,6 +219,7 @@ const en = {
     sendAppeal: 'Send appeal',
     queue: 'Cases',
     queueEmpty: 'No case is waiting for you',
+    replacesHeld: 'Saving this form replaces the text that moderation has held back.',
     earlierText: 'Text before the author changed it',
     matchedRules: 'Matching rules',
     pictureHash: 'Hash for a rule of known pictures',
