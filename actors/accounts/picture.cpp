@@ -169,6 +169,10 @@ decision_result handle(const state& s, const count_use& c, const context& ctx) {
   return d;
 }
 
+decision_result handle(const state&, const count_hidden_use& c, const context&) {
+  return acknowledge({c});
+}
+
 decision_result handle(const state& s, const collect&, const context& ctx) {
   if (s.uses > 0) return acknowledge();
   const auto due = s.touched_at + s.terms.unused_ms;
@@ -213,6 +217,9 @@ void apply_event(state& s, const upload_ended&) { s.open_since.reset(); }
 void apply_event(state& s, const use_counted& e) {
   s.uses += e.change;
   s.touched_at = e.at;
+}
+void apply_event(state& s, const count_hidden_use& e) {
+  s.hidden_uses = s.hidden_uses.value_or(0) + e.change;
 }
 void apply_event(state& s, const judged& e) { s.standing = e.standing; }
 void apply_event(state& s, const deleted&) {

@@ -85,10 +85,14 @@ struct state {
   std::uint64_t stored_upload = 0;  ///< the upload that the manifest belongs to, or 0
   std::uint64_t chunks = 0;         ///< number of stored chunks
   std::int64_t uses = 0;
-  instant touched_at;  ///< time of the last upload or change of `uses`
+  std::optional<std::int64_t> hidden_uses;  ///< part of `uses`; empty if none was ever hidden
+  instant touched_at;                       ///< time of the last upload or change of `uses`
   moderation::standing standing;
   std::uint64_t version = 0;
 
+  /// Once moderation has hidden a use, the picture needs a visible one. So deleting a rejected
+  /// listing does not bring its pictures back.
+  bool is_public() const { return standing.is_public() && (!hidden_uses || uses > *hidden_uses); }
   bool is_open(std::uint64_t number) const { return open_since && number == upload; }
   bool has_files_in_bucket() const { return terms.store != store_kind::cluster; }
   bool awaits_direct_upload() const {
@@ -96,7 +100,7 @@ struct state {
   }
 };
 RESALEHUB_DESCRIBE(state, phase, source, terms, upload, open_since, manifest, stored_upload, chunks,
-                   uses, touched_at, standing, version)
+                   uses, touched_at, standing, version, hidden_uses)
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -132,7 +136,7 @@ struct sweep {
 };
 struct collect {};  ///< Sent by a timer: deletes the picture if it is still unused.
 using command = std::variant<announce, begin_storing, store_chunk, finish, refuse, sweep, collect,
-                             count_use, moderation::verdict, erase_person>;
+                             count_use, count_hidden_use, moderation::verdict, erase_person>;
 RESALEHUB_DESCRIBE(announce, source, terms)
 RESALEHUB_DESCRIBE(begin_storing, upload, manifest)
 RESALEHUB_DESCRIBE(store_chunk, upload, number, bytes)
@@ -166,7 +170,7 @@ struct judged {
 };
 struct deleted {};
 using event = std::variant<announced, storing_began, chunk_stored, completed, upload_ended,
-                           use_counted, judged, deleted>;
+                           use_counted, count_hidden_use, judged, deleted>;
 RESALEHUB_DESCRIBE(announced, source, terms, upload, at)
 RESALEHUB_DESCRIBE(storing_began, manifest)
 RESALEHUB_DESCRIBE(chunk_stored)

@@ -17,18 +17,24 @@ using id_list = std::vector<picture_id>;
 struct count_use {
   std::int64_t change;
 };
+/// Like `count_use`, for a use that moderation begins or ceases to hide. It is stored as an event.
+struct count_hidden_use {
+  std::int64_t change;
+};
 RESALEHUB_DESCRIBE(count_use, change)
+RESALEHUB_DESCRIBE(count_hidden_use, change)
 
 inline id_list as_list(const std::optional<picture_id>& one) {
   return one ? id_list{*one} : id_list{};
 }
 
 /// Reports to the pictures that are in only one of the lists. A list must have no duplicates.
-inline void report_uses(const id_list& before, const id_list& after, std::vector<effect>& effects) {
+template <class Count = count_use>
+void report_uses(const id_list& before, const id_list& after, std::vector<effect>& effects) {
   const auto report = [&](const id_list& all, const id_list& except, std::int64_t change) {
     for (const auto& one : all)
       if (std::ranges::find(except, one) == except.end())
-        effects.push_back(send_to<std::variant<count_use>>(one, count_use{change}));
+        effects.push_back(send_to<std::variant<Count>>(one, Count{change}));
   };
   report(after, before, +1);
   report(before, after, -1);

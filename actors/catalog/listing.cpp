@@ -411,6 +411,9 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
     for (const auto& offer : s.offers) made->effects.push_back(supersede_offer(offer.id));
   if (made)
     for (const auto& e : made->events) report_picture_uses(s, e, made->effects);
+  // Hidden pictures prove that the cluster has format 6, even if this node has not learned it yet.
+  if (made && (ctx.format >= 6 || !s.review.hidden_pictures.empty()))
+    report_hidden_pictures(s, *made);
   if (made) add_news(s, *made);
   // Show the new price and stock to everybody who is looking at the listing.
   if (made && is_seen_by_everybody(s) &&

@@ -117,8 +117,10 @@ struct review_state {
   phase phase_if_approved = phase::published;
   partial<details> held_edit;
   std::uint32_t edit_revision = 0;
+  std::vector<picture_id> hidden_pictures;  ///< as reported to them
 };
-RESALEHUB_DESCRIBE(review_state, standing, phase_if_approved, held_edit, edit_revision)
+RESALEHUB_DESCRIBE(review_state, standing, phase_if_approved, held_edit, edit_revision,
+                   hidden_pictures)
 
 struct state {
   listing_id id;
@@ -343,11 +345,14 @@ struct edit_held {
   std::uint32_t revision;
 };
 struct held_edit_ended {};  ///< it was approved, withdrawn, or replaced by a clean edit
-using event =
-    std::variant<created, edited, published, paused, resumed, closed, removed, stock_adjusted,
-                 stock_ran_out, restocked, sale_undone, stock_reserved, reservation_released,
-                 reservation_converted, offer_added, vacation_noted, watching_noted, submitted,
-                 approved, changes_requested, rejected, edit_held, held_edit_ended>;
+struct hidden_pictures_set {
+  std::vector<picture_id> pictures;
+};
+using event = std::variant<created, edited, published, paused, resumed, closed, removed,
+                           stock_adjusted, stock_ran_out, restocked, sale_undone, stock_reserved,
+                           reservation_released, reservation_converted, offer_added, vacation_noted,
+                           watching_noted, submitted, approved, changes_requested, rejected,
+                           edit_held, held_edit_ended, hidden_pictures_set>;
 RESALEHUB_DESCRIBE(created, id, seller, creation_request, details, quantity, at)
 RESALEHUB_DESCRIBE(edited, changes, at)
 RESALEHUB_DESCRIBE(published, at)
@@ -364,6 +369,7 @@ RESALEHUB_DESCRIBE(changes_requested, at)
 RESALEHUB_DESCRIBE(rejected, at)
 RESALEHUB_DESCRIBE(edit_held, changes, revision)
 RESALEHUB_DESCRIBE(held_edit_ended)
+RESALEHUB_DESCRIBE(hidden_pictures_set, pictures)
 RESALEHUB_DESCRIBE(sale_undone, order, quantity)
 RESALEHUB_DESCRIBE(offer_added, offer, replaced)
 RESALEHUB_DESCRIBE(vacation_noted, notice, is_seller_restricted, is_away)

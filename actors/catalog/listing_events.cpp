@@ -16,7 +16,8 @@ bool ends_offers(const event& e) {
 
 bool is_internal(const event& e) {
   return std::holds_alternative<offer_added>(e) || std::holds_alternative<vacation_noted>(e) ||
-         std::holds_alternative<watching_noted>(e);
+         std::holds_alternative<watching_noted>(e) ||
+         std::holds_alternative<hidden_pictures_set>(e);
 }
 
 // -- apply ----------------------------------------------------------------------------------------
@@ -94,6 +95,7 @@ void apply_event(state& s, const edit_held& e) {
   s.review.edit_revision = e.revision;
 }
 void apply_event(state& s, const held_edit_ended&) { s.review.held_edit = {}; }
+void apply_event(state& s, const hidden_pictures_set& e) { s.review.hidden_pictures = e.pictures; }
 void apply_event(state& s, const stock_adjusted& e) {
   s.quantity += e.delta;
   s.updated_at = e.at;

@@ -1,5 +1,9 @@
 #include "actors/catalog/listing_review.hpp"
 
+#include "actors/accounts/picture_use.hpp"
+#include "actors/catalog/listing_events.hpp"
+#include "base/variant.hpp"
+
 namespace resalehub::listing {
 namespace {
 
@@ -45,7 +49,7 @@ moderation::content content_of(const state& s) {
                           .text = moderated_text(s.details),
                           .link = "/listings/" + to_text(s.id)};
   if (s.details.images && !s.details.images->empty())
-    out.picture_url = "/v1/media/" + to_text(s.details.images->front());
+    out.picture_url = "/v1/media/" + to_text(s.details.images->front()) + "/review";
   return out;
 }
 
@@ -112,6 +116,20 @@ decision<event> carry_out_verdict(const state& s, const moderation::verdict& c,
   else if (c.standing.status == content_status::rejected) d.events = {rejected{ctx.now}};
   else d.events = {changes_requested{ctx.now}};
   return d;
+}
+
+void report_hidden_pictures(const state& s, decision<event>& d) {
+  const auto hides = [](const event& e) {
+    return is_one_of<submitted, changes_requested, rejected>(e);
+  };
+  if (!is_hidden_by_moderation(s.phase) && std::ranges::none_of(d.events, hides)) return;
+  auto after = s;
+  for (const auto& e : d.events) listing::apply(after, e);
+  picture::id_list hidden;
+  if (is_hidden_by_moderation(after.phase) && after.details.images) hidden = *after.details.images;
+  if (hidden == s.review.hidden_pictures) return;
+  picture::report_uses<picture::count_hidden_use>(s.review.hidden_pictures, hidden, d.effects);
+  d.events.push_back(hidden_pictures_set{std::move(hidden)});
 }
 
 }  // namespace resalehub::listing

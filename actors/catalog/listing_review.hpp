@@ -19,5 +19,7 @@ void review_publication(const state& s, const moderation::screening& screened, i
 /// change at once. Setting a held text back to its public value withdraws the held edit.
 result<decision<event>> review_edit(const state& s, const edit& c, edited e);
 decision<event> carry_out_verdict(const state& s, const moderation::verdict& c, const context& ctx);
+/// Completes any decision, so that the pictures are hidden exactly while the listing is.
+void report_hidden_pictures(const state& s, decision<event>& d);
 
 }  // namespace resalehub::listing

@@ -70,7 +70,7 @@ handler_result read_media(request_context& context, data_age* age) {
   const bool is_review = context.row.caller != access::anonymous;
   const bool may_see = is_review ? context.user() == found->source.owner ||
                                        context.rights.has_role(staff_role::moderator)
-                                 : found->standing.is_public();
+                                 : found->is_public();
   if (found->phase != picture::phase::ready || !may_see) co_return entity_not_found();
 
   const auto width = context.query_parameters.integer_value("width").value_or(INT64_MAX);

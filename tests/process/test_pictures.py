@@ -257,15 +257,47 @@ def test_addresses_expire_and_pictures_last_as_long_as_they_are_shown(start_node
     wait_until(lambda: not served(), "all pictures are deleted", pause=0.2)
 
 
+def decide(moderator, case, decision):
+    moderator.post(f"/v1/admin/cases/{case['id']}/claim").expect(200)
+    moderator.post_with_key(f"/v1/admin/cases/{case['id']}/decide",
+                            {"decision": decision, "policy_ref": "other"}).expect(200)
+
+
+def take_down(target, reporter, moderator):
+    reporter.api.post("/v1/reports", {"target_id": target["id"], "reason": "other"}).expect(204)
+    [case] = wait_until(lambda: [one for one in moderator.get_all("/v1/admin/cases")
+                                 if one["target"]["id"] == target["id"]], "the case is listed")
+    decide(moderator, case, "remove")
+    return case
+
+
+def test_pictures_are_hidden_with_their_only_listing(market, seller, buyer):
+    def wait_for_statuses(*expected):
+        wait_until(lambda: tuple(buyer.api.get(one["url"]).status for one in (own, shared))
+                   == expected, f"the pictures respond with {expected}")
+
+    moderator = market.staff("administrator").api
+    own, shared = (upload(seller, encode(photograph(seed))) for seed in (21, 22))
+    listing = seller.sell(images=[own["id"], shared["id"]])
+    seller.sell(images=[shared["id"]])
+    case = take_down(listing, buyer, moderator)
+    wait_for_statuses(404, 200)
+    assert moderator.get(case["evidence"]["picture_url"]).status == 200
+    seller.api.post(f"/v1/cases/{case['id']}/appeal", {"text": "Why?"}).expect(200)
+    decide(moderator, case, "approve")
+    wait_for_statuses(200, 200)
+    take_down(listing, market.person(), moderator)
+    wait_for_statuses(404, 200)
+    seller.api.delete(f"/v1/listings/{listing['id']}").expect(200)
+    wait_for_statuses(404, 200)
+    seller.sell(images=[own["id"]])
+    wait_for_statuses(200, 200)
+
+
 def test_a_picture_is_taken_down_and_its_copies_are_recognised(market, seller, buyer):
     image, moderator = photograph(7), market.staff("moderator").api
     picture = upload(seller, encode(image))
-    report = {"target_id": picture["id"], "reason": "other"}
-    assert buyer.api.post_with_key("/v1/reports", report).status < 300
-    [case] = wait_until(lambda: moderator.get_all("/v1/admin/cases"), "the case is listed")
-    moderator.post(f"/v1/admin/cases/{case['id']}/claim").expect(200)
-    moderator.post_with_key(f"/v1/admin/cases/{case['id']}/decide",
-                            {"decision": "remove", "policy_ref": "other"}).expect(200)
+    case = take_down(picture, buyer, moderator)
     wait_until(lambda: buyer.api.get(picture["url"]).status == 404, "the picture is hidden")
     assert [one.get(case["evidence"]["picture_url"]).status
             for one in (moderator, seller.api, buyer.api)] == [200, 200, 404]

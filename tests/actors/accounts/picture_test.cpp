@@ -91,9 +91,10 @@ TEST_CASE("a picture takes every transition of its table and no other", "[pictur
 }
 
 TEST_CASE("golden bytes of picture events decode", "[picture]") {
-  check_golden<event>("picture", {announced{announcement().source, announcement().terms, 1, noon},
-                                  storing_began{two_chunks}, chunk_stored{}, completed{},
-                                  upload_ended{}, use_counted{1, noon}, judged{}, deleted{}});
+  check_golden<event>("picture",
+                      {announced{announcement().source, announcement().terms, 1, noon},
+                       storing_began{two_chunks}, chunk_stored{}, completed{}, upload_ended{},
+                       use_counted{1, noon}, count_hidden_use{1}, judged{}, deleted{}});
 }
 
 }  // namespace resalehub::picture

@@ -473,6 +473,7 @@ TEST_CASE("golden bytes of listing events decode") {
   e.changes.set(&details::condition, condition::new_);
   e.changes.set(&details::price, nine);
   check_golden<event>("listing", {made(2),
+                                  hidden_pictures_set{{nth<picture_id>(1)}},
                                   e,
                                   published{noon},
                                   paused{noon},

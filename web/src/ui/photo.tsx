@@ -1,6 +1,7 @@
 import { type ReactNode, useState } from 'react';
 
 import { pictureSources, pictureUrl } from '../api/pictures';
+import { hasSession } from '../api/session';
 
 interface PhotoProps {
   id: string | null | undefined;
@@ -14,7 +15,10 @@ interface PhotoProps {
 /** A picture that somebody has uploaded. */
 export function Photo({ id, sizes, alt = '', children }: PhotoProps) {
   const [failed, setFailed] = useState<string>();
+  const [hidden, setHidden] = useState<string>();
   if (!id || failed === id) return children;
+  // The owner and moderators still see a picture that moderation hides.
+  if (hidden === id) return <img className="photo" src={`/v1/media/${id}/review`} alt={alt} onError={() => setFailed(id)} />;
   return (
     <img
       className="photo"
@@ -23,7 +27,7 @@ export function Photo({ id, sizes, alt = '', children }: PhotoProps) {
       srcSet={pictureSources(id)}
       src={pictureUrl(id, 480)}
       alt={alt}
-      onError={() => setFailed(id)}
+      onError={() => (hasSession() ? setHidden(id) : setFailed(id))}
     />
   );
 }
