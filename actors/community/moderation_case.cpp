@@ -12,6 +12,9 @@
 namespace resalehub::moderation_case {
 
 std::string author_cases_index(const user_id& author) { return "cases/" + to_text(author); }
+std::string earlier_contents_index(const entity_id& of_case) {
+  return "evidence/" + to_text(of_case);
+}
 
 std::optional<problem> check_claim(const assignment& of, const moderator& by, instant now) {
   if (of.author == by.id || (of.decided_by == by.id && !by.is_administrator))
@@ -119,11 +122,28 @@ bool is_outdated(const state& s, const moderation::submission& seen) {
   return !s.standing.is_public() || !seen.standing.is_public();
 }
 
+bool has_other_content(const state& s, const moderation::submission& seen) {
+  return seen.content.text != s.content.text || seen.content.picture_url != s.content.picture_url;
+}
+
+void enqueue(const state& s, const moderation::submission& seen, const context& ctx,
+             decision<event>& d) {
+  d.events.push_back(queued{.submission = seen, .at = ctx.now});
+  // An erasure by a node with format 5 would miss the row.
+  if (s.phase != phase::queued || !has_other_content(s, seen) || ctx.format < 6) return;
+  const earlier_content replaced{.text = s.content.text.unmarked(),
+                                 .picture_url = s.content.picture_url,
+                                 .replaced_at = ctx.now};
+  d.effects.push_back(store_row{.index = earlier_contents_index(ctx.self),
+                                .key = row_key::ascending(s.version),
+                                .value = to_json(replaced)});
+}
+
 decision_result handle(const state& s, const moderation::submission& c, const context& ctx) {
   if (ctx.self != moderation::case_of(ctx.caller, c.content.item)) return entity_not_found();
   decision<event> d{.reply = empty_reply()};
   if (is_outdated(s, c)) return d;
-  d.events.push_back(queued{.submission = c, .at = ctx.now});
+  enqueue(s, c, ctx, d);
   if (c.standing.status == content_status::rejected) d.events.push_back(auto_blocked{ctx.now});
   return d;
 }
@@ -135,11 +155,12 @@ decision_result handle(const state& s, const report& c, const context& ctx) {
   decision<event> d{.reply = empty_reply()};
   if (is_outdated(s, c.seen)) return d;
   const bool is_new =
-      s.reports.size() < reports_max &&
       std::ranges::count(s.reports, c.complaint.reporter, &complaint::reporter) == 0;
-  if ((is_new && !is_open(s)) || c.seen.content.text != s.content.text)
-    d.events.push_back(queued{.submission = c.seen, .at = ctx.now});
-  if (is_new) d.events.push_back(reported{c.complaint});
+  if ((is_new && !is_open(s)) || has_other_content(s, c.seen)) enqueue(s, c.seen, ctx, d);
+  if (!is_new) return d;
+  reported e{c.complaint};
+  if (s.reports.size() >= first_reports_max) e.complaint.note.reset();
+  d.events.push_back(std::move(e));
   return d;
 }
 
@@ -228,7 +249,10 @@ void apply_event(state& s, const auto_blocked& e) {
   s.first_ruling = ruling{.body = {.decision = outcome::reject}, .moderator_id = {}, .at = e.at};
   enter(s, phase::auto_blocked, e.at);
 }
-void apply_event(state& s, const reported& e) { s.reports.push_back(e.complaint); }
+void apply_event(state& s, const reported& e) {
+  s.reports.push_back(e.complaint);
+  while (s.reports.size() > reports_max) s.reports.erase(s.reports.begin() + first_reports_max);
+}
 void apply_event(state& s, const lease_changed& e) { s.lease = e.lease; }
 void apply_event(state& s, const decided& e) {
   s.first_ruling = e.ruling;
@@ -267,18 +291,21 @@ void apply(state& s, const event& e) {
 // -- ask, show, index -----------------------------------------------------------------------------
 
 std::string view_json(const state& s, const entity_id& viewer) {
+  const target_view target{.kind = s.content.kind,
+                           .id = s.content.entity,
+                           .item = s.content.item,
+                           .link = s.content.link,
+                           .content_status = s.standing.status};
+  const person author{.id = s.content.author};
+  const evidence_view evidence{.text = s.content.text,
+                               .earlier_text = {},
+                               .picture_url = s.content.picture_url,
+                               .picture_hash = {}};
   view v{.id = id_of(s),
          .status = s.phase,
-         .target = {.kind = s.content.kind,
-                    .id = s.content.entity,
-                    .item = s.content.item,
-                    .link = s.content.link,
-                    .content_status = s.standing.status},
-         .author = {.id = s.content.author},
-         .evidence = {.text = s.content.text,
-                      .earlier_text = {},
-                      .picture_url = s.content.picture_url,
-                      .picture_hash = {}},
+         .target = target,
+         .author = author,
+         .evidence = evidence,
          .ruling = s.first_ruling,
          .appeal_text = s.appeal_text,
          .appeal_ruling = s.appeal_ruling,
@@ -290,6 +317,7 @@ std::string view_json(const state& s, const entity_id& viewer) {
     if (v.appeal_ruling) v.appeal_ruling->moderator_id.reset();
     return to_json(v);
   }
+  v.evidence.has_changed = s.earlier_text.has_value();
   if (s.earlier_text && *s.earlier_text != s.content.text)
     v.evidence.earlier_text = s.earlier_text->unmarked();
   if (s.content.picture_hash)
@@ -352,6 +380,9 @@ std::vector<user_id> data_owners(const state& s) {
   return owners;
 }
 user_id data_owner(const state&, const complaint& one) { return one.reporter.id; }
+std::vector<personal_rows> personal_rows_of(const state& s) {
+  return {owned_rows(s.content.author, earlier_contents_index(id_of(s)))};
+}
 
 const entity_kind& kind() {
   static const entity_kind made{.prefix = case_id::kind,

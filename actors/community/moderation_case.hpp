@@ -16,12 +16,17 @@ namespace resalehub::moderation_case {
 using moderation::case_id;
 
 inline constexpr milliseconds appeal_period{14LL * 24 * 3'600'000};
-inline constexpr std::size_t reports_max = 50;  ///< further reports are not stored
+/// A case keeps its first reports and its latest ones. Only the first have a note, because an
+/// erasure finds a note through the reporter in the state.
+inline constexpr std::size_t first_reports_max = 50;
+inline constexpr std::size_t reports_max = 100;
 
 /// The open cases, the most urgent first. The value of a row is a packed `assignment`.
 inline constexpr std::string_view queue_index = "cases/open";
 inline constexpr std::string_view decided_index = "cases/decided";  ///< newest first
 std::string author_cases_index(const user_id& author);              ///< newest first
+/// The value of a row is an `earlier_content` as JSON, oldest first.
+std::string earlier_contents_index(const entity_id& of_case);
 
 enum class policy { spam, fraud, abuse, prohibited_items, contact_details, other };
 BOOST_DESCRIBE_ENUM(policy, spam, fraud, abuse, prohibited_items, contact_details, other)
@@ -220,6 +225,13 @@ struct evidence_view {
   std::optional<std::string> earlier_text;
   std::optional<std::string> picture_url;
   std::optional<std::string> picture_hash;
+  bool has_changed = false;  ///< since the case entered the queue; false for the author
+};
+/// Content that its author changed before a moderator had decided on it.
+struct earlier_content {
+  std::string text;
+  std::optional<std::string> picture_url;
+  instant replaced_at;
 };
 struct view {
   case_id id;
@@ -241,7 +253,8 @@ struct view {
   std::vector<outcome> allowed_decisions = {};
 };
 RESALEHUB_DESCRIBE(target_view, kind, id, item, link, content_status)
-RESALEHUB_DESCRIBE(evidence_view, text, earlier_text, picture_url, picture_hash)
+RESALEHUB_DESCRIBE(evidence_view, text, earlier_text, picture_url, picture_hash, has_changed)
+RESALEHUB_DESCRIBE(earlier_content, text, picture_url, replaced_at)
 RESALEHUB_DESCRIBE(view, id, status, target, author, evidence, ruling, appeal_text, appeal_ruling,
                    appeal_until, changed_at, version, reasons, reports, score, lease,
                    allowed_decisions)

@@ -88,6 +88,12 @@ handler_result list_cases(request_context& context) {
   return respond_with_entity_list(context, std::move(cases));
 }
 
+handler_result list_earlier_contents(request_context& context) {
+  return respond_with_rows_of_entity(context, case_id::kind,
+                                     packed_as<moderation_case::query>(moderation_case::read{}),
+                                     moderation_case::earlier_contents_index);
+}
+
 template <class Command>
 handler_result send_to_case(request_context& context, const Command& command) {
   return send_to_entity(context, case_id::kind, request_mode::command,
@@ -165,6 +171,13 @@ api_resource moderation_case_routes() {
                           cursor_parameter},
            .handler = list_cases,
            .responses = {page_response_spec<view>()}},
+          {.method = get,
+           .pattern = "/v1/admin/cases/{id}/evidence",
+           .summary = "Lists the texts that were replaced while a case waited, oldest first.",
+           .caller = access::moderator,
+           .parameters = {limit_parameter, cursor_parameter},
+           .handler = list_earlier_contents,
+           .responses = {page_response_spec<moderation_case::earlier_content>()}},
           {.method = post,
            .pattern = "/v1/admin/cases/{id}/claim",
            .summary = "Reserves a case for you, or extends your lease.",

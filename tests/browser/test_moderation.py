@@ -60,6 +60,15 @@ def test_report_decision_and_appeal(market, browse):
     shows(bea, "Golden watch")
 
 
+def test_the_desk_shows_a_reported_text_that_was_edited_away(market, browse):
+    seller, reporter = market.seller(), market.person()
+    listing = seller.sell()
+    for title in ("Old watch", "Stolen watch", "Nice watch"):
+        seller.edit(listing, title=title)
+        reporter.api.post("/v1/reports", {"target_id": listing["id"], "reason": "spam"}).expect(204)
+    finish(open_case(browse, market.staff("moderator"), "Stolen watch"), "r")
+
+
 def test_held_messages_are_released_by_one_key_each(market, browse, figure):
     seller, buyer, moderator = market.seller(), market.person("Bea"), market.staff("moderator")
     rules = browse(moderator)

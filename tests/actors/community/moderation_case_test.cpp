@@ -62,6 +62,20 @@ TEST_CASE("reports share a case, count once and move it forward", "[moderation]"
   decided_as(outcome::approve).when(mia, report_by(mia)).then_a<queued, reported>();
 }
 
+TEST_CASE("a case with the most reports still takes a new one", "[moderation]") {
+  auto one = claimed();
+  for (std::uint8_t n = 10; one.state().reports.size() < reports_max; ++n)
+    one.after(nth<user_id>(n), report_by(nth<user_id>(n)));
+  one.after({}, choice(mo, outcome::approve));
+  auto late = report_by(mia);
+  late.complaint.note = "Look again.";
+  one.when(mia, late).then_a<queued, reported>();
+  one.after(mia, late).when(mia, late).then();
+  CHECK(one.state().reports.size() == reports_max);
+  CHECK(one.state().reports.front().reporter.id == bob);
+  CHECK_FALSE(one.state().reports.back().note);
+}
+
 TEST_CASE("late submissions and reports do not undo a decision", "[moderation]") {
   auto one = decided_as(outcome::remove);
   one.when(mia, report_by(mia)).then();

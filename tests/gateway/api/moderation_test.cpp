@@ -135,6 +135,19 @@ TEST_CASE_METHOD(moderated_market, "edits and deletions do not evade moderation"
   CHECK(get(anna, messages)["data"][0]["deleted"] == true);
 }
 
+TEST_CASE_METHOD(moderated_market, "a moderator sees every text that was reported",
+                 "[moderation]") {
+  for (const auto* name : {"Anna", "Bob is a fool", "Anna"}) {
+    send(anna, "/v1/me", {{"display_name", name}}, "PATCH");
+    report(bob, anna.id);
+  }
+  const json open = get(mo, "/v1/admin/cases")["data"][0];
+  CHECK(open["evidence"]["has_changed"] == true);
+  const json earlier = get(mo, "/v1/admin/cases/" + std::string{open["id"]} + "/evidence")["data"];
+  REQUIRE(earlier.size() == 2);
+  CHECK(earlier[1]["text"] == "Bob is a fool");
+}
+
 TEST_CASE_METHOD(moderated_market, "answers and names are held, too", "[moderation]") {
   auto place = listing_path + "/questions";
   SECTION("an answer") {

@@ -3,9 +3,11 @@ import './case.css';
 
 import { Link } from 'react-router-dom';
 
+import { api, bodyOf } from '../api/client';
 import type { Case } from '../api/types';
 import { formatRecent } from '../texts/format';
 import { useTexts } from '../texts/language';
+import { Rows, usePages } from './rows';
 
 export function CaseFacts({ shown }: { shown: Case }) {
   const t = useTexts().moderation;
@@ -20,7 +22,7 @@ export function CaseFacts({ shown }: { shown: Case }) {
         {evidence.picture_url && <img src={evidence.picture_url} alt={t.kinds.picture} />}
         {evidence.text}
       </blockquote>
-      {evidence.earlier_text && <Statement title={t.earlierText} text={evidence.earlier_text} />}
+      {(evidence.has_changed || evidence.earlier_text) && <EarlierContents shown={shown} />}
       {shown.reasons.length > 0 && <Statement title={t.matchedRules} text={shown.reasons.join(', ')} />}
       {shown.reports.map(({ reporter, reason, note }) => (
         <Statement
@@ -38,6 +40,26 @@ export function CaseFacts({ shown }: { shown: Case }) {
       {shown.appeal_text && <Statement title={t.appeal} text={shown.appeal_text} />}
       {appeal_ruling && <Statement title={t.statuses[shown.status]!} text={appeal_ruling.note} />}
     </>
+  );
+}
+
+function EarlierContents({ shown: { id, version, evidence } }: { shown: Case }) {
+  const t = useTexts().moderation;
+  const contents = usePages(['case evidence', id, version], (cursor) =>
+    bodyOf(api.GET('/v1/admin/cases/{id}/evidence', { params: { path: { id }, query: { cursor } } })),
+  );
+  return (
+    <div>
+      <strong>{t.earlierText}</strong>
+      <Rows query={contents} none={evidence.earlier_text}>
+        {({ text, picture_url }, index) => (
+          <li key={index} className="case-quote written">
+            {picture_url && picture_url !== evidence.picture_url && <img src={picture_url} alt={t.kinds.picture} />}
+            {text}
+          </li>
+        )}
+      </Rows>
+    </div>
   );
 }
 
