@@ -173,7 +173,8 @@ decision_result handle(const state& s, const claim& c, const context& ctx) {
 }
 
 decision_result handle(const state& s, const release& c, const context& ctx) {
-  if (!is_staff(s, ctx.caller)) return entity_not_found();
+  // The reply names the reporters.
+  if (!is_staff(s, ctx.caller) || c.by == s.content.author) return entity_not_found();
   if (!has_lease(s, c.by)) return decision<event>{};
   return decision<event>{.events = {lease_changed{}}};
 }
@@ -330,7 +331,8 @@ std::string view_json(const state& s, const entity_id& viewer) {
   return to_json(v);
 }
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<answer> ask(const state& s, const query& q, const context& ctx) {
+  if (std::get<read>(q).moderator_id == s.content.author) return entity_not_found();
   if (!is_staff(s, ctx.caller) && !is_informed_author(s, ctx.caller)) return entity_not_found();
   return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
 }

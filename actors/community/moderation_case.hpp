@@ -210,7 +210,12 @@ RESALEHUB_DESCRIBE(event_data, kind, target_id, content_status)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< Sent by staff or the author. The reply is the `view`.
+/// Sent by staff or the author. The reply is the `view`.
+struct read {
+  /// Refused with not_found if this is the author, because the view for staff names the reporters.
+  std::optional<user_id> moderator_id = {};
+};
+RESALEHUB_DESCRIBE(read, moderator_id)
 using query = std::variant<read>;
 
 struct target_view {

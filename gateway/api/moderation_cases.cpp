@@ -75,10 +75,15 @@ moderation_case::moderator calling_moderator(const request_context& context) {
           .is_administrator = context.rights.has_role(staff_role::administrator)};
 }
 
+std::string read_as_moderator(const request_context& context) {
+  return packed_as<moderation_case::query>(moderation_case::read{context.user()});
+}
+
 handler_result list_cases(request_context& context) {
   const auto status = context.query_parameters.text_value("status");
   auto cases = cases_in_index(status == "decided" ? moderation_case::decided_index
                                                   : moderation_case::queue_index);
+  cases.query = read_as_moderator(context);
   if (status == "available")
     cases.matches_row = [by = calling_moderator(context),
                          now = context.services().now()](std::string_view value) {
@@ -89,8 +94,7 @@ handler_result list_cases(request_context& context) {
 }
 
 handler_result list_earlier_contents(request_context& context) {
-  return respond_with_rows_of_entity(context, case_id::kind,
-                                     packed_as<moderation_case::query>(moderation_case::read{}),
+  return respond_with_rows_of_entity(context, case_id::kind, read_as_moderator(context),
                                      moderation_case::earlier_contents_index);
 }
 

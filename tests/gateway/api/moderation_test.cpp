@@ -148,6 +148,16 @@ TEST_CASE_METHOD(moderated_market, "a moderator sees every text that was reporte
   CHECK(earlier[1]["text"] == "Bob is a fool");
 }
 
+TEST_CASE_METHOD(moderated_market, "moderators do not learn who reported them", "[moderation]") {
+  const auto mia = api.sign_up_staff("mia", "moderator");
+  report(bob, mia.id);
+  CHECK(get(mia, "/v1/admin/cases").at("data").empty());
+  const auto claim = "/v1/admin" + decide("warn").substr(3) + "/claim";
+  CHECK(get(mia, "/v1/admin/cases?status=decided").at("data").empty());
+  CHECK(get(mo, "/v1/admin/cases?status=decided").at("data").size() == 1);
+  CHECK(api.call("DELETE", claim, {.token = mia.token}).status == 404);
+}
+
 TEST_CASE_METHOD(moderated_market, "answers and names are held, too", "[moderation]") {
   auto place = listing_path + "/questions";
   SECTION("an answer") {
