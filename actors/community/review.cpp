@@ -178,7 +178,13 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
 // -- ask, show, index -----------------------------------------------------------------------------
 
 std::string view_json(const state& s, const entity_id& viewer) {
-  view out{.details = s.details,
+  const auto& of = s.details;
+  view out{.id = of.id,
+           .author = of.author,
+           .subject = of.subject,
+           .subject_role = of.subject_role,
+           .rating = of.rating,
+           .text = of.text.unmarked(),
            .status = s.phase,
            .moderation_status = s.standing.status,
            .visibility = s.is_public() ? visibility::public_ : visibility::author,
@@ -187,7 +193,8 @@ std::string view_json(const state& s, const entity_id& viewer) {
            .version = s.version,
            .allowed_actions = allowed_actions(s, viewer)};
   // The reviews of a buyer must not be a public list of that person's purchases.
-  if (s.details.subject_role == trade_side::buyer) out.details.title.clear();
+  if (of.subject_role == trade_side::seller) out.title = of.title;
+  if (viewer == of.author.id || viewer == of.subject.id) out.order_id = of.order_id;
   if (s.reply && (s.reply->standing.is_public() || viewer == s.details.subject.id))
     out.reply = shown_reply{.text = s.reply->text,
                             .created_at = s.reply->at,

@@ -37,7 +37,7 @@ struct reply_body {
 RESALEHUB_DESCRIBE(submit_body, rating, text)
 RESALEHUB_DESCRIBE(reply_body, text)
 
-/// The fields that the command `submit`, its event, the state and the view have in common.
+/// The fields that the command `submit`, its event and the state have in common.
 struct details {
   review_id id;
   resalehub::order_id order_id;
@@ -170,7 +170,14 @@ struct shown_reply {
   moderation::content_status moderation_status;
 };
 struct view {
-  review::details details;
+  review_id id;
+  std::optional<resalehub::order_id> order_id = {};  ///< only the two sides see it
+  person author;
+  person subject;
+  trade_side subject_role;
+  std::string title = {};
+  std::int64_t rating;
+  std::string text;
   phase status;
   moderation::content_status moderation_status;
   review::visibility visibility;
@@ -181,7 +188,8 @@ struct view {
   std::vector<std::string> allowed_actions;
 };
 RESALEHUB_DESCRIBE(shown_reply, text, created_at, moderation_status)
-RESALEHUB_DESCRIBE(view, details, status, moderation_status, visibility, created_at, published_at,
-                   reply, version, allowed_actions)
+RESALEHUB_DESCRIBE(view, id, order_id, author, subject, subject_role, title, rating, text, status,
+                   moderation_status, visibility, created_at, published_at, reply, version,
+                   allowed_actions)
 
 }  // namespace resalehub::review

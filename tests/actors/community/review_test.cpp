@@ -93,6 +93,14 @@ TEST_CASE("a held review or reply is seen by its author alone", "[reviews]") {
   CHECK_THAT(entity.view_for({}), Catch::Contains("Thanks"));
 }
 
+TEST_CASE("only the two sides see the order of a review", "[reviews]") {
+  const auto entity = given_review{self}.after(bob, of_ann).after(counterpart, report_final{noon});
+  const auto names_order = Catch::Contains(to_text(of_ann.details.order_id));
+  for (const auto& side : {ann, bob}) CHECK_THAT(entity.view_for(side), names_order);
+  CHECK_THAT(entity.view_for(nth<user_id>(3)), !names_order);
+  CHECK_THAT(entity.view_for({}), !names_order);
+}
+
 TEST_CASE("a rating is rounded, and ignores a removal that overtook its review", "[reviews]") {
   CHECK(to_json(rating_of({{4, 1}, {5, 2}, {1, -1}})) == R"({"count":3,"avg":4.67})");
   CHECK(from_own_json<rating>(R"({"count":3,"avg":4.67})")->avg.value == 467);
