@@ -233,9 +233,12 @@ decision_result handle(const state& s, const change_password& c, const context& 
   ended_sessions ended;
   for (const auto& [number, one] : s.sessions)
     if (number != c.session) ended.sessions.push_back(number);
-  return decision<event>{
+  decision<event> d{
       .events = {password_changed{.password_hash = c.password_hash, .session = c.session}},
       .reply = {.content = reply_bytes{packed(ended)}}};
+  // An intruder who knew the old password may have added one of them.
+  for (const auto& one : s.sign_in.passkeys) d.events.push_back(passkey_removed{one.shown.id});
+  return d;
 }
 
 decision_result handle(const state& s, const erase_person& c, const context& ctx) {

@@ -200,8 +200,8 @@ struct edit {
   moderation::screening name_screening = {};
 };
 /// Sent by the gateway for the user, after it has checked the current password and hashed the new
-/// one. Ends all sessions but `session`. The reply is an encoded `ended_sessions`. Refused with
-/// validation_failed if `checked_hash` is no longer the hash of the password.
+/// one. Ends all sessions but `session`, and removes the passkeys. The reply is an encoded
+/// `ended_sessions`. Refused with validation_failed if the password no longer has `checked_hash`.
 struct change_password {
   std::string checked_hash;
   std::string password_hash;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "gateway/routing/fresh_proof.hpp"
 #include "gateway/routing/picture_files.hpp"
 #include "gateway/routing/route_templates.hpp"
 #include "gateway/routing/screening.hpp"
@@ -44,6 +45,9 @@ handler_result change_password(request_context& context) {
   if (!*matches)
     co_return invalid_field("/current_password", code::validation_failed,
                             "this is not your current password");
+  // A stolen password must not be enough to remove the passkeys.
+  if (!account->sign_in.passkeys.empty())
+    if (auto refusal = co_await check_fresh_proof(context)) co_return *std::move(refusal);
   auto hash = co_await passwords.hash(body.new_password.value);
   if (!hash) co_return std::move(hash).problem();
   user::change_password command{.checked_hash = account->password_hash,
@@ -137,11 +141,13 @@ api_resource user_routes() {
           {.method = post,
            .pattern = "/v1/me/password",
            .summary = "Changes your password.",
-           .description = "All your other sessions end.",
+           .description = "All your other sessions end. If you have passkeys, they are removed, "
+                          "and the request needs a fresh proof.",
            .rate = rate_class::login,
            .body = &json_body<user::password_body>,
            .handler = change_password,
            .responses = {{.status = 204}},
+           .problems = {code::proof_required},
            .allows_suspended = true},
           api::query<user::list_addresses>(
               {.method = get,

@@ -12,6 +12,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 from harness.client import Client
 from harness.codes import confirm
+from harness.story import PASSWORD
 
 LOGIN = "/v1/auth/login/passkey"
 # Each has a private key and the further arguments of its function `sign`.
@@ -59,6 +60,15 @@ def test_a_signature_signs_in_once_and_is_a_fresh_proof(market, buyer, algorithm
     api.post(LOGIN, signed).expect(401)
     api.delete(f"/v1/me/passkeys/{passkey.id}").expect(204)
     api.post(LOGIN, passkey.sign()).expect(401)
+
+
+def test_a_new_password_removes_the_passkeys_after_a_fresh_proof(market, buyer):
+    confirm(buyer, "verify_email")
+    passkey, change = Passkey(buyer), {"current_password": PASSWORD, "new_password": "another one"}
+    buyer.log_in()[1].post("/v1/me/password", change).expect_problem(403, "proof_required")
+    market.visitor().post(LOGIN, passkey.sign()).expect(200)
+    buyer.api.post("/v1/me/password", change).expect(204)
+    market.visitor().post(LOGIN, passkey.sign()).expect(401)
 
 
 def test_an_answer_with_any_flaw_is_refused(market, buyer, seller):

@@ -8,6 +8,7 @@ import { api, bodyOf } from '../api/client';
 import { disablePush } from '../api/push';
 import { useMe } from '../api/queries';
 import { endSession } from '../api/session';
+import { settingsQuery } from '../api/sign_in';
 import { countryName, formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
@@ -111,6 +112,7 @@ function Password() {
         onSubmit={async ({ current_password = '', new_password = '' }) => {
           await bodyOf(api.POST('/v1/me/password', { body: { current_password, new_password } }));
           void client.invalidateQueries({ queryKey: sessionsKey });
+          void client.invalidateQueries(settingsQuery);
           notify(t.account.passwordChanged);
         }}
       >

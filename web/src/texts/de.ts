@@ -500,7 +500,7 @@ const de: Texts = {
     currentPassword: 'Bisheriges Passwort',
     newPassword: 'Neues Passwort',
     changePassword: 'Passwort ändern',
-    passwordChanged: 'Passwort geändert. Alle anderen Geräte sind abgemeldet.',
+    passwordChanged: 'Passwort geändert. Alle anderen Geräte sind abgemeldet und vorhandene Passkeys entfernt.',
     addresses: 'Adressen',
     addAddress: 'Adresse hinzufügen',
     addressName: 'Name auf dem Paket',

@@ -493,7 +493,7 @@ const en = {
     currentPassword: 'Current password',
     newPassword: 'New password',
     changePassword: 'Change password',
-    passwordChanged: 'Password changed. All other devices are signed out.',
+    passwordChanged: 'Password changed. All other devices are signed out, and any passkeys are removed.',
     addresses: 'Addresses',
     addAddress: 'Add an address',
     addressName: 'Name on the parcel',
