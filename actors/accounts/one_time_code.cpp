@@ -40,10 +40,15 @@ result<decision<event>> handle(const state& s, const issue& c, const context& ct
 result<decision<event>> handle(const state& s, const verify& c, const context& ctx) {
   const auto sent = std::ranges::find(s.codes, c.id, &sent_code::id);
   if (sent == s.codes.end()) return invalid_code_problem();
-  if (sent->phase == phase::burned) return problem{code::otp_locked, "this code has no tries left"};
+  if (sent->failures >= tries_max) return problem{code::otp_locked, "this code has no tries left"};
   if (!table.next(sent->phase, c, role::anyone)) return invalid_code_problem();
-  if (sent->hash == c.hash && ctx.now < sent->issued_at + lifetime)
-    return decision<event>{.events = {verified{c.id}}, .reply = empty_reply()};
+  if (sent->hash == c.hash && ctx.now < sent->issued_at + lifetime) {
+    decision<event> d{.events = {verified{c.id}}, .reply = empty_reply()};
+    for (const auto& other : s.codes)
+      if (c.burns_others && other.id != c.id && other.phase == phase::issued)
+        d.events.push_back(burned{other.id});
+    return d;
+  }
   // A returned problem would store no event, so the refusal is a deferred reply.
   decision<event> d{
       .events = {failed{.id = c.id, .at = ctx.now}},

@@ -53,10 +53,11 @@ struct issue {
 struct verify {
   code_id id;
   std::uint64_t hash;
+  bool burns_others = false;  ///< a success makes the other codes invalid
 };
 using command = std::variant<issue, verify>;
 RESALEHUB_DESCRIBE(issue, id, hash, message)
-RESALEHUB_DESCRIBE(verify, id, hash)
+RESALEHUB_DESCRIBE(verify, id, hash, burns_others)
 
 // -- events ---------------------------------------------------------------------------------------
 

@@ -243,7 +243,8 @@ task<result<code_request>> redeem_code(const request_context& context, const cod
   auto request = context.command<one_time_code::command>(
       recipient_of(context, *sent),
       one_time_code::verify{.id = sent->id,
-                            .hash = hash_of_code(shared.keys, *sent, entry.code.value)});
+                            .hash = hash_of_code(shared.keys, *sent, entry.code.value),
+                            .burns_others = purpose == code_purpose::reset_password});
   request.by = {};
   // The retry of a sign-up may present its code again.
   if (!context.key.empty()) request.id = derive_request_id("code", context.key, request.body);

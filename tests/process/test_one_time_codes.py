@@ -180,6 +180,14 @@ def test_a_reset_removes_what_an_intruder_has_added(market, seller):
         "disabled_reason"], "password_reset")
 
 
+def test_a_reset_makes_the_other_reset_codes_invalid(market, buyer):
+    earlier, used, later = (reset_entry(buyer) for _ in range(3))
+    market.visitor().post(RESET, used).expect(204)
+    for entry in (earlier, later):
+        market.visitor().post(RESET, entry).expect_problem(401, "invalid_otp")
+    market.visitor().post(RESET, reset_entry(buyer)).expect(204)
+
+
 def test_an_endpoint_that_is_enabled_during_a_reset_ends_up_disabled(market, seller):
     path, hook = "/v1/webhook-endpoints", {"url": "https://localhost/thief", "types": ["order.*"]}
     path += "/" + seller.api.post_with_key(path, hook).expect(201)["id"]
