@@ -2,6 +2,9 @@
 """
 
 import itertools
+import os
+import statistics
+import time
 from concurrent.futures import ThreadPoolExecutor
 
 from harness.client import Client
@@ -9,6 +12,7 @@ from harness.node import Node
 from harness.story import PASSWORD, Market
 from harness.waiting import wait_until
 
+IS_FULL_SIZE = bool(os.environ.get("RESALEHUB_FULL_SIZE"))
 OPTIONS = {"limits.signup_per_min": 30, "limits.login_per_min": 5, "limits.messages_per_min": 6,
            "limits.rooms_per_h": 3}
 
@@ -103,6 +107,33 @@ def test_logins_are_refused_when_the_password_queue_is_full():
             if response.status == 503:
                 assert response.expect_problem(503, "overloaded")["effect"] == "none"
         bea.me()
+
+
+def test_a_flood_of_logins_does_not_delay_other_routes(start_node, figure):
+    node = start_node({"auth.argon2_memory_bytes": "64MiB", "auth.argon2_passes": 2})
+    person = Market(node.http).person()
+
+    def seconds_of(call):
+        started = time.monotonic()
+        call()
+        return time.monotonic() - started
+
+    def guess():
+        body = {"email": person.email, "password": "guess"}
+        Client(node.http).post("/v1/auth/login", body).expect(401)
+
+    one_login = seconds_of(guess)
+    quiet, flooded = [seconds_of(person.me) for _ in range(20_000 if IS_FULL_SIZE else 200)], []
+    with ThreadPoolExecutor(60) as pool:
+        logins = [pool.submit(guess) for _ in range(200 if IS_FULL_SIZE else 12)]
+        while not all(one.done() for one in logins):
+            flooded.append(seconds_of(person.me))
+    for one in logins:
+        one.result()
+    before, during = (statistics.quantiles(one, n=100)[98] for one in (quiet, flooded))
+    figure(f"p99 of a read: {before * 1000:.1f} ms, and {during * 1000:.1f} ms during logins")
+    # The tight bound needs a quiet machine. The other shows that reads wait for no hash.
+    assert during < (2 * before if IS_FULL_SIZE else one_login)
 
 
 def test_clients_behind_a_trusted_proxy_are_counted_one_by_one(start_node):
