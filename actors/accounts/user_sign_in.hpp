@@ -142,6 +142,7 @@ struct identity_proved {
 };
 struct two_steps_set {
   static constexpr std::string_view audit_action = "user.two_steps_set";
+  std::string audit_detail() const { return is_enabled ? "on" : "off"; }
   bool is_enabled;
 };
 struct passkey_added {

@@ -157,7 +157,9 @@ function Edit({ listing }: { listing: Listing }) {
   if (!listing.allowed_actions.includes('edit')) return null;
   return (
     <section aria-label={t.sell.details}>
-      {listing.case_id && listing.status !== 'changes_requested' && <p className="quiet">{t.moderation.replacesHeld}</p>}
+      {listing.case_id && listing.status !== 'changes_requested' && (
+        <p className="quiet">{t.moderation.replacesHeld}</p>
+      )}
       <ListingForm
         listing={listing}
         submit={t.actions.save}

@@ -18,7 +18,8 @@ export function Photo({ id, sizes, alt = '', children }: PhotoProps) {
   const [hidden, setHidden] = useState<string>();
   if (!id || failed === id) return children;
   // The owner and moderators still see a picture that moderation hides.
-  if (hidden === id) return <img className="photo" src={`/v1/media/${id}/review`} alt={alt} onError={() => setFailed(id)} />;
+  if (hidden === id)
+    return <img className="photo" src={`/v1/media/${id}/review`} alt={alt} onError={() => setFailed(id)} />;
   return (
     <img
       className="photo"
