@@ -7,13 +7,12 @@ namespace resalehub {
 
 std::vector<traced_decision> trace_decisions(const entity_id& subject,
                                              const entity_histories& histories) {
-  using decision_key = std::pair<entity_id, std::uint64_t>;
   struct tree_node {
     traced_decision decision;
-    decision_key cause;
-    std::set<std::pair<instant, decision_key>> effects;
+    decision_reference cause;
+    std::set<std::pair<instant, decision_reference>> effects;
   };
-  std::map<decision_key, tree_node> nodes;
+  std::map<decision_reference, tree_node> nodes;
   for (const auto& [id, history] : histories)
     for (const auto& event : history.events) {
       auto& node = nodes[{id, event.decision}];
@@ -29,7 +28,7 @@ std::vector<traced_decision> trace_decisions(const entity_id& subject,
       node.cause = {event.by.value_or(entity_id{}), event.cause};
     }
 
-  std::set<std::pair<instant, decision_key>> roots;
+  std::set<std::pair<instant, decision_reference>> roots;
   for (const auto& [key, node] : nodes) {
     const auto cause = nodes.find(node.cause);
     (cause == nodes.end() ? roots : cause->second.effects).emplace(node.decision.at, key);

@@ -21,7 +21,7 @@ BOOST_DESCRIBE_STRUCT(traced_decision, (), (depth, entity, kind, version, at, by
 
 struct causal_trace {
   std::vector<traced_decision> decisions;
-  std::vector<entity_id> incomplete;  ///< entities whose history was not read to its end
+  std::vector<entity_id> incomplete;  ///< entities whose history or slot was not read to its end
 };
 BOOST_DESCRIBE_STRUCT(causal_trace, (), (decisions, incomplete))
 

@@ -1,6 +1,7 @@
 #include "actors/runtime/inspection.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "base/check.hpp"
 #include "base/message_pack_json.hpp"
@@ -76,6 +77,24 @@ partial_inspection replay_up_to(const inspection_target& target, std::uint64_t v
           .timers = {}};
 }
 
+slot_receivers find_receivers(const inspection_target& target,
+                              const std::vector<decision_reference>& decisions,
+                              const state_store& store) {
+  constexpr std::size_t rows_max = 200'000;
+  const std::set causes(decisions.begin(), decisions.end());
+  std::set<entity_id> found;
+  std::size_t rows = 0;
+  const auto slot = keys::slot_prefix(target.partition, target.entity.slot);
+  store.scan({family::events, slot, keys::prefix_end_key(slot)},
+             [&](std::string_view key, std::string_view row) {
+               const auto commit = decode_commit(row);
+               if (causes.contains({commit.by, commit.cause}))
+                 found.insert(keys::entity_of_event(key));
+               return ++rows <= rows_max;
+             });
+  return {.entities = {found.begin(), found.end()}, .is_complete = rows <= rows_max};
+}
+
 }  // namespace
 
 std::string encoded(const partial_inspection& parts) { return packed(parts); }
@@ -92,6 +111,9 @@ result<answer> inspect(const inspection_target& target, std::string_view bytes,
   inspection_request wanted;
   if (!unpack(body, wanted))
     return problem{code::malformed_request, "the inspection request cannot be decoded"};
+  if (!wanted.effects_of.empty())
+    return answer{.bytes = packed(find_receivers(target, wanted.effects_of, store)),
+                  .version = target.version};
   const auto& kind = *target.kind;
   if (wanted.as_of > target.version)
     return problem{code::not_found, "the entity has not reached this version"};

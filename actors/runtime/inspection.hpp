@@ -17,13 +17,29 @@
 
 namespace resalehub {
 
+struct decision_reference {
+  entity_id entity;
+  std::uint64_t version = 0;  ///< of the entity after the decision
+  friend auto operator<=>(const decision_reference&, const decision_reference&) = default;
+};
+BOOST_DESCRIBE_STRUCT(decision_reference, (), (entity, version))
+
+/// The entities in the slot of the inspected one on which some decisions had an effect.
+struct slot_receivers {
+  std::vector<entity_id> entities;
+  bool is_complete = false;  ///< false if the slot has too many decisions to read them all
+};
+BOOST_DESCRIBE_STRUCT(slot_receivers, (), (entities, is_complete))
+
 /// The body of an inspection request, encoded with `packed`.
 struct inspection_request {
   std::uint64_t after = 0;       ///< return the events after this version
   std::uint32_t events_max = 0;  ///< limit on the events to return; 0 returns none
   std::uint64_t as_of = 0;       ///< show the entity after this event; 0 shows the present
+  /// If not empty, the response is the packed `slot_receivers` of these decisions instead.
+  std::vector<decision_reference> effects_of = {};
 };
-BOOST_DESCRIBE_STRUCT(inspection_request, (), (after, events_max, as_of))
+BOOST_DESCRIBE_STRUCT(inspection_request, (), (after, events_max, as_of, effects_of))
 
 inline constexpr std::uint32_t inspected_events_max = 1000;
 /// Limit on the total size of the events in one inspection response.

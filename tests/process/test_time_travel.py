@@ -29,7 +29,8 @@ def test_trace_shows_one_purchase_and_every_state_on_its_way(node, market):
 
     def complete_trace():
         found = json.loads(output_of(node, "trace", order, "--json"))["decisions"]
-        return {"payment", "listing", "earning"} <= {one["kind"] for one in found} and found
+        kinds = {one["kind"] for one in found}
+        return {"payment", "listing", "earning", "balance"} <= kinds and found
 
     decisions = wait_until(complete_trace, "the deliveries of the purchase are traced")
     assert [(one["entity"], one["by"]) for one in decisions if one["depth"] == 0] == [
@@ -42,3 +43,15 @@ def test_trace_shows_one_purchase_and_every_state_on_its_way(node, market):
         for version in range(1, last + 1):
             past = operator.get(f"/admin/entities/{entity}?history=1&as_of={version}").expect(200)
             assert past["version"] == len(past["events"]) == version
+
+
+def test_trace_finds_an_effect_late_in_a_long_history(market):
+    sam, operator = market.seller(), market.operator()
+    listing = sam.sell()
+    for number in range(100):
+        sam.edit(listing, description=f"{number} " + "long " * 700)
+    assert operator.get(f"/admin/entities/{listing['id']}?history=1").expect(200)["more"]
+    [order] = market.person().buy(listing)["order_ids"]
+    trace = operator.get(f"/admin/entities/{order}/trace").expect(200)
+    assert listing["id"] in {one["entity"] for one in trace["decisions"]}
+    assert trace["incomplete"] == []
