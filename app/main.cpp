@@ -1,4 +1,5 @@
 #include <sodium.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 #include <csignal>
@@ -27,10 +28,19 @@ int init_cluster(const options& set, entropy_port& entropy) {
                " partitions; start its first node with --data-dir " + *set.data_dir);
 }
 
+/// Container runtimes may set a soft limit of 1,024 files, and Kubernetes has no setting for it.
+void raise_limit_of_open_files() {
+  rlimit files{};
+  if (::getrlimit(RLIMIT_NOFILE, &files) != 0) return;
+  files.rlim_cur = files.rlim_max;
+  ::setrlimit(RLIMIT_NOFILE, &files);
+}
+
 int run(int count, char** words) {
   if (sodium_init() < 0) return print_error("libsodium cannot be initialised");
   stop_signals signals;
   std::signal(SIGPIPE, SIG_IGN);
+  raise_limit_of_open_files();
 
   command_line line;
   if (const auto exit_code = parse_command_line(count, words, line)) return *exit_code;
