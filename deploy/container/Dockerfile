@@ -9,8 +9,7 @@ COPY --from=build /package/ /tmp/
 RUN useradd --uid 10001 --user-group --no-log-init --shell /usr/sbin/nologin resalehub \
     && apt-get update \
     && apt-get install -y --no-install-recommends curl /tmp/resalehub_*.deb \
-    && rm -rf /tmp/*.deb /var/lib/apt/lists/* \
-    && install -d -o resalehub -g resalehub -m 700 /var/lib/resalehub
+    && rm -rf /tmp/*.deb /var/lib/apt/lists/*
 USER 10001:10001
 # A subfolder, because the root of a new volume may contain lost+found.
 ENV RESALEHUB_DATA_DIR=/var/lib/resalehub/data RESALEHUB_HTTP_ADDRESS=0.0.0.0

@@ -13,6 +13,7 @@ x-node: &node
   <<: *container
   restart: unless-stopped
   stop_grace_period: 40s
+  logging: { driver: local } # unlike the default, it rotates its files
   depends_on:
     init: { condition: service_completed_successfully }
   environment:
@@ -50,10 +51,11 @@ services:
     restart: unless-stopped
     ports: ["127.0.0.1:8080:80"]
     volumes: ["../proxy/nginx.conf:/etc/nginx/conf.d/default.conf:ro"]
+    # nginx looks up the nodes only at its start, so it restarts when one is created again.
     depends_on:
-      n1: { condition: service_healthy }
-      n2: { condition: service_healthy }
-      n3: { condition: service_healthy }
+      n1: { condition: service_healthy, restart: true }
+      n2: { condition: service_healthy, restart: true }
+      n3: { condition: service_healthy, restart: true }
 
 volumes:
   cluster:

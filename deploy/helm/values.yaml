@@ -1,6 +1,9 @@
 # Required: your build of deploy/container/Dockerfile, with its tag.
 image: ""
-# Drain and remove a node with `resalehub ctl` before you lower this.
+# For a private registry: [{ name: SECRET }]
+imagePullSecrets: []
+# Drain and remove a node with `resalehub ctl` before you lower this, and delete its volume claim
+# afterwards: the cluster refuses the data of a removed node.
 replicas: 3
 
 # Lets the first pod create the cluster if its volume is empty. Set it for the first start only:
@@ -12,14 +15,17 @@ bootstrap: false
 secret: resalehub
 
 # Any options of `resalehub config explain`. Leave http.names empty: the probes use the pod's address.
+# The stage production does not start without a payment provider and a mail server.
 options:
   stage: production
   allow_unsafe: [plain_http] # TLS ends at the ingress
-  http.trusted_proxies: [10.0.0.0/8] # the addresses of the ingress controller
-  limits.connections_per_address: 20000
   # Encryption at rest; the second option only during a rotation (docs/operations/encryption.md).
   # storage.encryption_secret: file:/secrets/storage-2
   # storage.previous_encryption_secret: file:/secrets/storage-1
+  http:
+    trusted_proxies: [10.0.0.0/8] # the addresses of the ingress controller
+  limits:
+    connections_per_address: 20000
 
 storage:
   size: 20Gi
@@ -45,3 +51,5 @@ ingress:
   tlsSecret: resalehub-tls
   annotations:
     nginx.ingress.kubernetes.io/proxy-body-size: 16m
+    # The nodes log requests, without the tickets in their addresses.
+    nginx.ingress.kubernetes.io/enable-access-log: "false"

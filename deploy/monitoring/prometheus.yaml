@@ -1,3 +1,4 @@
+# The nodes need an admin.address that Prometheus can reach; the default is 127.0.0.1.
 rule_files: [alerts.yaml]
 scrape_configs:
   - job_name: resalehub

@@ -65,6 +65,7 @@ def nginx_command(containers, address):
 
 def haproxy_command(containers, address):
     text = (DEPLOY / "proxy/haproxy.cfg").read_text().replace("bind :80", f"bind {address}")
+    text = re.sub(r"(user|group) haproxy", "", text)  # only root can change them
     (containers.folder / "haproxy.cfg").write_text(containers.with_addresses(text))
     return [find_tool("haproxy"), "-n", "100", "-f", "haproxy.cfg"]
 
@@ -96,6 +97,8 @@ def test_the_nodes_of_the_compose_file_serve_a_chat_behind_a_proxy(containers, p
 def render_chart(*words):
     return run_tool("helm", "template", "shop", DEPLOY / "helm", *words, "--set",
                     "image=resalehub:1,bootstrap=true,options.stage=staging,"
+                    "options.limits.connections_per_address=99,"
+                    "options.messaging.site_url=https://www.shop.example,"
                     "ingress.host=shop.example")
 
 
