@@ -22,6 +22,7 @@
 #include "config/stage.hpp"
 #include "gateway/api/gateway.hpp"
 #include "gateway/api/node_monitor.hpp"
+#include "gateway/providers/otlp_exporter.hpp"
 #include "gateway/routing/gateway_settings.hpp"
 #include "gateway/server/http_server.hpp"
 #include "gateway/server/http_server_settings.hpp"
@@ -70,6 +71,7 @@ class server {
       : options_(set), signals_(signals), removal_(removal) {}
   /// Stops the node first: it must not push to a gateway that has been destroyed.
   ~server() {
+    if (exporter_) exporter_->stop();  // it reads the metrics of the other components
     services_.stop();
     if (node_) node_->stop();
   }
@@ -98,6 +100,7 @@ class server {
   push_forwarder pushes_;
   external_services services_{options_, clock_, entropy_};
   node_monitor monitor_;
+  std::unique_ptr<otlp_exporter> exporter_;  ///< null: otlp.url is not set
   std::unique_ptr<node> node_;
   std::unique_ptr<loop_group> loops_;
   std::unique_ptr<gateway> gateway_;
@@ -110,6 +113,10 @@ class server {
 result<done> server::start() {
   if (auto valid = check_options(); !valid) return valid;
   if (auto valid = services_.configure(); !valid) return valid;
+  if (!options_.otlp_url->empty()) {
+    exporter_ = std::make_unique<otlp_exporter>(options_, clock_, entropy_);
+    monitor_.add_metrics(exporter_->metrics());
+  }
   if (auto started = start_node(); !started) return started;
   const auto secret = load_cluster_secret();
   if (!secret) return secret.problem();
@@ -117,6 +124,7 @@ result<done> server::start() {
   start_gateway(*secret);
   if (auto opened = open_public_listener(); !opened) return opened;
   if (auto opened = open_admin_listener(); !opened) return opened;
+  if (exporter_) exporter_->start(monitor_.metrics());
   loops_->start();  // from here on, requests are answered
   return done{};
 }
@@ -125,6 +133,7 @@ void server::stop() {
   monitor_.mark_not_ready();      // makes load balancers send requests to other nodes
   node_->hand_over_leadership();  // other nodes take over the partitions that this one leads
   close_listeners();              // waits for running HTTP requests to finish
+  if (exporter_) exporter_->stop();
   pushes_.target = nullptr;
   gateway_->stop();
   services_.stop();
@@ -150,6 +159,7 @@ result<done> server::check_options() const {
   if (auto error = check_admin_options(options_)) return *std::move(error);
   if (auto error = check_origins(options_)) return *std::move(error);
   if (auto error = check_trusted_proxies(options_)) return *std::move(error);
+  if (auto valid = check_otlp_options(options_); !valid) return valid;
   if (auto valid = check_catalog_options(options_); !valid) return valid;
   return done{};
 }
@@ -191,17 +201,17 @@ void server::start_gateway(const secret_key& key) {
   loops_ = std::make_unique<loop_group>(static_cast<std::size_t>(*options_.http_threads));
   std::vector<loop_executor> executors;
   for (std::size_t i = 0; i < loops_->size(); ++i) executors.push_back(loops_->executor(i));
-  const gateway_ports ports{
-      .entities = node_->entities(),
-      .clock = clock_,
-      .entropy = entropy_,
-      .node = monitor_,
-      .bucket = services_.bucket(),
-      .cluster = &node_->admin(),
-      .partitions = node_->map(),
-      .broadcast = &node_->broadcast(),
-      .fetch = services_.make_sign_in_client(),
-      .start_node = [this] { return ask_up_for_node(*options_.node_up_pid); }};
+  const gateway_ports ports{.entities = node_->entities(),
+                            .clock = clock_,
+                            .entropy = entropy_,
+                            .node = monitor_,
+                            .bucket = services_.bucket(),
+                            .cluster = &node_->admin(),
+                            .partitions = node_->map(),
+                            .broadcast = &node_->broadcast(),
+                            .fetch = services_.make_sign_in_client(),
+                            .start_node = [this] { return ask_up_for_node(*options_.node_up_pid); },
+                            .tracer = exporter_.get()};
   auto settings = gateway_options_of(options_);
   if (auto reader = services_.provider_webhooks()) settings.psp_webhooks = *std::move(reader);
   gateway_ = std::make_unique<gateway>(std::move(settings), ports, key, executors);

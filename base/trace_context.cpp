@@ -60,4 +60,14 @@ std::string_view span_id_of(std::string_view traceparent) {
                                      : std::string_view{};
 }
 
+bool is_sampled(std::string_view traceparent) {
+  constexpr std::string_view odd_digits = "13579bdf";
+  return traceparent.size() == whole_size &&
+         odd_digits.find(traceparent.back()) != std::string_view::npos;
+}
+
+void set_sampled(std::string& traceparent, bool sampled) {
+  traceparent.replace(flags_at, 2, sampled ? "01" : "00");
+}
+
 }  // namespace resalehub

@@ -21,4 +21,9 @@ std::string make_traceparent(std::string_view sent, std::string_view request_id)
 std::string_view trace_id_of(std::string_view traceparent);
 std::string_view span_id_of(std::string_view traceparent);
 
+/// The flag "sampled" says that the spans of the request are recorded. Both functions take a result
+/// of make_traceparent(); is_sampled() also takes an empty text.
+bool is_sampled(std::string_view traceparent);
+void set_sampled(std::string& traceparent, bool sampled);
+
 }  // namespace resalehub

@@ -179,6 +179,8 @@ target_link_libraries(resalehub_providers PUBLIC resalehub_base PRIVATE curl)
 add_library(resalehub_drivers STATIC
   providers/mail_format.cpp
   providers/messaging_drivers.cpp
+  providers/otlp_encoding.cpp
+  providers/otlp_exporter.cpp
   providers/s3_bucket.cpp
   providers/stripe.cpp
   providers/stripe_api.cpp

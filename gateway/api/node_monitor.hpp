@@ -18,6 +18,7 @@ class node_monitor final : public node_status {
   void attach_node(const node& running);
   void add_metrics(const metric_list& more);
   const duration_histogram& api_durations() const { return api_durations_; }
+  const metric_list& metrics() const { return all_; }
 
   /// Makes GET /readyz return 503, so that load balancers choose other nodes.
   void mark_not_ready() { marked_not_ready_ = true; }

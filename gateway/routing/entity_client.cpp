@@ -10,8 +10,9 @@ using awaitable_token = boost::asio::use_awaitable_t<loop_executor>;
 
 }  // namespace
 
-std::shared_ptr<entity_client> entity_client::create(loop_executor loop, entity_router& entities) {
-  return std::shared_ptr<entity_client>(new entity_client(loop, entities));
+std::shared_ptr<entity_client> entity_client::create(loop_executor loop, entity_router& entities,
+                                                     request_tracer* tracer) {
+  return std::shared_ptr<entity_client>(new entity_client(loop, entities, tracer));
 }
 
 /// Sends the requests (node_actors::send). When all responses have arrived, `complete_requests`
@@ -24,6 +25,7 @@ void entity_client::start_requests(std::vector<request_envelope>& requests,
   for (std::size_t i = 0; i < requests.size(); ++i) {
     requests[i].ticket = ++last_ticket_;
     requests[i].sink = shared_from_this();
+    if (tracer_ != nullptr) tracer_->trace_call(requests[i]);
     pending_requests_.emplace(last_ticket_, pending_request{group, i});
   }
   for (auto& request : requests) entities_.send(std::move(request));

@@ -11,6 +11,7 @@
 #include <boost/asio/use_awaitable.hpp>
 
 #include "actors/runtime/request.hpp"
+#include "gateway/routing/request_tracer.hpp"
 #include "gateway/server/http_application.hpp"
 
 namespace resalehub {
@@ -19,7 +20,9 @@ class entity_client final : public response_sink,
                             public scan_sink,
                             public std::enable_shared_from_this<entity_client> {
  public:
-  static std::shared_ptr<entity_client> create(loop_executor loop, entity_router& entities);
+  /// `tracer` may be null.
+  static std::shared_ptr<entity_client> create(loop_executor loop, entity_router& entities,
+                                               request_tracer* tracer);
 
   task<result<answer>> send(request_envelope request);
   /// Returns the responses in the order of the requests.
@@ -54,7 +57,8 @@ class entity_client final : public response_sink,
     data_age* age = nullptr;
   };
 
-  entity_client(loop_executor loop, entity_router& entities) : loop_(loop), entities_(entities) {}
+  entity_client(loop_executor loop, entity_router& entities, request_tracer* tracer)
+      : loop_(loop), entities_(entities), tracer_(tracer) {}
   void start_requests(std::vector<request_envelope>& requests,
                       std::vector<result<answer>>& responses, resume_callback next);
   void complete_requests(std::vector<response_envelope>& batch);
@@ -62,6 +66,7 @@ class entity_client final : public response_sink,
 
   loop_executor loop_;
   entity_router& entities_;
+  request_tracer* tracer_;
   std::uint64_t last_ticket_ = 0;
   /// The requests that await a response, by their ticket number.
   std::unordered_map<std::uint64_t, pending_request> pending_requests_;

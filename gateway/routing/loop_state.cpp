@@ -43,7 +43,7 @@ loop_state& gateway_services::loop_of(const loop_executor& executor) const {
 loop_state::loop_state(gateway_services& all, loop_executor loop)
     : shared(all),
       executor(loop),
-      entities(entity_client::create(loop, all.ports.entities)),
+      entities(entity_client::create(loop, all.ports.entities, all.ports.tracer)),
       sessions(all.keys.fingerprint, all.options.token_cache_max),
       limits(all.options.rates, all.options.rate_buckets_max) {}
 

@@ -57,6 +57,7 @@ struct gateway_ports {
   std::function<void(client_request, std::function<void(result<client_response>)>)> fetch = {};
   /// Asks `resalehub up` for another node. Returns false if it does not run this node.
   std::function<bool()> start_node = [] { return false; };
+  request_tracer* tracer = nullptr;  ///< null: otlp.url is not set
 };
 
 struct gateway_services {

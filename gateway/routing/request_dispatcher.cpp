@@ -200,9 +200,22 @@ request_dispatcher::request_dispatcher(gateway_services& shared, listener served
     : shared_(shared), listener_(served_on), matcher_(resources, served_on), pages_(pages) {}
 
 task<http_response> request_dispatcher::respond(http_request& request) {
-  http_response response;
   const auto sent = request.field("traceparent").value_or("");
   request.trace = make_traceparent(sent, request.request_id);
+  auto* tracer = shared_.ports.tracer;
+  if (tracer != nullptr && tracer->sample(request)) return dispatch_with_span(request);
+  return dispatch(request);
+}
+
+task<http_response> request_dispatcher::dispatch_with_span(http_request& request) {
+  const auto started_us = shared_.ports.clock.monotonic_us();
+  auto response = co_await dispatch(request);
+  shared_.ports.tracer->finish(request, response, started_us);
+  co_return response;
+}
+
+task<http_response> request_dispatcher::dispatch(http_request& request) {
+  http_response response;
   if (auto refusal = check_admin_token(request)) {
     response = to_response(*refusal, request);
     response.fields.emplace_back("Cache-Control", "no-store");

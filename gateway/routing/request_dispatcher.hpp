@@ -30,6 +30,8 @@ class request_dispatcher final : public http_application {
   void on_response(const access_log_entry& entry) override;
 
  private:
+  task<http_response> dispatch_with_span(http_request& request);
+  task<http_response> dispatch(http_request& request);
   std::optional<problem> check_admin_token(const http_request& request) const;
   result<matched_route> find_route(const http_request& request, http_response& refusal) const;
   task<std::optional<http_response>> try_serve_web_page(const http_request& request) const;

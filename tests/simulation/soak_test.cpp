@@ -61,7 +61,8 @@ class soaked_market {
       case 0: return cluster_.crash_machine(other, time);
       case 1: return cluster_.pause_machine(1, time);
       case 2: return cluster_.fail_disk(other, storage_step::sync, 5);
-      default: return cluster_.disconnect({other}, machine_set::first(3) - machine_set{other}, time);
+      default:
+        return cluster_.disconnect({other}, machine_set::first(3) - machine_set{other}, time);
     }
   }
 

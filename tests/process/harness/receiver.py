@@ -10,8 +10,13 @@ from harness.waiting import wait_until
 
 @dataclasses.dataclass
 class Received:
+    path: str
     headers: dict
-    body: str
+    content: bytes
+
+    @property
+    def body(self):
+        return self.content.decode()
 
     @property
     def event(self):
@@ -26,9 +31,9 @@ def respond_with(status, *fields, body=b""):
 
 class Handler(http.server.BaseHTTPRequestHandler):
     def do_POST(self):
-        body = self.rfile.read(int(self.headers.get("Content-Length", 0))).decode()
+        body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         behaviour = self.server.behaviour
-        self.server.received.append(Received(dict(self.headers), body))
+        self.server.received.append(Received(self.path, dict(self.headers), body))
         try:
             behaviour(self.connection)
         except OSError:
