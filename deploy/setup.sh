@@ -83,9 +83,14 @@ install_test_packages() {
   cat "${lists[@]}" >$stamp
 }
 
-# Installs the programs that check the files in deploy/. Debian lacks some; they go to build/tools/.
+# Installs the programs that check the files in deploy/. Debian lacks some; they go to build/.
 install_delivery_tools() {
   mkdir -p build
+  if [ ! -x build/go/bin/kubeconform ] && command -v go >/dev/null; then
+    # Compiled without optimisation and while the other tools are installed, to save time.
+    GOBIN=$PWD/build/go/bin CGO_ENABLED=0 go install -gcflags='all=-N -l -dwarf=false' \
+      github.com/yannh/kubeconform/cmd/kubeconform@v0.7.0 &
+  fi
   install_missing dpkg-dev lintian nginx-light haproxy prometheus systemd debootstrap python3-venv
   if command -v micromamba >/dev/null; then
     [ -x build/tools/bin/helm ] ||
@@ -96,6 +101,7 @@ install_delivery_tools() {
   else
     print_step "without micromamba, the tools for Helm, Docker and GitHub are not installed"
   fi
+  wait
 }
 
 # configure FOLDER: runs CMake the first time. Afterwards ninja runs it when a CMake file changes.

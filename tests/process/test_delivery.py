@@ -3,6 +3,7 @@ container engine. Each container becomes a process with a loopback address of it
 
 import json
 import os
+import pathlib
 import random
 import re
 import shutil
@@ -116,6 +117,16 @@ def test_the_service_of_the_chart_selects_only_gateway_nodes_if_there_are_any():
     assert gateway["metadata"]["labels"] == selector != data["metadata"]["labels"]
     role = {"name": "RESALEHUB_NODE_ROLE", "value": "gateway"}
     assert [role in pod["spec"]["containers"][0]["env"] for pod in (data, gateway)] == [False, True]
+
+
+def test_kubeconform_accepts_the_chart_and_finds_a_misspelt_field():
+    tools = pathlib.Path(find_tool("kubernetes-validate")).parents[1]
+    schemas = max(tools.glob("lib/*/*/kubernetes_validate/*/*-local-strict"))
+    command = ["kubeconform", "-summary", "-schema-location",
+               schemas / "{{.ResourceKind}}{{.KindSuffix}}.json"]
+    assert "Valid: 6," in run_tool(*command, input=render_chart())
+    with pytest.raises(AssertionError, match="lifenessProbe"):
+        run_tool(*command, input=render_chart().replace("livenessProbe", "lifenessProbe"))
 
 
 def test_the_pods_of_the_chart_form_one_cluster(containers, tmp_path):

@@ -44,7 +44,7 @@ spec:
       annotations:
         checksum/config: {{ include "resalehub.config" $ | sha256sum | quote }}
     spec:
-      imagePullSecrets: {{ toJson .Values.imagePullSecrets }}
+      imagePullSecrets: {{ toJson $.Values.imagePullSecrets }}
       automountServiceAccountToken: false
       # A node would refuse a variable such as RESALEHUB_SERVICE_HOST as an unknown option.
       enableServiceLinks: false

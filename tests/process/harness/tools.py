@@ -12,7 +12,7 @@ DEPLOY = ROOT / "deploy"
 
 
 def find_tool(name):
-    path = f"{ROOT}/build/tools/bin:{os.environ['PATH']}:/usr/sbin"
+    path = f"{ROOT}/build/tools/bin:{ROOT}/build/go/bin:{os.environ['PATH']}:/usr/sbin"
     return shutil.which(name, path=path) or pytest.skip(f"{name} is missing: run ./test tools")
 
 
