@@ -30,7 +30,7 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
   next.published_at = ctx.now;
   auto key = row_key::ascending(static_cast<std::uint64_t>(next.revision));
   // A split finds the slot of a row by its key, and assumes the usual slot if it names none.
-  if (ctx.self.slot != market_pages_id({}).slot) key += row_key::of_id(ctx.self);
+  if (ctx.self.slot != usual_legal_pages_slot()) key += row_key::of_id(ctx.self);
   return decision<event>{
       .events = {published{next}},
       .reply = {.content = reply_stored_row{}, .created = true},

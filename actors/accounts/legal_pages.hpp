@@ -9,13 +9,14 @@
 #include <vector>
 
 #include "actors/entity/entity.hpp"
+#include "actors/entity/fixed_slots.hpp"
 #include "base/bounded.hpp"
 
 namespace resalehub::legal_pages {
 
 using legal_pages_id = id<kind_prefix{"lgl"}.packed>;
 inline legal_pages_id market_pages_id(market_parts parts) {
-  return {parts.trade_slot(derive_slot("legal")), derive_ulid("legal")};
+  return {parts.trade_slot(usual_legal_pages_slot()), derive_ulid("legal")};
 }
 
 enum class page { terms, privacy, imprint };

@@ -2,9 +2,8 @@
 
 #include <map>
 
-#include "actors/accounts/legal_pages.hpp"
+#include "actors/entity/fixed_slots.hpp"
 #include "actors/entity/row_key.hpp"
-#include "actors/feed/consumer.hpp"
 #include "actors/ports/sandbox_outbox.hpp"
 #include "actors/runtime/stored_rows.hpp"
 
@@ -31,9 +30,9 @@ found_slot id_text_starts_key(std::string_view, std::string_view key) {
 found_slot id_in_index_name(std::string_view index, std::string_view) {
   return id_text_starts_key(index, index.substr(index.find('/') + 1));
 }
-found_slot slot_of_consumers(std::string_view, std::string_view) { return consumer::shared_slot; }
+found_slot slot_of_consumers(std::string_view, std::string_view) { return consumers_slot; }
 found_slot slot_of_legal_pages(std::string_view index, std::string_view key) {
-  return id_ends_key(index, key).value_or(legal_pages::market_pages_id({}).slot);
+  return id_ends_key(index, key).value_or(usual_legal_pages_slot());
 }
 found_slot slot_of_sandbox_outbox(std::string_view, std::string_view key) {
   const auto message = row_key::id_at_end<messaging::outgoing_id>(key);
