@@ -34,9 +34,11 @@ class ban_workload final : public client_workload {
     audit_log::verification found;
     for (keys::partition_number p = 0; p < cluster_.partition_count(); ++p) {
       audit_log::chain_verifier verifier{audit_log::topic::staff, p, {}};
-      for (const auto& row : rows_of(
-               1,
-               {.index = index_of(audit_log::topic::staff), .limit = all_rows, .partition = p})) {
+      scan blocks;
+      blocks.index = index_of(audit_log::topic::staff);
+      blocks.limit = all_rows;
+      blocks.partition = p;
+      for (const auto& row : rows_of(1, blocks)) {
         verifier.add_row(row);
         for (const auto& one : audit_log::read_block(row.value).entries)
           recorded.insert(one.action);
