@@ -201,7 +201,7 @@ def test_every_documented_command_works(cluster, listing, tmp_path):
              "TRACE_ID": "started", "LOG": str(log), "EMAIL": cluster[0].market().person().email}
     expected = {"drain NODE": (1, "n9", "no node with this name"), "keep NODE": (0, "n1", ""),
                 "remove NODE": (1, "n1", "drained before"), "--dead": (1, "n9", "no node"),
-                "transfer": (0, follower, "")}
+                "transfer": (0, follower, ""), "merge": (1, "n1", "partition 0 stays")}
     for line in command_lines():
         status, node, message = 0, "n1", ""
         for words, found in expected.items():

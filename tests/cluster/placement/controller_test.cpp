@@ -293,6 +293,32 @@ TEST_CASE("only a newer membership of a partition is recorded") {
   trio().when(system, record_members{}).then();
 }
 
+TEST_CASE("a split adds a partition, a merge empties one, and the next split reuses it") {
+  auto cluster = with({founded{2, 6}, one_joined(1, "ann", "k1"), one_joined(2, "bob", "k2"),
+                       one_joined(3, "cid", "k3"), removed{2}});
+  const auto ranges_after = [&](const command& move) {
+    cluster.after(system, move);
+    cluster.when(system, split{1}).refused(code::invalid_transition);
+    const auto switched = seen(cluster).map.next();
+    cluster.after(system, record_map{switched.next()});
+    cluster.when(system, record_map{switched}).then();
+    return seen(cluster).map.ranges;
+  };
+  using ranges = std::vector<slot_range>;
+  cluster.when(system, split{2}).refused(code::not_found);
+  cluster.when(system, split{0}).refused(code::shard_unavailable);
+  cluster.when(system, merge{0}).refused(code::invalid_transition);
+  cluster.after(system, record_members{{members_on(0, {1, 2, 3}, 5)}});
+
+  CHECK((ranges_after(split{0, 16384}) == ranges{{0, 8192}, {16384, 32768}, {8192, 16384}}));
+  CHECK((seen(cluster).partitions.back() == members_on(2, {1, 3}, 1)));
+  cluster.when(system, split{0, 16384}).refused(code::invalid_transition);
+  CHECK((ranges_after(merge{1}) == ranges{{0, 8192}, {16384, 16384}, {8192, 32768}}));
+  cluster.when(system, merge{1}).refused(code::invalid_transition);
+  cluster.when(system, split{1}).refused(code::invalid_transition);
+  CHECK((ranges_after(split{0}) == ranges{{0, 4096}, {4096, 8192}, {8192, 32768}}));
+}
+
 TEST_CASE("queries return everything but the keys") {
   auto controller = draining();
   controller.after(system, record_members{{members_on(7, {1, 2}, 5)}});
@@ -322,6 +348,9 @@ TEST_CASE("every command in every phase of a node is accepted or refused by name
              {system, remove{2}},
              {system, remove_dead{2}},
              {system, open_format{6, 3}},
+{system, split{1}},
+{system, merge{1}},
+{system, record_map{}},
              {system, record_members{{members_on(0, {2}, 1)}}}}) ==
         "join: ok - - gone\n"
         "join: ok ok ok ok\n"
@@ -331,6 +360,9 @@ TEST_CASE("every command in every phase of a node is accepted or refused by name
         "remove: not_found invalid_transition ok -\n"
         "remove_dead: not_found ok ok -\n"
         "open_format: - ok ok ok\n"
+"split: invalid_transition invalid_transition invalid_transition invalid_transition\n"
+"merge: invalid_transition invalid_transition invalid_transition invalid_transition\n"
+"record_map: - - - -\n"
         "record_members: validation_failed ok ok ok\n");
 }
 
@@ -392,7 +424,8 @@ TEST_CASE("golden bytes of controller events decode") {
       "controller",
       {founded{64}, one_joined(1, "ann", "k1"),
        addresses_changed{1, "west", "ann:7001", "ann:8081", "ann:9081"}, drain_begun{1},
-       drain_cancelled{1}, removed{1}, members_recorded{{changing}}, format_opened{6}});
+       drain_cancelled{1}, removed{1}, members_recorded{{changing}}, format_opened{6},
+ map_changed{{1, {{0, 32768}}, {{1, {1, 2}}}, slot_move{2, 0, 1, {16384, 32768}}}}});
 }
 
 }  // namespace resalehub::controller

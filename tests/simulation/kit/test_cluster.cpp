@@ -270,7 +270,7 @@ std::vector<partition_status> test_cluster::partitions() {
   for (machine_number machine = 1; machine <= options_.machines; ++machine) {
     if (!cluster_->is_up(machine)) continue;
     const auto& partitions = cluster_->at(machine).running->actors().partition_actors();
-    const auto collector = partitions.front().home_system().spawn<report_collector>(reports);
+    const auto collector = partitions[0].home_system().spawn<report_collector>(reports);
     for (const auto& one : partitions) caf::anon_send(one, partition_report_request{collector});
     cluster_->time().after(second_ns, [address = caf::actor_cast<caf::actor_addr>(collector)] {
       if (auto still_there = caf::actor_cast<caf::actor>(address))
