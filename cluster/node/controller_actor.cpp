@@ -307,7 +307,11 @@ placement::cluster_view controller_actor::cluster_view_of(const controller::view
                              .index = recorded.index,
                              .progress = {},
                              .load = 0});
-  for (auto& group : view.groups) group.preferred = node_.preference_of(group.partition);
+  for (auto& group : view.groups) {
+    group.preferred = node_.preference_of(group.partition);
+    const auto& move = record.map.move;
+    group.is_copying = move && move->source == group.partition && record.map.is_copying();
+  }
   return view;
 }
 

@@ -11,11 +11,12 @@ namespace resalehub {
 
 enum class move_action {
   begin,   ///< the target erases the rows of an earlier attempt
-  write,   ///< the target stores `rows`
+  write,   ///< the target stores `rows`, unless it is short of disk space
+  flush,   ///< the target stores `rows` in any case, because requests wait
   adopt,   ///< the source has released `slots`, and the target starts to serve them
   report,  ///< an operator asks the source for the bytes that it has copied, as a packed number
 };
-BOOST_DESCRIBE_ENUM(move_action, begin, write, adopt, report)
+BOOST_DESCRIBE_ENUM(move_action, begin, write, flush, adopt, report)
 
 /// The body of a request with `request_mode::move`.
 struct move_step {

@@ -36,7 +36,7 @@ void slot_receiver::store_step() {
   auto ownership = host_.ownership();
   ownership.received = step_.fence;
   write_list rows(std::exchange(step_.rows, {}));
-  if (step_.action == move_action::write) {
+  if (step_.action == move_action::write || step_.action == move_action::flush) {
     ownership.phase = move_phase::receiving;
   } else if (step_.action == move_action::adopt) {
     ownership = {.slots = ownership.slots.with(step_.slots), .version = step_.fence.move};

@@ -112,7 +112,8 @@ void slot_sender::queue_writes(write_list rows) {
     backlog_.pop_front();
   }
   copied_bytes_ += rows.bytes().size();
-  if (!rows.empty()) queue_step({.action = move_action::write, .rows = rows.take()});
+  const auto action = stage_ == stage::flushing ? move_action::flush : move_action::write;
+  if (!rows.empty()) queue_step({.action = action, .rows = rows.take()});
 }
 
 void slot_sender::release_slots() {

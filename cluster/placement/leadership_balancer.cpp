@@ -59,7 +59,8 @@ class leadership_balancer {
       return;
     }
     std::vector<member_number> able;
-    if (!fixed && group.members.learners.empty()) able = possible_next_leaders(group);
+    if (!fixed && !group.is_copying && group.members.learners.empty())
+      able = possible_next_leaders(group);
     const auto current = misplacement_of(group, group.leader);
     const auto best = able.empty() ? INT_MAX : misplacement_of(group, able.front());
     if (best < current) return leaving_.push_back({&group, std::move(able)});

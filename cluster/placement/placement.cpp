@@ -285,7 +285,8 @@ class placement_planner {
   // -- balance between nodes ----------------------------------------------------------------------
 
   bool may_move_replica(const group_view& group) const {
-    return !moved_.contains(group.partition) && learners_catching_up_ < options_.learners_max &&
+    return !group.is_copying && !moved_.contains(group.partition) &&
+           learners_catching_up_ < options_.learners_max &&
            std::all_of(group.members.voters.begin(), group.members.voters.end(),
                        [&](member_number voter) {
                          return is_on_usable_node(voter) && group.is_active(voter);

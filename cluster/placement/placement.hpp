@@ -62,6 +62,8 @@ struct group_view {
   std::vector<member_view> progress;  ///< the progress of each member except the leader
   std::uint64_t load = 0;             ///< requests since the leader's last report
   preference preferred = {};
+  /// The source of a split or merge is not balanced, because a new leader would copy again.
+  bool is_copying = false;
 
   /// Returns true if the member responds to the leader, or is the leader.
   bool is_active(member_number member) const;

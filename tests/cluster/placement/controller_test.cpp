@@ -348,9 +348,9 @@ TEST_CASE("every command in every phase of a node is accepted or refused by name
              {system, remove{2}},
              {system, remove_dead{2}},
              {system, open_format{6, 3}},
-{system, split{1}},
-{system, merge{1}},
-{system, record_map{}},
+             {system, split{1}},
+             {system, merge{1}},
+             {system, record_map{}},
              {system, record_members{{members_on(0, {2}, 1)}}}}) ==
         "join: ok - - gone\n"
         "join: ok ok ok ok\n"
@@ -360,9 +360,9 @@ TEST_CASE("every command in every phase of a node is accepted or refused by name
         "remove: not_found invalid_transition ok -\n"
         "remove_dead: not_found ok ok -\n"
         "open_format: - ok ok ok\n"
-"split: invalid_transition invalid_transition invalid_transition invalid_transition\n"
-"merge: invalid_transition invalid_transition invalid_transition invalid_transition\n"
-"record_map: - - - -\n"
+        "split: invalid_transition invalid_transition invalid_transition invalid_transition\n"
+        "merge: invalid_transition invalid_transition invalid_transition invalid_transition\n"
+        "record_map: - - - -\n"
         "record_members: validation_failed ok ok ok\n");
 }
 
@@ -425,7 +425,7 @@ TEST_CASE("golden bytes of controller events decode") {
       {founded{64}, one_joined(1, "ann", "k1"),
        addresses_changed{1, "west", "ann:7001", "ann:8081", "ann:9081"}, drain_begun{1},
        drain_cancelled{1}, removed{1}, members_recorded{{changing}}, format_opened{6},
- map_changed{{1, {{0, 32768}}, {{1, {1, 2}}}, slot_move{2, 0, 1, {16384, 32768}}}}});
+       map_changed{{1, {{0, 32768}}, {{1, {1, 2}}}, slot_move{2, 0, 1, {16384, 32768}}}}});
 }
 
 }  // namespace resalehub::controller

@@ -204,6 +204,14 @@ TEST_CASE("a leader transfers its leadership before it is removed") {
 
 // -- leaderships ----------------------------------------------------------------------------------
 
+TEST_CASE("the source of a split is not moved for balance") {
+  auto view = cluster_of(GENERATE(3, 4), {group_on({1, 2, 3}), group_on({1, 2, 3})});
+  view.groups[1].partition = 1;
+  CHECK(!next_actions(view).empty());
+  for (auto& group : view.groups) group.is_copying = true;
+  CHECK(next_actions(view).empty());
+}
+
 TEST_CASE("leaders are balanced, also by way of a third node") {
   std::vector<group_view> groups;
   const auto add = [&](node_number leader, node_number other) {
