@@ -9,7 +9,6 @@
 #include <atomic>
 #include <cstdint>
 #include <memory>
-#include <mutex>
 #include <optional>
 #include <vector>
 
@@ -96,7 +95,6 @@ class shared_partition_map {
   std::vector<std::atomic<keys::partition_number>> owners_;  ///< by slot
   std::atomic<std::uint32_t> count_{0};
   std::atomic<std::uint64_t> version_{0};
-  mutable std::mutex mutex_;
   std::shared_ptr<const partition_map> current_;
 };
 

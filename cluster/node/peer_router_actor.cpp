@@ -112,7 +112,8 @@ caf::behavior peer_router_actor::make_behavior() {
             learn_leader(hint);
             count_partitions_with_leader();
             if (hint.node == node_.options.self)
-              send_to_all(leadership_announcement{{hint}, roster_.map.version});
+              send_to_all(leadership_announcement{.partitions = {hint},
+                                                  .map_version = roster_.map.version});
             forwarder_.deliver_responses();
           },
           [this](message_to_all& order) { send_to_all(order.message); },
