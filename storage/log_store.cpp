@@ -317,6 +317,11 @@ void rocks_log_store::flush_if_due() {
   const auto status = database_->Flush(options);
   if (status.IsTryAgain()) return;  // too many flushes are pending: the write will wait for them
   require_ok(status, "flushing the log");
+  // The flush has renamed a write-ahead file for reuse. If a power failure undid that, but kept a
+  // part of the next record, an old file would look damaged.
+  std::unique_ptr<rocksdb::Directory> directory;
+  require_ok(database_->GetEnv()->NewDirectory(options_.directory, &directory), "syncing the log");
+  require_ok(directory->Fsync(), "syncing the log");
   unflushed_bytes_ = 0;
 }
 

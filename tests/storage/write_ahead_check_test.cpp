@@ -29,7 +29,6 @@ TEST_CASE("the log opens after a power failure at any sync while its files are r
   std::vector<std::pair<std::uint64_t, std::unique_ptr<crash_test_env>>> crashes;
   disk->before_each_sync([&] { crashes.emplace_back(acknowledged, disk->after_crash(++seed)); });
   while (disk->files_reused() < 10) {
-    // With entries of one size, the new records of a file end where an old one begins.
     auto append = samples::compaction(1, acknowledged, 1);
     append.entries = {samples::entry(acknowledged + 1, 1, std::string(30'000, 'v'))};
     log->append({&append, 1});
