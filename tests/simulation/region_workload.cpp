@@ -113,9 +113,9 @@ bool is_placed_by_homes(simulated_cluster& cluster) {
     for (machine_number at = 1; at <= cluster.machines(); ++at) {
       if (!cluster.is_up(at)) return false;
       const auto& node = cluster.at(at).running->actors().shared_context();
-      const auto home = node.preference_of(p).home;  // none if a merge has emptied the partition
+      const auto home = node.preference_of(p).home;
       if (node.ages.age_of(p)) replicas.insert(region_of(at));
-      if (node.leads[p] && (home.empty() || home == region_of(at))) is_led_at_home = true;
+      if (node.leads[p] && home == region_of(at)) is_led_at_home = true;
     }
     if (!is_led_at_home || !std::ranges::equal(replicas, region_names)) return false;
   }

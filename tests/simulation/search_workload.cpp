@@ -73,7 +73,9 @@ class search_workload final : public client_workload {
         .limit = all_rows,
         .min_commits = {commit}};
     auto request = search::make_scan(wanted);
-    request.accepts_stale = cluster_.options().has_regions();
+    request.accepts_stale =
+        cluster_.options().has_regions() &&
+        std::ranges::count(cluster_.options().workloads, "splits") == 0;  // see run_search
     list(std::move(request), [this, client, id = now.id,
                               phase = now.status](const client_rows& rows) {
       if (rows) {
