@@ -30,7 +30,7 @@ add_executable(resalehub_bench EXCLUDE_FROM_ALL
   test_data.cpp
   websocket.cpp
 )
-target_link_libraries(resalehub_bench PRIVATE resalehub_search resalehub_actors)
+target_link_libraries(resalehub_bench PRIVATE resalehub_search resalehub_actors rocksdb)
 
 # Programs that use only Beast or only RocksDB. Benchmarks print their speed as the upper limit for
 # Resale Hub.

@@ -1,6 +1,9 @@
 // The benchmarks `search.*`. `queries` compares searches over HTTP with the same index called
 // directly, and measures how soon a change is found. `rebuild` starts a node with many listings.
 
+#include <rocksdb/db.h>
+#include <rocksdb/utilities/options_util.h>
+
 #include <future>
 #include <thread>
 
@@ -53,6 +56,31 @@ catalog publish_samples(const server& node, std::size_t count,
               on_published(answer.body);
             }});
   return made;
+}
+
+/// Writes the rows from which the index is built into the state store of a stopped node. Publishing
+/// a million listings through the API would take a quarter of an hour.
+void store_documents(const std::string& directory, std::size_t count) {
+  const auto expect_ok = [](const rocksdb::Status& status) {
+    if (!status.ok()) throw std::runtime_error(status.ToString());
+  };
+  rocksdb::DBOptions stored_options;
+  std::vector<rocksdb::ColumnFamilyDescriptor> families;
+  expect_ok(
+      rocksdb::LoadLatestOptions(rocksdb::ConfigOptions{}, directory, &stored_options, &families));
+  std::vector<rocksdb::ColumnFamilyHandle*> handles;
+  rocksdb::DB* opened = nullptr;
+  expect_ok(rocksdb::DB::Open(stored_options, directory, families, &handles, &opened));
+  const std::unique_ptr<rocksdb::DB> database{opened};
+  auto* rows = *std::ranges::find(handles, "rows", &rocksdb::ColumnFamilyHandle::GetName);
+  testing::search_samples samples{1, vocabulary};
+  for (std::size_t number = 0; number < count; ++number) {
+    const auto one = samples.next_document(number);
+    const auto key = keys::index_row_key(0, search::documents_index, row_key::of_id(one.card.id));
+    expect_ok(database->Put({}, rows, key, packed(one)));
+  }
+  expect_ok(database->Flush({}, rows));
+  for (auto* handle : handles) expect_ok(database->DestroyColumnFamilyHandle(handle));
 }
 
 request search_for(std::string_view words) {
@@ -174,7 +202,7 @@ void measure_search_rebuild(const settings& all, report& into) {
   const std::vector<std::string> minimal_cache{"storage.state_cache_bytes=1048576"};
   const work_directory place(all.directory);
   const auto empty_bytes = resident_bytes(server(all, place.path(), minimal_cache).id());
-  publish_samples(server(all, place.path()), all.listings, [](std::string_view) {});
+  store_documents(std::filesystem::path{place.path()} / "data/state", all.listings);
   const auto begin = now_ns();
   const server node(all, place.path(), minimal_cache);
   while (metric(node.metrics(), "resalehub_search_built_percent") < 100)
