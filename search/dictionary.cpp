@@ -12,20 +12,7 @@ std::string word_key(std::string_view word, std::optional<listing::language> lan
   return (language ? static_cast<char>(*language) : '*') + to_lower_case(word);
 }
 
-void append_once(postings& list, std::uint32_t entry) {
-  if (!list.empty() && list.back() == entry) return;
-  // Postings take most of the memory, so they grow by a quarter instead of doubling.
-  if (list.size() == list.capacity()) list.reserve(list.size() + list.size() / 4 + 2);
-  list.push_back(entry);
-}
-
 }  // namespace
-
-void renumber_postings(postings& list, const std::vector<std::uint32_t>& new_numbers) {
-  for (auto& entry : list) entry = new_numbers[entry];
-  std::erase(list, no_entry);
-  if (list.size() < list.capacity() / 2) list.shrink_to_fit();
-}
 
 dictionary::word_postings& dictionary::find_or_add(std::string_view word,
                                                    std::optional<listing::language> language) {
@@ -40,16 +27,16 @@ dictionary::word_postings& dictionary::find_or_add(std::string_view word,
 
 void dictionary::add(std::uint32_t entry, const document& listing) {
   for (const auto word : split_words(listing.card.title))
-    append_once(find_or_add(word, listing.language).titles, entry);
+    find_or_add(word, listing.language).titles.append(entry);
   for (const auto word : split_words(listing.description))
-    append_once(find_or_add(word, listing.language).descriptions, entry);
+    find_or_add(word, listing.language).descriptions.append(entry);
 }
 
 bool dictionary::has_all_words(std::uint32_t entry, const document& listing) const {
   const auto has_text = [&](std::string_view text, postings word_postings::*field) {
     return std::ranges::all_of(split_words(text), [&](std::string_view word) {
       const auto found = words_.find(word_key(word, listing.language));
-      return found != words_.end() && std::ranges::binary_search(found->second.*field, entry);
+      return found != words_.end() && (found->second.*field).contains(entry);
     });
   };
   return has_text(listing.card.title, &word_postings::titles) &&
@@ -58,8 +45,8 @@ bool dictionary::has_all_words(std::uint32_t entry, const document& listing) con
 
 void dictionary::renumber(const std::vector<std::uint32_t>& new_numbers) {
   for (auto& [key, word] : words_) {
-    renumber_postings(word.titles, new_numbers);
-    renumber_postings(word.descriptions, new_numbers);
+    word.titles.renumber(new_numbers);
+    word.descriptions.renumber(new_numbers);
   }
   const auto is_unused = [](const word_map::value_type& word) {
     return word.second.titles.empty() && word.second.descriptions.empty();

@@ -10,15 +10,9 @@
 #include <vector>
 
 #include "actors/catalog/search.hpp"
+#include "search/postings.hpp"
 
 namespace resalehub::search {
-
-/// Numbers of entries, ascending.
-using postings = std::vector<std::uint32_t>;
-inline constexpr std::uint32_t no_entry = UINT32_MAX;
-
-/// Replaces each number n by `new_numbers[n]`, and drops it if that is `no_entry`.
-void renumber_postings(postings& list, const std::vector<std::uint32_t>& new_numbers);
 
 class dictionary {
  public:

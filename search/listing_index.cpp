@@ -45,8 +45,8 @@ void listing_index::put(keys::partition_number partition, const document& listin
   const auto number = static_cast<std::uint32_t>(entries_.size());
   numbers_.emplace(key, number);
   words_.add(number, listing);
-  category->entries.push_back(number);
-  sellers_[listing.card.seller_id].push_back(number);
+  category->entries.append(number);
+  sellers_[listing.card.seller_id].append(number);
   attributes_.push_back(attributes_of(listing.card, listing.created_at));
   entries_.push_back({.category = static_cast<std::uint16_t>(category - categories_.begin()),
                       .partition = partition,
@@ -83,8 +83,8 @@ void listing_index::drop_dead_entries() {
   for (std::uint32_t number = 0; number < alive; ++number) add_to_last_block(number);
   for (auto& [key, number] : numbers_) number = new_numbers[number];
   words_.renumber(new_numbers);
-  for (auto& category : categories_) renumber_postings(category.entries, new_numbers);
-  for (auto& [seller, entries] : sellers_) renumber_postings(entries, new_numbers);
+  for (auto& category : categories_) category.entries.renumber(new_numbers);
+  for (auto& [seller, entries] : sellers_) entries.renumber(new_numbers);
   std::erase_if(sellers_, [](const auto& seller) { return seller.second.empty(); });
 }
 
@@ -179,8 +179,9 @@ class listing_index::query_run {
       for (const auto& one : *candidates) is_candidate[one.number] = true;
     counts all;
     for (const auto& [word, titles] : index_.words_.complete(matcher_.words().back().front())) {
-      const auto count = std::ranges::count_if(*titles, [&](std::uint32_t number) {
-        return is_candidate[number] && passes_filters(number);
+      std::uint64_t count = 0;
+      titles->for_each([&](std::uint32_t number) {
+        if (is_candidate[number] && passes_filters(number)) ++count;
       });
       if (count > 0) all[std::string{word}] += count;
     }
@@ -222,10 +223,15 @@ class listing_index::query_run {
     std::vector<std::uint8_t> points(index_.entries_.size());
     const auto& shortest = *std::ranges::min_element(required, {}, count_postings);
     candidates.reserve(std::min(count_postings(shortest), points.size()));
-    // The newest entries come first: they fill the page, so most others need no rank.
-    for (const auto& list : shortest)
-      for (auto at = list.entries->rbegin(); at != list.entries->rend(); ++at)
-        if (std::exchange(points[*at], 1) == 0) candidates.push_back({.number = *at, .score = 0});
+    for (const auto& list : shortest) {
+      const auto first = std::ssize(candidates);
+      list.entries->for_each([&candidates, seen = std::span{points}](std::uint32_t number) {
+        if (std::exchange(seen[number], 1) == 0)
+          candidates.push_back({.number = number, .score = 0});
+      });
+      // The newest entries come first: they fill the page, so most others need no rank.
+      std::reverse(candidates.begin() + first, candidates.end());
+    }
     for (const auto& word : words_) {
       for (const auto& one : candidates) points[one.number] = 0;
       for (const auto& list : word) raise_points(list, candidates, points);
@@ -246,10 +252,10 @@ class listing_index::query_run {
       points[number] = std::max(points[number], least);
     };
     if (list.entries->size() < postings_per_binary_search * candidates.size()) {
-      for (const auto number : *list.entries) raise(number);
+      list.entries->for_each(raise);
     } else {
       for (const auto& one : candidates)
-        if (std::ranges::binary_search(*list.entries, one.number)) raise(one.number);
+        if (list.entries->contains(one.number)) raise(one.number);
     }
   }
 

@@ -6,6 +6,7 @@
 /// During a split or merge, two partitions have rows of the same listing. Each gets its own entry.
 
 #include <boost/unordered/unordered_flat_map.hpp>
+#include <deque>
 #include <functional>
 #include <map>
 #include <vector>
@@ -73,7 +74,8 @@ class listing_index {
   void update_has_bids(const listing_key& key);
 
   std::vector<entry> entries_;
-  std::vector<attributes> attributes_;  ///< one for each entry
+  /// One for each entry. A vector would need twice the memory while it grows.
+  std::deque<attributes> attributes_;
   /// The latest publication in each block of entries. Ranking skips blocks that are too old.
   std::vector<instant> latest_in_block_;
   boost::unordered_flat_map<listing_key, std::uint32_t, listing_key_hash> numbers_;

@@ -23,6 +23,23 @@ bool finds(request wanted, const document& listing) {
   return is_found;
 }
 
+TEST_CASE("postings keep numbers with differences of every length", "[search]") {
+  postings list;
+  CHECK_FALSE(list.contains(0));
+  std::vector<std::uint32_t> added, visited;
+  for (std::uint32_t i = 0, number = 0; i < 200; number += 2U << (i++ % 28)) {
+    list.append(added.emplace_back(number));
+    list.append(number);
+  }
+  list.for_each([&](std::uint32_t number) { visited.push_back(number); });
+  CHECK(visited == added);
+  CHECK(list.size() == added.size());
+  for (const auto number : added) {
+    CHECK(list.contains(number));
+    CHECK_FALSE(list.contains(number + 1));
+  }
+}
+
 TEST_CASE("forms, accents and case of a word match in both directions") {
   using enum listing::language;
   const auto [language, a, b] =

@@ -1,0 +1,51 @@
+#pragma once
+/// A compressed list of ascending entry numbers. These lists take most of the memory of the search
+/// index. Each number is stored as the difference to the previous one, with seven bits in a byte.
+/// Every block of 64 bytes starts again with a whole number, so `contains` decodes only one block.
+
+#include <algorithm>
+#include <cstdint>
+#include <vector>
+
+namespace resalehub::search {
+
+inline constexpr std::uint32_t no_entry = UINT32_MAX;
+
+class postings {
+ public:
+  /// `number` must be at least the last one. An equal number is ignored.
+  void append(std::uint32_t number);
+  /// Replaces each number n by `new_numbers[n]`, and drops it if that is `no_entry`.
+  void renumber(const std::vector<std::uint32_t>& new_numbers);
+
+  bool contains(std::uint32_t number) const;
+  std::size_t size() const { return size_; }
+  bool empty() const { return size_ == 0; }
+  /// Calls `visit` with each number, in ascending order.
+  void for_each(auto visit) const {
+    for (std::size_t block = 0; block < block_count(); ++block) visit_block(block, visit);
+  }
+
+ private:
+  static constexpr std::size_t block_bytes = 64;
+  /// Unsigned numbers wrap around, so this counts as -1. No difference is 0, which pads a block.
+  static constexpr std::uint32_t before_block = UINT32_MAX;
+
+  static std::uint32_t take_difference(const std::uint8_t*& at) {
+    std::uint32_t difference = *at & 0x7fU;
+    for (int shift = 7; *at++ >= 0x80; shift += 7) difference |= (*at & 0x7fU) << shift;
+    return difference;
+  }
+  std::size_t block_count() const { return (bytes_.size() + block_bytes - 1) / block_bytes; }
+  void visit_block(std::size_t block, auto visit) const {
+    const auto* at = bytes_.data() + block * block_bytes;
+    const auto* end = bytes_.data() + std::min((block + 1) * block_bytes, bytes_.size());
+    for (auto number = before_block; at < end && *at != 0;) visit(number += take_difference(at));
+  }
+
+  std::vector<std::uint8_t> bytes_;
+  std::uint32_t size_ = 0;
+  std::uint32_t last_ = no_entry;
+};
+
+}  // namespace resalehub::search
