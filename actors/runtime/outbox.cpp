@@ -173,7 +173,7 @@ void outbox::remove_slots(slot_range slots) {
   const auto is_removed = [slots](const std::string& key) { return is_sent_from(slots, key); };
   std::erase_if(items_, [&](const auto& item) { return is_removed(item.first); });
   std::erase_if(retries_, [&](const auto& retry) { return is_removed(retry.second); });
-  std::erase_if(sends_.ready, is_removed);
+  for (auto& [kind, sends] : sends_) std::erase_if(sends.ready, is_removed);
   for (auto& [port, calls] : calls_) std::erase_if(calls.ready, is_removed);
   // A running attempt still counts against the limit, but its result finds no delivery.
   for (auto& [ticket, attempt] : in_flight_)
