@@ -15,6 +15,7 @@ from harness.load import LONG_TOKENS, Load
 from harness.node import ROOT, Node, binary, free_port, run_program
 from harness.story import CARD, PASSWORD, Market, bicycle
 from harness.waiting import wait_until
+from test_backup import OPTIONS, Backups
 
 
 @pytest.fixture
@@ -61,6 +62,7 @@ class Trader(Background):
         post(buyer, f"orders/{order}/confirm-receipt")
         for one in (buyer, self.seller):
             post(one, f"orders/{order}/reviews", rating=5, text="Fine.")
+        buyer.call("GET", f"/v1/orders/{order}/reviews").expect(200)
         self.orders.append(order)
         self.stopped.wait(0.1)
 
@@ -131,6 +133,20 @@ def test_the_open_gate_keeps_the_previous_version_out(previous, start_node):
     node.program = previous
     del node.options["cluster.format_delay_ms"]
     assert node.launch().wait() == 2 and "only a newer version" in node.log_tail()
+
+
+def test_a_backup_of_the_previous_version_is_restored(previous, start_node, monkeypatch, tmp_path):
+    backups = Backups(tmp_path)
+    node = start_node(OPTIONS, program=previous)
+    market = Market(node.http)
+    buyer = market.person()
+    [order] = buyer.buy(market.seller().sell())["order_ids"]
+    with monkeypatch.context() as patch:
+        patch.setenv("RESALEHUB_BINARY", previous)
+        backups.create(node)
+    with backups.restore() as restored:
+        Client(restored.http, buyer.api.token).get(f"/v1/orders/{order}").expect(200)
+        books.verify(restored.admin)
 
 
 def test_a_new_cluster_needs_no_upgrade(node):
