@@ -316,7 +316,11 @@ erasure_outcome run_erasure_step(const state_store& store, keys::partition_numbe
   erasure::step step{};
   if (!unpack(packed_step, step))
     return {.rows = {}, .next_step = problem{code::malformed_request, "the step cannot be read"}};
-  return step_runner{store, partition, ports, std::move(step)}.run();
+  auto outcome = step_runner{store, partition, ports, std::move(step)}.run();
+  // A move that began after the step was accepted may have added rows of other slots.
+  if (read_slot_ownership(store, partition, ports.map->initial_count()).phase != move_phase::none)
+    return {.rows = {}, .next_step = slots_moved_problem()};
+  return outcome;
 }
 
 problem erased_response_problem() {
