@@ -119,11 +119,14 @@ def test_the_service_of_the_chart_selects_only_gateway_nodes_if_there_are_any():
     assert [role in pod["spec"]["containers"][0]["env"] for pod in (data, gateway)] == [False, True]
 
 
-def test_kubeconform_accepts_the_chart_and_finds_a_misspelt_field():
+def test_kubeconform_accepts_the_chart_and_finds_a_misspelt_field(tmp_path):
     tools = pathlib.Path(find_tool("kubernetes-validate")).parents[1]
     schemas = max(tools.glob("lib/*/*/kubernetes_validate/*/*-local-strict"))
+    for schema in schemas.glob("*-v1.json"):  # their references would lead to the internet
+        text = schema.read_text().replace('"/api/_definitions', f'"{schemas.as_uri()}/_definitions')
+        (tmp_path / schema.name).write_text(text)
     command = ["kubeconform", "-summary", "-schema-location",
-               schemas / "{{.ResourceKind}}{{.KindSuffix}}.json"]
+               tmp_path / "{{.ResourceKind}}{{.KindSuffix}}.json"]
     assert "Valid: 6," in run_tool(*command, input=render_chart())
     with pytest.raises(AssertionError, match="lifenessProbe"):
         run_tool(*command, input=render_chart().replace("livenessProbe", "lifenessProbe"))
