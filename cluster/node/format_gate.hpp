@@ -9,16 +9,13 @@
 /// So a node that is rolled back, or joins with the previous version, during phase 1 keeps the gate
 /// shut, and never meets data that it cannot read.
 
-#include <caf/allowed_unsafe_message_type.hpp>
+#include <map>
 #include <optional>
 
 #include "cluster/network/node_messages.hpp"
 #include "cluster/placement/controller.hpp"
 
 namespace resalehub {
-
-/// Asks the actor that writes to the data directory to mark it.
-struct format_mark_request {};
 
 /// Phase 1. Returns true if all nodes read `format`, and either the delay has passed on all of them
 /// or one has marked its directory. `reports` must be those of running processes.
@@ -31,5 +28,3 @@ std::optional<controller::open_format> make_gate_opening(const controller::view&
                                                          const format_reports& reports);
 
 }  // namespace resalehub
-
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::format_mark_request)

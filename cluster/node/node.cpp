@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "base/log.hpp"
-#include "cluster/node/format_gate.hpp"
 #include "cluster/node/joining.hpp"
 #include "cluster/node/node_actors.hpp"
 #include "cluster/node/node_purge.hpp"
@@ -83,7 +82,7 @@ class directory_writer : public caf::event_based_actor {
               if (auto saved = directory_.save_peers(encoded(node_message{known})); !saved)
                 log_event(log_level::error, "peers_not_saved", {{"why", saved.problem().detail}});
             },
-            [this](format_mark_request) { mark_format(); }};
+            [this](caf::update_atom) { mark_format(); }};
   }
   const char* name() const override { return "directory_writer"; }
 
@@ -347,7 +346,7 @@ node_actors_ports real_node::actor_ports() {
   ports.known = known_;
   ports.save_roster = [this](const roster& known) { on_roster(known); };
   ports.directory_format = [this] { return directory_format_.load(); };
-  ports.mark_directory = [this] { caf::anon_send(directory_writer_, format_mark_request{}); };
+  ports.mark_directory = [this] { caf::anon_send(directory_writer_, caf::update_atom::value); };
   ports.on_refused = [on_removed = ports_.on_removed](const problem& why) {
     on_removed(why.detail);
   };
