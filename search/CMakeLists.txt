@@ -7,4 +7,4 @@ add_library(resalehub_search STATIC
   postings.cpp
   words.cpp
 )
-target_link_libraries(resalehub_search PUBLIC resalehub_actors resalehub_storage PRIVATE stemmer)
+target_link_libraries(resalehub_search PUBLIC resalehub_actors resalehub_runtime PRIVATE stemmer)

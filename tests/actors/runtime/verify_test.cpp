@@ -204,7 +204,7 @@ TEST_CASE("an audit finds wrong snapshots, missing rows, deliveries and late tim
   const auto audit_after = [&](family column, const std::string& key, const std::string& value) {
     store->apply(std::vector{samples::committed(0, ++index, samples::put(column, key, value))});
     const auto rows = read_audit_rows(
-        *store, 0, {}, [](kind_prefix) { return &tally::kind(); }, now);
+        *store, 0, initial_slots_of(0, 1), {}, [](kind_prefix) { return &tally::kind(); }, now);
     audited_entity found;
     REQUIRE((rows.size() == 1 && unpack(rows[0].value, found)));
     return found;
