@@ -356,8 +356,7 @@ handler_result read_entity_location(request_context& context) {
   if (!id) co_return invalid_entity_id_problem();
   auto cluster = co_await read_cluster(context);
   if (!cluster) co_return std::move(cluster).problem();
-  std::uint32_t partition = 0;
-  while (!cluster->record.map.ranges.at(partition).contains(id->slot)) ++partition;
+  const auto partition = context.services().ports.partitions.partition_of(id->slot);
   const entity_location location{
       .id = to_text(*id),
       .partition = partition,

@@ -1,15 +1,19 @@
 """Everything that reads partition by partition still finds all data after splits and merges."""
 
 from harness import books
+from harness.client import Client
 from harness.erasure import PROMPT_DELETION, export, wait_until_erased
 from harness.node import run_program
 from harness.story import Market
+from harness.waiting import wait_until
 from test_backup import OPTIONS, Backups
 from test_consumers import PATH, consume
 from test_erasure import join, sell_with_picture, talk, trade_and_quarrel, use_account
 
 
 def ctl(node, *words):
+    wait_until(lambda: (known := Client(node.admin).get("/admin/partitions").expect(200))
+               and all(one["replicas"] for one in known), "the controller knows all replicas")
     status, printed, error = run_program("ctl", "--admin", node.admin, *map(str, words), seconds=60)
     assert status == 0, printed + error
 
