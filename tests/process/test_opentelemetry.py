@@ -115,7 +115,7 @@ def test_metrics_arrive_with_the_headers_of_a_secret_file(start, collector, tmp_
     [last] = collector.parsed("/v1/metrics", ExportMetricsServiceRequest)[-1].resource_metrics
     assert attributes(last.resource)["service.instance.id"] == "n1"
     metrics = {one.name: one for one in last.scope_metrics[0].metrics}
-    assert metrics["resalehub_leaderships"].gauge.data_points[0].as_double == 2
+    assert metrics["resalehub_ready"].gauge.data_points[0].as_double == 1
 
     def point_of(data):
         assert data.aggregation_temporality == AGGREGATION_TEMPORALITY_CUMULATIVE

@@ -89,7 +89,7 @@ class soaked_market {
       for (const auto& file : files) out[store + "_bytes"] += file.size_bytes;
     }
     for (const auto rows : {family::requests, family::queue})
-      first.running->state().scan({rows, {}, {}}, [&](std::string_view key, std::string_view) {
+      first.running->state().scan({rows, "", ""}, [&](std::string_view key, std::string_view) {
         if (rows == family::requests) ++out["idempotency_records"];
         else ++out[keys::is_timer(key) ? "timers" : "deliveries"];
         return true;
