@@ -119,8 +119,9 @@ void process::open_stores(const process_environment& environment) {
     if (!state) return fail_with(state.problem().detail);
     state_ = std::move(*state);
     disk_.run_background();
-    for (group_number group = 0;
-         group < std::max(persisted_.partitions, persisted_.known.map.group_count()); ++group)
+    // A node that has lost its partition map still has the logs of added groups.
+    const auto known = std::max(persisted_.partitions, persisted_.known.map.group_count());
+    for (group_number group = 0; group < known || log_->load(group).member != 0; ++group)
       log_checker_.opened(machine_, group, log_->load(group), state_->applied(group).index);
   } catch (const disk_failure&) {
   }

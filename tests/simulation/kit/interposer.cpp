@@ -5,6 +5,7 @@
 #include <caf/send.hpp>
 #include <utility>
 
+#include "actors/runtime/slot_ownership.hpp"
 #include "tests/simulation/kit/interposed_node.hpp"
 
 namespace resalehub::simulation {
@@ -17,11 +18,13 @@ class committed_entity_ids final : public write_visitor {
  public:
   void put(family where, std::string_view key, std::string_view) override {
     if (where == family::events) found.insert(entity_in(key));
+    if (where == family::rows && keys::is_in_index(key, slot_ownership_index)) moves_slots = true;
   }
   void erase(family, std::string_view) override {}
   void erase_range(family, std::string_view, std::string_view) override {}
 
   std::set<entity_id> found;
+  bool moves_slots = false;
 
  private:
   /// The layout of the key is in storage/keys.hpp: partition (2 bytes), slot (2), ULID (16), kind
@@ -300,7 +303,10 @@ void interposer::on_commit(process& at, const committed_entries& entries) {
     if (kill_after_commit_.erase(who) > 0) kill(found->second);
   }
   const auto leader = leaders_.find(entries.partition);
-  if (written.found.empty() || leader == leaders_.end() || leader->second != at.machine()) return;
+  const bool has_decided =
+      !written.found.empty() && leader != leaders_.end() && leader->second == at.machine();
+  const bool leads_move = written.moves_slots && entries.is_urgent;
+  if (!has_decided && !leads_move) return;
   for (auto one = partition_kills_.begin(); one != partition_kills_.end(); ++one) {
     if (one->partition != entries.partition || --one->commits_left > 0) continue;
     const auto why =
