@@ -19,7 +19,8 @@ def check_and_record(page, name):
     page.evaluate(AXE)
     assert violations(page) == ""
     if os.environ.get("RESALEHUB_RECORD"):
-        page.screenshot(path=ROOT / "docs" / "operations" / f"{name}.png")
+        page.screenshot(path=ROOT / "docs" / "operations" / f"{name}.png",
+                        full_page=name == "console_cluster")
 
 
 def test_operator_adds_and_drains_nodes_and_sees_one_die(browse):

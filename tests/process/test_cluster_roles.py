@@ -57,7 +57,7 @@ def test_a_gateway_node_serves_everything_and_trade_outlives_chat():
         assert len(sam.api.get_all("/v1/me/seller/coupons")) == 1
         checkout = ada.api.post_with_key("/v1/checkouts", {
             "listing_id": lamp["id"], "quantity": 1, "coupon_codes": ["TEN"]}).expect(201)
-        assert ada.pay(checkout)["total"]["amount"] == 4050
+        assert ada.pay(checkout)["totals"]["total"]["amount"] == 4050
 
         chat.start()
         cluster.wait_until_fully_replicated(1)

@@ -1,17 +1,26 @@
 import { expect, test } from 'vitest';
 
-import { loadBetween, parseSample } from '../src/console/metrics';
+import { loadBetween, type Sample } from '../src/console/metrics';
 
-const buckets = (route: string, counts: number[]) =>
-  ['0.01', '0.5', '+Inf']
-    .map((le, i) => `resalehub_http_request_duration_seconds_bucket{route="${route}",le="${le}"} ${counts[i]}\n`)
-    .join('');
+const sample = (second: number, requestsByNode: Record<string, number[]>): Sample => ({
+  bounds_us: [10_000, 500_000],
+  nodes: Object.entries(requestsByNode).map(([node, requests]) => ({
+    node,
+    at: new Date(second * 1000).toISOString(),
+    decisions: 4 * second,
+    members_behind: 1,
+    requests,
+  })),
+});
+const before = sample(0, { n1: [9000, 0, 0], n2: [0, 0, 0] });
 
-test('the load counts only the API requests between two samples', () => {
-  const before = parseSample(buckets('/v1/me', [9000, 9000, 9000]), 0);
-  const text =
-    buckets('/v1/me', [9098, 9098, 9098]) + buckets('/v1/orders/{id}', [0, 2, 2]) + buckets('/metrics', [0, 0, 50]);
-  const after = parseSample(`${text}resalehub_commits_total 8\nresalehub_members_behind 1\n`, 2000);
-  expect(loadBetween(before, after)).toEqual({ requests: 50, commits: 4, p99Ms: 500, behind: 1 });
-  expect(loadBetween(after, parseSample('', 3000))).toEqual({ requests: 0, commits: 0, behind: 0 });
+test('the load counts the requests between two samples, of all nodes or of one', () => {
+  const after = sample(2, { n1: [9098, 0, 0], n2: [0, 2, 0], joined: [0, 0, 50] });
+  expect(loadBetween(before, after, '')).toEqual({ requests: 50, decisions: 8, p99Ms: 500, behind: 2 });
+  expect(loadBetween(before, after, 'n1')).toEqual({ requests: 49, decisions: 4, p99Ms: 10, behind: 1 });
+});
+
+test('restarted and silent nodes add no requests', () => {
+  expect(loadBetween(before, sample(1, { n1: [0, 0, 0] }), '').requests).toBe(0);
+  expect(loadBetween(before, before, '').requests).toBe(0);
 });

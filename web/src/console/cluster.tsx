@@ -94,7 +94,7 @@ function JoinCommands({ nodes }: { nodes: ClusterNode[] }) {
   const name = `n${number}`;
   const join = nodes.filter((one) => one.reachable).map((one) => one.links);
   const lines = [
-    '# In the folder of the certificate authority:',
+    '# In the folder of `resalehub cert init`; the running nodes need their certificates from it too:',
     `resalehub cert node ${name} --dir .`,
     `# On the new machine, with ca.pem, ${name}.pem, ${name}.key and the options of the other nodes:`,
     `resalehub serve --config node.toml --node.name=${name} --join=${join.join(',')} \\`,
