@@ -30,7 +30,7 @@ add_library(resalehub_placement STATIC
   placement/preference.cpp
   raft/election.cpp
 )
-target_link_libraries(resalehub_placement PUBLIC resalehub_entity)
+target_link_libraries(resalehub_placement PUBLIC resalehub_runtime)
 
 # A node: Raft groups, partitions, request forwarding, joining.
 add_library(resalehub_cluster STATIC
