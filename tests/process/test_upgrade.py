@@ -76,18 +76,9 @@ class Trader(Background):
 
 
 @contextlib.contextmanager
-def trading(cluster):
-    trader = Trader(cluster)
-    trader.thread.start()
-    try:
-        yield trader
-    finally:
-        trader.end()
-    books.verify(cluster[0].admin)
-    assert sorted(one["id"] for one in trader.person.orders("seller")) == sorted(trader.orders)
-
-
-def test_a_rolling_upgrade_and_its_rollback_lose_no_request(previous, figure):
+def under_load(cluster, figure):
+    """Yields a function that restarts nodes with another program. The end of the block checks the
+    responses and the books."""
     def install(program, members):
         for one in members:
             one.stop()
@@ -98,24 +89,35 @@ def test_a_rolling_upgrade_and_its_rollback_lose_no_request(previous, figure):
             load.wait_for_more()
             trader.wait_for_more()
 
+    trader = Trader(cluster)
+    with ChatLoad(cluster, rooms=2) as chat, Load(cluster, listings=4) as load:
+        trader.thread.start()
+        try:
+            yield install
+            trader.wait_for_more()
+        finally:
+            trader.end()
+    endings = [one for subscriber in chat.subscribers for one in subscriber.endings]
+    figure(f"{len(load.response_times)} requests, retried {dict(load.refusals())}, "
+           f"{len(trader.orders)} trades, {len(endings)} WebSockets resumed")
+    assert load.refusals().keys() <= {0}, load.retried
+    assert set(endings) == {(True, 1012)}
+    books.verify(cluster[0].admin)
+    assert sorted(one["id"] for one in trader.person.orders("seller")) == sorted(trader.orders)
+
+
+def test_a_rolling_upgrade_and_its_rollback_lose_no_request(previous, figure):
     with Cluster(3, LONG_TOKENS, partitions=6, program=previous) as cluster:
         cluster.wait_until_fully_replicated()
-        with ChatLoad(cluster, rooms=2) as chat, Load(cluster, listings=4) as load:
-            with trading(cluster) as trader:
-                install(binary(), cluster[:2])
-                assert "n3 is unreachable or runs an older" in ctl_format(cluster[0], "--open")[2]
-                install(binary(), cluster[2:])
-                assert "is shut" in ctl_format(cluster[0])[1]
-                install(previous, cluster[::-1])
-            with trading(cluster) as trader:
-                install(binary(), cluster[::-1])
-                assert "is open" in ctl_format(cluster[1], "--open")[1]
-                trader.wait_for_more()
-        endings = [one for subscriber in chat.subscribers for one in subscriber.endings]
-        figure(f"9 restarts: {len(load.response_times)} requests, retried {dict(load.refusals())}, "
-               f"{len(endings)} WebSockets resumed")
-        assert load.refusals().keys() <= {0}, load.retried
-        assert set(endings) == {(True, 1012)}
+        with under_load(cluster, figure) as install:
+            install(binary(), cluster[:2])
+            assert "n3 is unreachable or runs an older" in ctl_format(cluster[0], "--open")[2]
+            install(binary(), cluster[2:])
+            assert "is shut" in ctl_format(cluster[0])[1]
+            install(previous, cluster[::-1])
+        with under_load(cluster, figure) as install:
+            install(binary(), cluster[::-1])
+            assert "is open" in ctl_format(cluster[1], "--open")[1]
 
 
 def test_the_open_gate_keeps_the_previous_version_out(previous, start_node):
