@@ -99,6 +99,9 @@ run_options draw_options(std::uint64_t seed, std::span<const std::string_view> o
 }
 
 run_options with_splits(run_options drawn) {
+  random_stream choices(drawn.seed, "options/splits");
+  while (drawn.workloads.size() > 2)
+    std::erase(drawn.workloads, std::string{choices.one_of(drawn.workloads)});
   drawn.workloads.emplace_back("splits");
   drawn.warmup_ms = 1'000;
   drawn.fault_phase_ms = 8'000 + drawn.fault_phase_ms / 10;

@@ -39,7 +39,7 @@ struct run_options {
 /// Draws the options of a seed. `offered` names all workloads; at least one of them is chosen.
 run_options draw_options(std::uint64_t seed, std::span<const std::string_view> offered);
 
-/// Adds the workload "splits", cut links, pauses and crashes, and makes the run short.
+/// Keeps two workloads, adds "splits", cut links, pauses and crashes, and shortens the run.
 run_options with_splits(run_options drawn);
 
 std::string to_text(const run_options& options);
