@@ -208,6 +208,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/admin/cases/{id}/evidence": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_cases_id_evidence"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/admin/disputes/{id}": {
         parameters: {
             query?: never;
@@ -4073,11 +4089,17 @@ export interface components {
             policy_ref?: ("spam" | "fraud" | "abuse" | "prohibited_items" | "contact_details" | "other") | null;
             note?: string | null;
         };
+        moderation_case_earlier_content: {
+            text: string;
+            picture_url: string | null;
+            replaced_at: string;
+        };
         moderation_case_evidence_view: {
             text: string;
             earlier_text: string | null;
             picture_url: string | null;
             picture_hash: string | null;
+            has_changed: boolean;
         };
         moderation_case_report_body_request: {
             target_id: string;
@@ -4478,7 +4500,7 @@ export interface components {
         };
         review_view: {
             id: string;
-            order_id: string;
+            order_id: string | null;
             author: components["schemas"]["person"];
             subject: components["schemas"]["person"];
             subject_role: "seller" | "buyer";
@@ -5452,6 +5474,44 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["moderation_case_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_cases_id_evidence: {
+        parameters: {
+            query?: {
+                limit?: number;
+                cursor?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["moderation_case_earlier_content"][];
+                        page: {
+                            next_cursor: string | null;
+                            has_more: boolean;
+                        };
+                    };
                 };
             };
             400: {
