@@ -4,6 +4,7 @@
 
 #include "actors/accounts/user_access_rules.hpp"
 #include "actors/accounts/user_name.hpp"
+#include "actors/accounts/user_sign_in_rules.hpp"
 #include "actors/entity/refusals.hpp"
 #include "base/json.hpp"
 
@@ -74,6 +75,9 @@ result<answer> answer_query(const state& s, const list_addresses&, const context
 }  // namespace
 
 result<answer> ask(const state& s, const query& q, const context& ctx) {
+  // The account was closed after the gateway had checked the session.
+  if (s.phase == phase::anonymized && ctx.caller == ctx.self && std::holds_alternative<read>(q))
+    return session_ended_problem();
   if (s.phase != phase::active) return entity_not_found();
   return std::visit([&](const auto& one) { return answer_query(s, one, ctx); }, q);
 }
