@@ -218,7 +218,7 @@ void simulated_node::send(request_envelope request) {
 }
 
 void simulated_node::list(scan request) {
-  check(request.slot.has_value(), "a simulated node has no scans over all partitions");
+  check(request.slot || request.partition, "a simulated node has no scans over all partitions");
   node_->context->send_to_partition(std::move(request));
 }
 
