@@ -86,7 +86,9 @@ void recover(simulated_cluster& cluster, std::vector<running_workload>& work) {
       if (!one.clients->idle()) waiting += " " + std::string(one.name);
     return waiting.empty();
   };
-  if (!cluster.run_until_true(all_idle, 30 * second_ns))
+  // With small limits, a split between regions copies only a few rows in each round trip.
+  const auto idle_limit = (cluster.options().has_regions() ? 300 : 30) * second_ns;
+  if (!cluster.run_until_true(all_idle, idle_limit))
     cluster.report_violation(
         "L2", "clients still wait for responses although all faults have ended:" + waiting);
   for (auto& one : work)

@@ -42,7 +42,6 @@ node_actors_options options_for(const run_options& of) {
     out.limits.outbox_in_flight = 4;
     out.limits.chain_steps_max = of.seed % 8;  // so that chains end after every possible step
     out.limits.batch_bytes_max = 2048;
-    out.limits.move_step_bytes = 8192;
     out.limits.move_step_bytes = 4096;
     out.limits.move_backlog_bytes_max = 65'536;
   }
