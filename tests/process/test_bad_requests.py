@@ -45,6 +45,8 @@ class Prober:
         """Returns the path with the given values, by default well-formed ids that do not exist."""
         path = operation.pattern
         kind = path.split("/")[2] if path.startswith(("/v1/", "/admin/")) else ""
+        if path.startswith("/v1/admin/cases/"):
+            kind = "cases"
         given = {"id": f"{PREFIX.get(kind, 'lst')}_{UNKNOWN}", "line_id": "1",
                  "message_id": f"msg_{UNKNOWN}", "name": "n9", "listing_id": f"lst_{UNKNOWN}",
                  "provider": "nobody", "hash": f"pic_{UNKNOWN}",
