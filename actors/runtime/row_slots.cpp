@@ -123,8 +123,6 @@ bool is_foreign_row(slot_range owned, std::string_view index, std::string_view k
   return slot && !owned.contains(*slot);
 }
 
-bool stays_in_partition(std::string_view index) { return find_slot_rule(index) == nullptr; }
-
 std::string key_in_partition(std::string_view key, keys::partition_number partition) {
   return keys::partition_prefix(partition).append(key.substr(sizeof partition));
 }

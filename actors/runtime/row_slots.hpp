@@ -20,8 +20,6 @@ std::optional<slot_number> slot_of_row(family column_family, std::string_view ke
 std::optional<slot_number> slot_of_index_row(std::string_view index, std::string_view key);
 /// Returns true if the row belongs to a slot outside `owned`, so that a list must skip it.
 bool is_foreign_row(slot_range owned, std::string_view index, std::string_view key);
-/// Returns true if no row of the index belongs to a slot.
-bool stays_in_partition(std::string_view index);
 
 /// Returns the key that a row has in another partition. Its value is the same there.
 std::string key_in_partition(std::string_view key, keys::partition_number partition);
