@@ -19,7 +19,6 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v4
-        with: { fetch-depth: 0 } # the test of upgrades builds an earlier commit
       # Privileged, because some tests create network namespaces and small file systems.
       - run: >-
           docker run --init --privileged --volume "$PWD:/checkout:ro" debian:bookworm
