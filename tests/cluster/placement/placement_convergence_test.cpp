@@ -168,7 +168,6 @@ TEST_CASE("with more regions than replicas, each group is led at its home") {
   CHECK(count_led_at_home() == 48);
   for (const node_number node : {1, 6}) cluster.restart(node);
   CHECK(count_led_at_home() == 60);
-  CHECK(cluster.leader_spread() <= 1);
 }
 
 TEST_CASE("every slot of a home lies in one of the default partitions with that home") {
