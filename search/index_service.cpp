@@ -76,12 +76,24 @@ void index_service::step() {
   if (!is_built()) schedule_step();
 }
 
+/// After a crash, the store may have rows of an added partition that the stored map lacks.
+keys::partition_number index_service::group_count() const {
+  keys::partition_number count = ports_.map.current()->group_count();
+  ports_.store.scan(
+      {family::rows, keys::partition_prefix(count), {}, state_store::scan_order::descending},
+      [&](std::string_view key, std::string_view) {
+        count = keys::partition_of_key(key) + 1;
+        return false;
+      });
+  return count;
+}
+
 /// Visits the next documents of all partitions. Returns the key of the following one, if any.
 std::string index_service::read_page(const std::string& from, const row_visitor& visit) const {
   std::string next;
   std::size_t rows = 0;
-  for (auto partition = keys::partition_of_key(from); partition < group_count() && next.empty();
-       ++partition) {
+  for (auto partition = keys::partition_of_key(from), end = group_count();
+       partition < end && next.empty(); ++partition) {
     const auto prefix = documents_prefix(partition);
     ports_.store.scan({family::rows, std::max(from, prefix), keys::prefix_end_key(prefix)},
                       [&](std::string_view key, std::string_view value) {
@@ -142,7 +154,7 @@ void index_service::refresh_bid(std::string_view key) {
 }
 
 void index_service::read_all_bids() {
-  for (keys::partition_number partition = 0; partition < group_count(); ++partition) {
+  for (keys::partition_number partition = 0, end = group_count(); partition < end; ++partition) {
     const auto prefix = keys::index_row_key(partition, auction::bids_index, "");
     ports_.store.scan({family::rows, prefix, keys::prefix_end_key(prefix)},
                       [&](std::string_view, std::string_view value) {

@@ -69,7 +69,7 @@ class index_service {
   std::optional<document> read_document(const std::string& key) const;
   void take_changes();
   bool owns_slots_of(const local_search& part);
-  keys::partition_number group_count() const { return ports_.map.current()->group_count(); }
+  keys::partition_number group_count() const;
   void refresh(keys::partition_number partition);
   void refresh_bid(std::string_view key);
   void read_all_bids();

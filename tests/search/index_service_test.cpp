@@ -97,6 +97,18 @@ TEST_CASE_METHOD(indexed_store, "a build reports its progress and misses no chan
   CHECK(count("desk") == 300);
 }
 
+TEST_CASE_METHOD(indexed_store, "a build reads partitions that an outdated map lacks") {
+  write(1, 0, 5, "lamp");
+  shared_partition_map outdated{1};
+  service.emplace(index_ports{*store, worker, *this, readable, metrics, outdated}, 8);
+  run();
+  auto newer = *map.current();
+  ++newer.version;
+  outdated.update(newer);
+  CHECK(count_differences() == 0);
+  service.reset();
+}
+
 TEST_CASE_METHOD(indexed_store, "the index follows a snapshot and a dropped replica") {
   start();
   write(0, 0, 10, "lamp");
