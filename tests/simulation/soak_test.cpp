@@ -129,10 +129,13 @@ class soaked_market {
     return {id, seller, "A thing", price, 1, listing::sale_status::on_sale, 2};
   }
 
-  /// Some purchases are left to their deadlines, of which the longest is 14 days.
+  /// Some purchases are left to their deadlines. With a week for returns, every order ends within
+  /// 14 days, which is in the first half of the soak.
   void buy(const user_id& buyer, const listing::quote& item) {
     const checkout_id id{buyer.slot, item.listing_id.unique};
-    execute(id, buyer, checkout::start{.lines = {{item, 1}}, .terms = {.commission_bp = 1000}});
+    execute(id, buyer,
+            checkout::start{.lines = {{item, 1}},
+                            .terms = {.commission_bp = 1000, .return_ms = 7 * 24h}});
     execute(id, buyer, checkout::reserve{15min});
     if (listings_ % 7 == 0) return;
     const auto paid = execute(id, buyer, checkout::complete{"pm_card_visa", 15min});

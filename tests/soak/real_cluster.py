@@ -1,5 +1,5 @@
-"""The soak of three real processes. The first node is paused but never restarted, so that its leaks
-add up; it is the one that is measured."""
+"""The soak of three real processes. The first node is measured. No fault hits it, so that its leaks
+add up: even a pause would end its leaderships and free their memory."""
 
 import concurrent.futures
 import contextlib
@@ -148,9 +148,9 @@ class Faults:
         self.cluster, self.interval, self.count = cluster, interval, 0
 
     def run(self, stopped):
-        first, second, third = self.cluster.members
-        plan = itertools.cycle([(second, second.kill), (first, None), (third, third.kill),
-                                (second, None), (third, third.stop)])
+        _, second, third = self.cluster.members
+        plan = itertools.cycle([(second, second.kill), (third, None), (third, third.kill),
+                                (second, None), (third, lambda: third.stop(120))])
         while not stopped.wait(self.interval):
             assert all(one.is_running() for one in self.cluster.members), "a node has ended"
             member, end = next(plan)
