@@ -86,8 +86,10 @@ void recover(simulated_cluster& cluster, std::vector<running_workload>& work) {
       if (!one.clients->idle()) waiting += " " + std::string(one.name);
     return waiting.empty();
   };
-  // With small limits, a split between regions copies only a few rows in each round trip.
-  const auto idle_limit = (cluster.options().has_regions() ? 300 : 30) * second_ns;
+  // With small limits, a split copies only a few rows in each round trip.
+  const bool has_splits = std::ranges::any_of(
+      work, [](const auto& one) { return std::string_view{one.name} == "splits"; });
+  const auto idle_limit = (has_splits || cluster.options().has_regions() ? 300 : 30) * second_ns;
   if (!cluster.run_until_true(all_idle, idle_limit))
     cluster.report_violation(
         "L2", "clients still wait for responses although all faults have ended:" + waiting);
