@@ -117,7 +117,10 @@ class queueing_driven_env final : public driven_env {
   rocksdb::Env* env() override { return &env_; }
   bool run_background() override {
     bool ran = false;
-    while (env_.run_one()) ran = true;
+    // RocksDB sleeps after a failed compaction and then retries it. Stop at a sleep, because a disk
+    // that is full stays full until the caller continues.
+    const auto started = time_->micros;
+    while (time_->micros == started && env_.run_one()) ran = true;
     return ran;
   }
   void set_time(std::uint64_t unix_micros) override { time_->micros = unix_micros; }
