@@ -118,7 +118,8 @@ def test_up_reports_a_dead_node_and_how_to_restart_it(cluster):
     victim = cluster[1]
     victim.kill()
     wait_until(lambda: "n2 was killed by signal 9" in cluster.up_log(), "the end is reported", 5)
-    wait_until(lambda: " ".join(victim.command) in cluster.up_log(), "how it is started again", 5)
+    by_hand = " ".join(word for word in victim.command if not word.startswith("--node.up_pid="))
+    wait_until(lambda: by_hand in cluster.up_log(), "how it is started again", 5)
     wait_until(
         lambda: all(one.ready() for one in cluster.others(victim)), "the others are ready", 10
     )
