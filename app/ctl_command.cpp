@@ -55,7 +55,7 @@ std::string format_nodes(const std::vector<node_summary>& nodes) {
 
 std::string format_gate(const format_status& status) {
   const auto current = "data format " + std::to_string(status.data_format);
-  if (status.nodes.empty()) return current + ": the gate is open";
+  if (status.data_format >= status.program_format) return current + ": the gate is open";
   const auto text_of = [](std::optional<std::uint32_t> format) {
     return format ? std::to_string(*format) : "unknown";
   };
@@ -334,7 +334,9 @@ int ctl_command::wait_for_move(const result<parsed_json<move_summary>>& started)
 
 int ctl_command::show_or_open_gate() {
   auto status = options_.open ? cluster_.open_format() : cluster_.read_format();
-  for (int polls = 0; options_.open && status && !status->value.nodes.empty(); ++polls) {
+  for (int polls = 0;
+       options_.open && status && status->value.data_format < status->value.program_format;
+       ++polls) {
     if (polls == transfer_polls_max || !signals_.pause(transfer_poll_interval))
       return print_refusal("the gate opens when all nodes respond: see resalehub ctl format");
     status = cluster_.read_format();
