@@ -26,7 +26,8 @@ marketplace_fixture::marketplace_fixture(simulated_node_options options,
   node.start();
 }
 
-marketplace_fixture::~marketplace_fixture() = default;
+/// The actors may call a port while they stop, so they must end before the ports.
+marketplace_fixture::~marketplace_fixture() { node.crash(); }
 
 user_id marketplace_fixture::sign_up(const std::string& name) {
   const auto id = user::id_for_signup(name, name + "@example.org");
