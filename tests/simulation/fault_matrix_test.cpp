@@ -253,7 +253,12 @@ TEST_CASE("all responses stay correct under every actor fault on every message t
     for (std::size_t n = 0; n < columns.size(); ++n) {
       passed[at][n] = all[at].empty[n].empty();
       for (std::uint64_t seed = 1; passed[at][n] && seed <= seeds; ++seed) {
-        const auto problem_found = run_cell(all[at], columns[n], seed);
+        auto problem_found = run_cell(all[at], columns[n], seed);
+        // A run in which the fault hit no message proves nothing, so another seed replaces it.
+        for (std::uint64_t next = seed + seeds;
+             next <= 6 * seeds && problem_found.starts_with("the fault hit no message");
+             next += seeds)
+          problem_found = run_cell(all[at], columns[n], next);
         INFO(all[at].which.type << " " << columns[n].title << ", seed " << seed);
         CHECK(problem_found == "");
         passed[at][n] = problem_found.empty();
