@@ -42,7 +42,7 @@ class matcher {
   /// Returns terms_of() of each word of the query.
   const std::vector<std::vector<std::string>>& words() const { return words_; }
   bool accepts_category(std::string_view category) const;
-  /// Returns false if `accepts` is true for every listing.
+  /// Returns true if the request has a filter other than its words and category.
   bool filters_attributes() const;
   bool accepts(const attributes& listing) const;
   /// Checks all filters, but not the words.
