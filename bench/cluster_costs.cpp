@@ -1,12 +1,14 @@
-// The benchmark `cluster.costs`: processor time of a thousand commands on one, three and five
-// nodes, and of three idle nodes.
+// The benchmark `cluster.costs`: processor time of a thousand commands and of a thousand purchases
+// on one, three and five nodes, and of three idle nodes.
 
 #include <chrono>
+#include <functional>
 #include <thread>
 
 #include "bench/benchmarks.hpp"
 #include "bench/chat_load.hpp"
 #include "bench/local_nodes.hpp"
+#include "bench/shoppers.hpp"
 
 namespace resalehub::bench {
 namespace {
@@ -14,34 +16,55 @@ namespace {
 constexpr std::size_t connections = 64;
 constexpr std::size_t idle_nodes = 3;
 constexpr double idle_percent_max = 3;  ///< of one core, per node
-constexpr auto settling = std::chrono::seconds(3);
+constexpr auto idle_wait = std::chrono::seconds(3);
 
-void measure_commands(const settings& all, const local_nodes& nodes, report& into) {
-  const chat_market market(nodes.endpoints().front());
-  chat_load messages(market.rooms);
+struct finished_work {
+  std::uint64_t count;
+  double per_s;
+};
+
+figure measure_cost(const std::string& name, const settings& all, const local_nodes& nodes,
+                    const std::function<finished_work()>& run_round) {
   std::vector<double> per_s;
   usage before, after;
-  std::uint64_t answers = 0;
+  std::uint64_t count = 0;
   for (int round = 0; round < all.rounds; ++round) {
     before += usage_of(nodes);
+    const auto finished = run_round();
+    after += usage_of(nodes);
+    per_s.push_back(finished.per_s);
+    count += finished.count;
+  }
+  figure found{.name = "cluster." + name + "_" + std::to_string(nodes.nodes().size()),
+               .value = 1e3 * (after.server_s - before.server_s) / static_cast<double>(count),
+               .unit = "s/1000",
+               .details = {{"per_s", median(per_s)}}};
+  add_costs(found, before, after, count);
+  return found;
+}
+
+figure measure_command_cost(const settings& all, const local_nodes& nodes) {
+  const chat_market market(nodes.endpoints().front());
+  chat_load messages(market.rooms);
+  return measure_cost("command_cost", all, nodes, [&] {
     const auto run = run_load(
         nodes.endpoints(),
         {.connections = connections, .warm_up_s = all.seconds / 5, .measured_s = all.seconds},
         messages.requests());
-    after += usage_of(nodes);
-    per_s.push_back(run.per_s());
-    answers += run.all_answers;
-  }
-  figure found{.name = "cluster.cost_" + std::to_string(nodes.nodes().size()),
-               .value = 1e3 * (after.server_s - before.server_s) / static_cast<double>(answers),
-               .unit = "s/1000",
-               .details = {{"per_s", median(per_s)}}};
-  add_costs(found, before, after, answers);
-  into.add(std::move(found));
+    return finished_work{.count = run.all_answers, .per_s = run.per_s()};
+  });
+}
+
+figure measure_purchase_cost(const settings& all, const local_nodes& nodes) {
+  const shop where(nodes.endpoints().front());
+  return measure_cost("purchase_cost", all, nodes, [&] {
+    const auto run = buy_for(all.seconds, nodes.endpoints(), where);
+    return finished_work{.count = run.count, .per_s = run.per_s};
+  });
 }
 
 void measure_idle(const settings& all, const local_nodes& nodes, report& into) {
-  std::this_thread::sleep_for(settling);
+  std::this_thread::sleep_for(idle_wait);
   const auto used = [&] {
     double sum = 0;
     for (const auto& one : nodes.nodes()) sum += processor_s(one.id);
@@ -64,7 +87,8 @@ void measure_cluster_costs(const settings& all, report& into) {
     const work_directory place(all.directory);
     const local_nodes nodes(all, place.path(), count);
     if (count == idle_nodes) measure_idle(all, nodes, into);
-    measure_commands(all, nodes, into);
+    into.add(measure_command_cost(all, nodes));
+    into.add(measure_purchase_cost(all, nodes));
   }
 }
 
