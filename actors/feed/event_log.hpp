@@ -28,8 +28,8 @@ struct state {
   /// For each partition, the position in its feed of the last event that came from there.
   std::map<std::uint16_t, std::uint64_t> positions;
   std::map<entity_id, std::vector<std::string>> subscribers;  ///< with their patterns of types
-  std::uint64_t unanswered = 0;     ///< number of running deliveries to subscribers
-  std::vector<feed_event> waiting;  ///< the events for subscribers that arrived meanwhile
+  std::uint64_t unanswered = 0;               ///< number of running deliveries to subscribers
+  personal<std::vector<feed_event>> waiting;  ///< the events for subscribers that arrived meanwhile
   std::uint64_t version = 0;
 };
 RESALEHUB_DESCRIBE(state, last_seq, positions, subscribers, unanswered, waiting, version)
@@ -53,7 +53,7 @@ struct appended {
   std::uint64_t last_seq;
 };
 struct queued {
-  std::vector<feed_event> events;
+  personal<std::vector<feed_event>> events;
 };
 /// The new and the waiting events were sent to this many subscribers.
 struct forwarded {

@@ -41,7 +41,7 @@ enum class delivery_status { pending, in_flight, waiting, succeeded, exhausted }
 BOOST_DESCRIBE_ENUM(delivery_status, pending, in_flight, waiting, succeeded, exhausted)
 
 struct delivery {
-  feed_event event;
+  personal<feed_event> event;
   delivery_status status = delivery_status::pending;
   std::uint64_t failures = 0;                   ///< failed attempts since it was last `pending`
   std::optional<instant> next_attempt_at = {};  ///< set while it is `waiting`

@@ -40,7 +40,8 @@ def use_account(person):
     api.post("/v1/me/saved-searches", {"q": canary("search")}).expect(201)
     for path, body in {
         "api-keys": {"name": canary("key"), "scopes": ["orders:read"]},
-        "webhook-endpoints": {"url": f"http://localhost/{canary('webhook')}", "types": ["user.*"]},
+        "webhook-endpoints": {"url": f"http://localhost/{canary('webhook')}",
+                              "types": ["user.*", "listing.*"]},
         "support-tickets": {"subject": canary("subject"), "text": canary("ticket")},
     }.items():
         api.post_with_key(f"/v1/{path}", body).expect(201)

@@ -3,6 +3,8 @@
 #include <catch2/catch.hpp>
 
 #include "actors/community/deletion.hpp"
+#include "actors/feed/event_log.hpp"
+#include "actors/feed/webhook_endpoint.hpp"
 #include "actors/money/balance.hpp"
 #include "actors/trade/order.hpp"
 #include "tests/support/marketplace_fixture.hpp"
@@ -27,6 +29,22 @@ struct erasure_fixture : marketplace_fixture {
       send<room::command>(chat, seller, room::post{key, "leaving" + std::string(3000, '!')}, key);
     }
     node.advance(milliseconds{1000});
+  }
+  void add_webhook(const std::string& type) {
+    const webhook_endpoint::create create{{.url = "https://example.org/", .types = {type}}};
+    const webhook_endpoint::endpoint_id endpoint{seller.slot, ulid{1}};
+    REQUIRE(send<webhook_endpoint::command>(endpoint, seller, create, "create")->ok());
+  }
+  /// Returns the request with which a partition's fan-out sends one event to the seller's log.
+  request_envelope fan_out(std::uint16_t partition, const std::string& title) {
+    const feed_event event{.type = "listing.updated",
+                           .entity = bicycle,
+                           .data = R"({"title":")" + title + R"("})",
+                           .position = 1'000};
+    auto request =
+        request_to<event_log::command>(event_log_of(seller), {}, append_events{partition, {event}});
+    request.deadline = node.clock.steady_now() + milliseconds{1000};
+    return request;
   }
   bool has_status(const user_id& person, const std::string& status) {
     const auto shown = read<deletion::query>(deletion::derive_id(person), {}, deletion::read{});
@@ -71,6 +89,33 @@ TEST_CASE_METHOD(erasure_fixture, "an erasure survives crashes and keeps the dat
         code::gone);
   CHECK(send<listing::command>(bicycle, seller, listing::publish{}, "create")->problem().code ==
         code::gone);
+}
+
+TEST_CASE_METHOD(erasure_fixture, "an erasure covers the events that have waited for a webhook",
+                 "[erasure]") {
+  add_webhook("user.*");
+  node.send(fan_out(0, "First"));
+  REQUIRE(node.response_to(fan_out(1, "Second"))->ok());
+  node.run();
+  REQUIRE(rows_with("queued") == 1);
+  erase(seller);
+  skip({});
+  CHECK(has_status(seller, "erased"));
+  CHECK(rows_with("Second") == 0);
+  CHECK(is_sound());
+}
+
+TEST_CASE_METHOD(erasure_fixture, "an erasure covers the events that a webhook has sent",
+                 "[erasure]") {
+  add_webhook("listing.*");
+  publish(seller, "Lamp", 1);
+  skip({});
+  REQUIRE(rows_with("delivery_changed") > 0);
+  erase(seller);
+  skip({});
+  CHECK(has_status(seller, "erased"));
+  CHECK(rows_with("Lamp") == 0);
+  CHECK(is_sound());
 }
 
 TEST_CASE_METHOD(erasure_fixture, "each step of an erasure is bounded and leaves verify clean",
