@@ -66,11 +66,12 @@ result<decision<event>> handle(const state& s, const append_events& c, const con
   auto fresh = number_fresh_events(s, c);
   decision<event> d{.reply = empty_reply()};
   if (fresh.empty()) return d;
-  if (s.waiting.size() >= waiting_events_max)
+  if (!s.is_closed && s.waiting.size() >= waiting_events_max)
     return problem{code::overloaded, "too many events wait for the subscribers"};
   const auto last_seq = fresh.back().seq;
   d.events.push_back(
       appended{.partition = c.partition, .position = fresh.back().position, .last_seq = last_seq});
+  if (s.is_closed) return d;
   for (auto& row : make_event_rows(account_events_index(account_of(ctx)), fresh))
     d.effects.push_back(std::move(row));
   d.effects.push_back(push{.channel = channel_of(account_of(ctx)),
@@ -107,6 +108,14 @@ result<decision<event>> handle(const state& s, const unsubscribe&, const context
   return d;
 }
 
+/// The fan-out may be delayed for any time, so events can arrive after the erasure has ended.
+result<decision<event>> handle(const state& s, const erase_person&, const context& ctx) {
+  if (ctx.caller != ctx.self) return entity_not_found();
+  decision<event> d{.reply = empty_reply()};
+  if (!s.is_closed && ctx.format >= 6) d.events.emplace_back(closed{});
+  return d;
+}
+
 }  // namespace
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
@@ -131,6 +140,7 @@ void apply_event(state& s, const forwarded& e) {
 void apply_event(state& s, const delivered&) { --s.unanswered; }
 void apply_event(state& s, const subscribed& e) { s.subscribers[e.subscriber] = e.types; }
 void apply_event(state& s, const unsubscribed& e) { s.subscribers.erase(e.subscriber); }
+void apply_event(state& s, const closed&) { s.is_closed = true; }
 
 }  // namespace
 

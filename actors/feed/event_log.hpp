@@ -30,9 +30,10 @@ struct state {
   std::map<entity_id, std::vector<std::string>> subscribers;  ///< with their patterns of types
   std::uint64_t unanswered = 0;               ///< number of running deliveries to subscribers
   personal<std::vector<feed_event>> waiting;  ///< the events for subscribers that arrived meanwhile
+  bool is_closed = false;  ///< the account is deleted, so events are acknowledged and dropped
   std::uint64_t version = 0;
 };
-RESALEHUB_DESCRIBE(state, last_seq, positions, subscribers, unanswered, waiting, version)
+RESALEHUB_DESCRIBE(state, last_seq, positions, subscribers, unanswered, waiting, is_closed, version)
 
 // -- commands: the reply is empty -----------------------------------------------------------------
 
@@ -42,7 +43,7 @@ struct subscribe {
   std::vector<std::string> types;
 };
 struct unsubscribe {};
-using command = std::variant<append_events, subscribe, unsubscribe, receive_answer>;
+using command = std::variant<append_events, subscribe, unsubscribe, receive_answer, erase_person>;
 RESALEHUB_DESCRIBE(subscribe, types)
 
 // -- events ---------------------------------------------------------------------------------------
@@ -67,13 +68,16 @@ struct subscribed {
 struct unsubscribed {
   entity_id subscriber;
 };
-using event = std::variant<appended, queued, forwarded, delivered, subscribed, unsubscribed>;
+struct closed {};
+using event =
+    std::variant<appended, queued, forwarded, delivered, subscribed, unsubscribed, closed>;
 RESALEHUB_DESCRIBE(appended, partition, position, last_seq)
 RESALEHUB_DESCRIBE(queued, events)
 RESALEHUB_DESCRIBE(forwarded, deliveries)
 RESALEHUB_DESCRIBE(delivered)
 RESALEHUB_DESCRIBE(subscribed, subscriber, types)
 RESALEHUB_DESCRIBE(unsubscribed, subscriber)
+RESALEHUB_DESCRIBE(closed)
 
 // -- queries --------------------------------------------------------------------------------------
 

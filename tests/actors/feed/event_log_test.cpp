@@ -83,9 +83,27 @@ TEST_CASE("a subscriber that no longer exists is unsubscribed", "[feed]") {
       .then(delivered{}, unsubscribed{first});
 }
 
+TEST_CASE("the log of a deleted account records only the positions of further events", "[feed]") {
+  auto log = with_subscribers();
+  log.when(ann, erase_person{ann}).refused(code::not_found);
+  log.after(self, erase_person{ann}).when(self, erase_person{ann}).then();
+  const auto late = log.when({}, from(3, {5}));
+  late.then(appended{.partition = 3, .position = 5, .last_seq = 1});
+  CHECK(late.effects<store_row>().empty());
+  CHECK(sent_to(first, late).empty());
+}
+
+TEST_CASE("an event log is not closed while the format gate is shut", "[feed]") {
+  const auto log = with_subscribers();
+  auto ctx = log.context_of(self);
+  ctx.format = 5;
+  CHECK(decide(log.state(), erase_person{ann}, ctx)->events.empty());
+}
+
 TEST_CASE("golden bytes of event log events decode", "[feed]") {
-  check_golden<event>("event_log", {appended{1, 2, 3}, queued{from(0, {1}).events}, forwarded{2},
-                                    delivered{}, subscribed{first, {"a.*"}}, unsubscribed{first}});
+  check_golden<event>("event_log",
+                      {appended{1, 2, 3}, queued{from(0, {1}).events}, forwarded{2}, delivered{},
+                       subscribed{first, {"a.*"}}, unsubscribed{first}, closed{}});
 }
 
 }  // namespace resalehub::event_log

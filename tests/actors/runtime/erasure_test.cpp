@@ -118,6 +118,18 @@ TEST_CASE_METHOD(erasure_fixture, "an erasure covers the events that a webhook h
   CHECK(is_sound());
 }
 
+TEST_CASE_METHOD(erasure_fixture, "an event that arrives after the erasure is not stored",
+                 "[erasure]") {
+  skip({});
+  erase(seller);
+  skip({});
+  REQUIRE(has_status(seller, "erased"));
+  REQUIRE(node.response_to(fan_out(0, "Delayed"))->ok());
+  node.run();
+  CHECK(rows_with("Delayed") == 0);
+  CHECK(is_sound());
+}
+
 TEST_CASE_METHOD(erasure_fixture, "each step of an erasure is bounded and leaves verify clean",
                  "[erasure]") {
   chat_at_length();
