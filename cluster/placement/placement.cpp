@@ -41,6 +41,8 @@ enum class action_priority { finish, grow, spread, even };
 struct node_usage {
   node_view node;
   std::int64_t replicas = 0;  ///< number of replicas after all changes that have begun
+  /// Number of groups whose only voter at home is on this node, which must therefore lead them.
+  std::int64_t home_voters = 0;
 };
 
 /// A group's members, sorted by what should happen to them.
@@ -79,6 +81,7 @@ class placement_planner {
       for (const auto member : concatenate(group.members.voters, group.members.learners))
         ++node_usage_of(member).replicas;
       node_usage_of(group.leader);
+      if (const auto voter = only_voter_at_home(group)) ++node_usage_of(voter).home_voters;
       for (const auto learner : group.members.learners)
         if (group.leader != 0 && is_on_usable_node(learner) && !group.has_caught_up(learner))
           ++learners_catching_up_;
@@ -89,6 +92,7 @@ class placement_planner {
     for (const auto& group : view_.groups)
       if (may_change_members(group)) plan_membership_change(group, assess_group(group));
     for (const auto* group : complete_groups_) move_misplaced_voter(*group);
+    for (const auto* group : complete_groups_) balance_home_voter(*group);
     balance_replicas();
     std::stable_sort(prioritized_actions_.begin(), prioritized_actions_.end(),
                      [](const auto& a, const auto& b) { return a.first < b.first; });
@@ -145,6 +149,29 @@ class placement_planner {
       wrong_labels += !fits_labels(group, node_hosting(member), options_.preferences);
     return 2 * (pairs * (all.size() + 1) + wrong_labels) +
            (group.preferred.home.empty() || is_at_home ? 0 : 1);
+  }
+
+  /// Returns the group's only voter in its home region, or 0 if there are none or several.
+  member_number only_voter_at_home(const group_view& group) const {
+    const auto& voters = group.members.voters;
+    const auto is_at_home = [&](member_number voter) {
+      return node_hosting(voter).region == group.preferred.home;
+    };
+    if (group.preferred.home.empty() || std::ranges::count_if(voters, is_at_home) != 1) return 0;
+    return *std::ranges::find_if(voters, is_at_home);
+  }
+
+  bool is_move_within_home(const group_view& group, member_number from, node_number to) const {
+    return from == only_voter_at_home(group) && node_of(from) != to &&
+           usage_by_node_.at(to).node.region == group.preferred.home;
+  }
+
+  /// Returns a positive number if this move of a replica evens out the `home_voters` of the two
+  /// nodes, and a negative one if it makes them less even.
+  std::int64_t home_balance_gain(const group_view& group, member_number from,
+                                 node_number to) const {
+    if (!is_move_within_home(group, from, to)) return 0;
+    return usage_by_node_.at(node_of(from)).home_voters - usage_by_node_.at(to).home_voters - 1;
   }
 
   static bool has_member_on_node(const members& all, node_number node) {
@@ -256,11 +283,13 @@ class placement_planner {
     return concatenate(voters, first_n_members(s.dead, options_.replication - voters.size()));
   }
 
-  /// Returns the member to remove: the one that leaves the least misplacement, then the one
-  /// on the node with the most replicas.
+  /// Returns the member to remove: the one that leaves the least misplacement, then the most even
+  /// `home_voters`, then the one on the node with the most replicas. The second criterion assumes
+  /// that the last of `all` is the new member.
   member_number member_to_remove(const group_view& group, const members& all) {
     const auto cost = [&](member_number one) {
       return std::tuple{misplacement(group, without_member(all, one)),
+                        -home_balance_gain(group, one, node_of(all.back())),
                         -node_usage_of(one).replicas};
     };
     return *std::min_element(all.begin(), all.end(),
@@ -275,7 +304,7 @@ class placement_planner {
     const auto out = member_to_remove(group, concatenate(s.keep, {newcomer}));
     --node_usage_of(out).replicas;
     if (out == newcomer) return propose_members(group, group.members.voters, {});
-    moving_.insert({node_of(out), node_of(newcomer)});
+    record_move(group, out, node_of(newcomer));
     const bool all_here = std::all_of(s.keep.begin(), s.keep.end(),
                                       [&](member_number voter) { return group.is_active(voter); });
     if (all_here && group.has_caught_up(newcomer))
@@ -293,10 +322,23 @@ class placement_planner {
                        });
   }
 
+  void record_move(const group_view& group, member_number from, node_number to) {
+    moving_.insert({node_of(from), to});
+    if (!is_move_within_home(group, from, to)) return;
+    --node_usage_of(from).home_voters;
+    ++usage_by_node_[to].home_voters;
+  }
+
+  bool adds_misplacement(const group_view& group, member_number from, node_number to) const {
+    const auto& voters = group.members.voters;
+    const auto moved = concatenate(without_member(voters, from), {make_member_number(to, 0)});
+    return misplacement(group, moved) > misplacement(group, voters);
+  }
+
   void start_replica_move(const group_view& group, member_number from, node_number to,
                           action_priority why) {
     --node_usage_of(from).replicas;
-    moving_.insert({node_of(from), to});
+    record_move(group, from, to);
     moved_.insert(group.partition);
     plan_new_learner(group, to, why);
   }
@@ -322,6 +364,24 @@ class placement_planner {
     if (to != 0) start_replica_move(group, out, to, action_priority::spread);
   }
 
+  /// Only a voter at home leads. If there is just one, the leaders of the region can be evened out
+  /// only by moving that replica. `balance_replicas` then moves another one the opposite way.
+  void balance_home_voter(const group_view& group) {
+    const auto voter = only_voter_at_home(group);
+    if (voter == 0 || !may_move_replica(group)) return;
+    node_number best = 0;
+    std::int64_t best_gain = 0;
+    for (const auto& [number, usage] : usage_by_node_) {
+      const auto gain = home_balance_gain(group, voter, number);
+      if (gain <= best_gain || !usage.node.usable() || adds_misplacement(group, voter, number))
+        continue;
+      best = number;
+      best_gain = gain;
+    }
+    if (best != 0 && !moving_.contains({node_of(voter), best}))
+      start_replica_move(group, voter, best, action_priority::even);
+  }
+
   void balance_replicas() {
     std::vector<std::pair<std::int64_t, node_number>> by_replicas;
     for (const auto& [number, usage] : usage_by_node_)
@@ -333,7 +393,8 @@ class placement_planner {
           balance_node_pair(most->second, least);
   }
 
-  /// Moves one replica from one node to the other if that does not add misplacement.
+  /// Moves one replica from one node to the other if that adds no misplacement, and does not make
+  /// their `home_voters` less even.
   void balance_node_pair(node_number from, node_number to) {
     if (usage_by_node_[from].replicas - usage_by_node_[to].replicas < 2 ||
         moving_.contains({from, to}))
@@ -345,10 +406,7 @@ class placement_planner {
         continue;
       const auto out = *std::find_if(voters.begin(), voters.end(),
                                      [&](member_number voter) { return node_of(voter) == from; });
-      if (misplacement(*group,
-                       concatenate(without_member(voters, out), {make_member_number(to, 0)})) >
-          misplacement(*group, voters))
-        continue;
+      if (adds_misplacement(*group, out, to) || home_balance_gain(*group, out, to) < 0) continue;
       return start_replica_move(*group, out, to, action_priority::even);
     }
   }

@@ -125,7 +125,7 @@ RESALEHUB_DESCRIBE(action, partition, index, what)
 ///   1. finish the changes that have begun;
 ///   2. grow groups to `replication` voters, and replace those on dead or leaving nodes;
 ///   3. spread the voters of each group over regions, on nodes with its label, one at its home;
-///   4. even out the number of replicas on the nodes;
+///   4. even out the voters at home among the nodes of each region, then the number of replicas;
 ///   5. move leaderships to their homes, and even out their number, then the leaders' load.
 /// If there are not enough nodes, a group shrinks for a node that is drained or removed, never for
 /// a dead one, which may come back.

@@ -168,6 +168,33 @@ TEST_CASE("with more regions than replicas, each group is led at its home") {
   CHECK(count_led_at_home() == 48);
   for (const node_number node : {1, 6}) cluster.restart(node);
   CHECK(count_led_at_home() == 60);
+  CHECK(cluster.leader_spread() <= 1);
+}
+
+TEST_CASE("the nodes of a home get equal numbers of leaders and of replicas") {
+  for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+    INFO("seed " << seed);
+    std::mt19937_64 chance{seed};
+    const auto regions = 2 + chance() % 4;
+    const auto any_region = [&] { return std::to_string(chance() % regions); };
+    placement_simulator cluster{static_cast<std::uint16_t>(1 + chance() % 40), "0"};
+    cluster.fill_rounds = 1 + chance() % 6;
+    cluster.options.learners_max = 1 + chance() % 16;
+    for (auto& group : cluster.groups) group.preferred.home = any_region();
+    for (std::size_t region = 1; region < regions; ++region) cluster.join(std::to_string(region));
+    for (int joined = 0; joined < 6; ++joined) {
+      cluster.join(any_region());
+      for (auto rounds = chance() % 20; rounds > 0; --rounds) cluster.round();
+    }
+    cluster.converge(1500);
+    for (const auto& one : cluster.nodes)
+      for (const auto& other : cluster.nodes) {
+        if (one.region != other.region) continue;
+        REQUIRE(cluster.replicas_on(one.number) <= cluster.replicas_on(other.number) + 1);
+        if (regions == 2) continue;  // a group with two voters at home is not moved for its leader
+        REQUIRE(cluster.leaders_on(one.number) <= cluster.leaders_on(other.number) + 1);
+      }
+  }
 }
 
 TEST_CASE("every slot of a home lies in one of the default partitions with that home") {
