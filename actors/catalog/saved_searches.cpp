@@ -58,7 +58,7 @@ result<decision<event>> handle(const state& s, const save& c, const context& ctx
 }
 
 void remove_search(const search_id& id, decision<event>& d) {
-  d.events.push_back(removed{id});
+  d.events.emplace_back(removed{id});
   d.effects.push_back(cancel_timer{to_text(id)});
 }
 

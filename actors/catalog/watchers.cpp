@@ -59,12 +59,12 @@ call_port read_page(const context& ctx, const std::string& after) {
 void start_sweep_if_needed(const state& s, const listing::news& latest, const context& ctx,
                            decision<event>& d) {
   if (!latest.is_on_sale || latest.occasions.latest() <= s.swept_occasion) return;
-  d.events.push_back(sweep_started{});
+  d.events.emplace_back(sweep_started{});
   d.effects.push_back(read_page(ctx, {}));
 }
 
 void end_sweep(const state& s, const context& ctx, decision<event>& d) {
-  d.events.push_back(sweep_ended{});
+  d.events.emplace_back(sweep_ended{});
   start_sweep_if_needed(s, *s.news, ctx, d);
 }
 
@@ -89,7 +89,7 @@ void send_page(const state& s, std::string_view page, const context& ctx, decisi
 }
 
 void count_delivery(const state& s, const context& ctx, decision<event>& d) {
-  d.events.push_back(delivered{});
+  d.events.emplace_back(delivered{});
   if (s.unanswered > 1) return;
   if (s.continue_after.empty()) end_sweep(s, ctx, d);
   else d.effects.push_back(read_page(ctx, s.continue_after));

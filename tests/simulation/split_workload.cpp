@@ -108,10 +108,14 @@ class split_workload final : public client_workload {
   /// A fault can make a list outdated, so it needs only the listings from before the faults.
   void list_everywhere() {
     const bool is_search = random_.chance(500'000);
-    const auto request =
-        is_search ? search::make_scan(
-                        {.criteria = {.category = "splits"}, .limit = all_rows, .with_json = false})
-                  : scan{.index = std::string{search::documents_index}, .limit = all_rows};
+    scan request;
+    if (is_search) {
+      request = search::make_scan(
+          {.criteria = {.category = "splits"}, .limit = all_rows, .with_json = false});
+    } else {
+      request.index = search::documents_index;
+      request.limit = all_rows;
+    }
     list(request, [this, is_search, required = listed_before_faults_](const client_rows& rows) {
       if (!rows || !*rows) return;
       std::multiset<listing_id> found;
