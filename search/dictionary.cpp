@@ -1,6 +1,7 @@
 #include "search/dictionary.hpp"
 
 #include <algorithm>
+#include <boost/unordered/unordered_flat_map.hpp>
 
 #include "search/matcher.hpp"
 #include "search/words.hpp"
@@ -58,7 +59,7 @@ void dictionary::renumber(const std::vector<std::uint32_t>& new_numbers) {
 std::vector<dictionary::occurrences> dictionary::find(const std::vector<std::string>& terms,
                                                       word_mode mode) const {
   std::vector<occurrences> found;
-  std::unordered_map<const word_map::value_type*, int> points_by_word;
+  boost::unordered_flat_map<const word_map::value_type*, int> points_by_word;
   const auto add = [&](const term_source& source, int points) {
     auto& best = points_by_word[source.word];
     if (points <= best) return;
@@ -68,13 +69,14 @@ std::vector<dictionary::occurrences> dictionary::find(const std::vector<std::str
   };
   const auto& typed = terms.front();
   for (const auto& term : terms)
-    for (auto [at, end] = terms_.equal_range(term); at != end; ++at)
+    for (auto at = terms_.lower_bound(term); at != terms_.end() && at->first == term; ++at)
       add(at->second,
           term == typed && at->second.is_folded_word ? same_word_points : same_stem_points);
-  if (mode != word_mode::approximate) return found;
-  for (auto at = terms_.lower_bound(typed.substr(0, 1));
-       at != terms_.end() && at->first.starts_with(typed.front()); ++at)
-    if (approximates(typed, at->first)) add(at->second, approximate_points);
+  if (mode == word_mode::approximate)
+    for (auto at = terms_.lower_bound(typed.substr(0, 1));
+         at != terms_.end() && at->first.starts_with(typed.front()); ++at)
+      if (approximates(typed, at->first)) add(at->second, approximate_points);
+  std::ranges::sort(found, std::greater{}, &occurrences::points);
   return found;
 }
 

@@ -31,7 +31,8 @@ class dictionary {
   /// Renumbers all postings, and drops the words that have none left.
   void renumber(const std::vector<std::uint32_t>& new_numbers);
 
-  /// Finds a word of a query by its terms. An entry may be in several of the postings.
+  /// Finds a word of a query by its terms. The postings with the highest points come first, and an
+  /// entry may be in several of them.
   std::vector<occurrences> find(const std::vector<std::string>& terms, word_mode mode) const;
   std::vector<completion> complete(const std::string& folded_prefix) const;
 

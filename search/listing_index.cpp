@@ -1,6 +1,7 @@
 #include "search/listing_index.hpp"
 
 #include <algorithm>
+#include <numeric>
 #include <queue>
 #include <span>
 
@@ -14,7 +15,7 @@ namespace {
 constexpr std::size_t block_entries = 64;
 constexpr std::size_t completed_bytes_min = 2;
 
-/// Postings of which an entry must be in at least one.
+/// Postings of which an entry must be in at least one. Those with the highest points come first.
 using alternatives = std::vector<dictionary::occurrences>;
 
 std::size_t count_postings(const alternatives& lists) {
@@ -138,7 +139,7 @@ class listing_index::query_run {
  public:
   query_run(const listing_index& index, const request& wanted, const partition_list& partitions,
             const std::vector<slot_range>& slots)
-      : index_(index), wanted_(wanted), matcher_(wanted), by_category_(index.categories_.size()) {
+      : index_(index), wanted_(wanted), matcher_(wanted), counts_(index.categories_.size()) {
     if (!partitions.empty()) wanted_slots_.resize(std::ranges::max(partitions) + 1);
     for (std::size_t i = 0; i < partitions.size(); ++i)
       wanted_slots_[partitions[i]] =
@@ -153,11 +154,8 @@ class listing_index::query_run {
 
   results find_hits(const document_reader& read) {
     const auto candidates = find_candidates();
-    if (candidates) {
-      for (const auto& one : *candidates) collect_if_matching(one);
-    } else {
-      collect_from_all_entries();
-    }
+    if (candidates) collect_matches(*candidates);
+    else collect_from_all_entries();
     results found;
     found.has_more = is_page_full();
     if (found.has_more) best_.pop();
@@ -196,102 +194,128 @@ class listing_index::query_run {
     int score;
   };
   using position = std::pair<std::uint64_t, listing_id>;  ///< rank and id
+  using counts_by_condition = std::array<std::uint32_t, enum_names<listing::condition>.size()>;
 
-  std::vector<alternatives> required_postings() const {
-    std::vector<alternatives> required;
-    if (wanted_.words != word_mode::optional) required = words_;
+  /// Returns the postings of the wanted seller, or else of the wanted categories.
+  std::optional<alternatives> filter_postings() const {
     if (const auto& seller = wanted_.criteria.seller_id) {
-      required.emplace_back();
-      if (const auto found = index_.sellers_.find(*seller); found != index_.sellers_.end())
-        required.back().push_back({.entries = &found->second, .points = 0});
+      const auto found = index_.sellers_.find(*seller);
+      if (found == index_.sellers_.end()) return alternatives{};
+      return alternatives{{.entries = &found->second, .points = 0}};
     }
     // Optional words need candidates, too, if only those of all categories.
-    if (wanted_.criteria.category || wanted_.words == word_mode::optional) {
-      required.emplace_back();
-      for (std::size_t i = 0; i < is_wanted_category_.size(); ++i)
-        if (is_wanted_category_[i])
-          required.back().push_back({.entries = &index_.categories_[i].entries, .points = 0});
-    }
-    return required;
+    if (!wanted_.criteria.category && wanted_.words != word_mode::optional) return std::nullopt;
+    alternatives lists;
+    for (std::size_t i = 0; i < is_wanted_category_.size(); ++i)
+      if (is_wanted_category_[i])
+        lists.push_back({.entries = &index_.categories_[i].entries, .points = 0});
+    return lists;
   }
 
   /// Returns nothing if every entry is a candidate.
-  std::optional<std::vector<candidate>> find_candidates() const {
-    const auto required = required_postings();
-    if (required.empty()) return std::nullopt;
-    std::vector<candidate> candidates;
+  std::optional<std::vector<candidate>> find_candidates() {
+    const auto filter = filter_postings();
+    if (!filter && words_.empty()) return std::nullopt;
+    std::ranges::sort(words_, {}, count_postings);
+    const bool needs_words = wanted_.words != word_mode::optional;
+    const bool starts_with_word =
+        needs_words && !words_.empty() &&
+        (!filter || count_postings(words_.front()) < count_postings(*filter));
     std::vector<std::uint8_t> points(index_.entries_.size());
-    const auto& shortest = *std::ranges::min_element(required, {}, count_postings);
-    candidates.reserve(std::min(count_postings(shortest), points.size()));
-    for (const auto& list : shortest) {
-      const auto first = std::ssize(candidates);
-      list.entries->for_each([&candidates, seen = std::span{points}](std::uint32_t number) {
-        if (std::exchange(seen[number], 1) == 0)
-          candidates.push_back({.number = number, .score = 0});
-      });
-      // The newest entries come first: they fill the page, so most others need no rank.
-      std::reverse(candidates.begin() + first, candidates.end());
-    }
-    for (const auto& word : words_) {
+    auto candidates = unite(starts_with_word ? words_.front() : *filter, points);
+    for (const auto& word : std::span{words_}.subspan(starts_with_word ? 1 : 0)) {
       for (const auto& one : candidates) points[one.number] = 0;
-      for (const auto& list : word) raise_points(list, candidates, points);
-      for (auto& one : candidates) one.score += points[one.number];
-      if (wanted_.words != word_mode::optional)
-        std::erase_if(candidates, [&](const candidate& one) { return points[one.number] == 0; });
+      for (auto list = word.rbegin(); list != word.rend(); ++list)
+        set_points(*list, candidates, points);
+      std::size_t kept = 0;
+      for (const auto [number, score] : candidates) {
+        candidates[kept] = {.number = number, .score = score + points[number]};
+        kept += static_cast<std::size_t>(points[number] > 0 || !needs_words);
+      }
+      candidates.resize(kept);
     }
     return candidates;
   }
 
-  /// Gives the candidates that are in the list at least its points. Other entries may get them too.
-  static void raise_points(const dictionary::occurrences& list,
-                           const std::vector<candidate>& candidates,
-                           std::span<std::uint8_t> points) {
+  /// Returns each entry of the lists once, with its highest points. The best and newest entries
+  /// come first: they fill the page, so most others need no rank. `is_seen` must be all 0.
+  static std::vector<candidate> unite(const alternatives& lists, std::span<std::uint8_t> is_seen) {
+    std::vector<candidate> united(std::min(count_postings(lists), is_seen.size()) + 1);
+    auto end = united.begin();
+    for (const auto& list : lists) {
+      const auto first = end;
+      // Write every entry and advance only for a new one, which avoids an unpredictable branch.
+      // The extra element of `united` takes the last write.
+      list.entries->for_each([&end, is_seen, points = list.points](std::uint32_t number) {
+        *end = {.number = number, .score = points};
+        end += 1 - std::exchange(is_seen[number], 1);
+      });
+      std::reverse(first, end);
+    }
+    united.erase(end, united.end());
+    return united;
+  }
+
+  /// Gives the candidates that are in the list its points. Other entries may get them too.
+  static void set_points(const dictionary::occurrences& list,
+                         const std::vector<candidate>& candidates, std::span<std::uint8_t> points) {
     constexpr std::size_t postings_per_binary_search = 64;  // about the same time
-    const auto raise = [points,
-                        least = static_cast<std::uint8_t>(list.points)](std::uint32_t number) {
-      points[number] = std::max(points[number], least);
-    };
+    const auto set = [points, value = static_cast<std::uint8_t>(list.points)](
+                         std::uint32_t number) { points[number] = value; };
     if (list.entries->size() < postings_per_binary_search * candidates.size()) {
-      list.entries->for_each(raise);
+      list.entries->for_each(set);
     } else {
       for (const auto& one : candidates)
-        if (list.entries->contains(one.number)) raise(one.number);
+        if (list.entries->contains(one.number)) set(one.number);
     }
   }
 
   void collect_from_all_entries() {
+    std::vector<candidate> candidates;
     for (auto block = index_.latest_in_block_.size(); block-- > 0;) {
       if (!wanted_.with_counts && is_after_page(block, 0)) continue;
-      const auto end = std::min((block + 1) * block_entries, index_.entries_.size());
-      for (auto number = block * block_entries; number < end; ++number)
-        collect_if_matching({.number = static_cast<std::uint32_t>(number), .score = 0});
+      candidates.resize(std::min(block_entries, index_.entries_.size() - block * block_entries));
+      auto number = static_cast<std::uint32_t>(block * block_entries + candidates.size());
+      for (auto& one : candidates) one.number = --number;
+      collect_matches(candidates);
     }
   }
 
   /// Returns true if no entry of the block can get onto the page with this score.
   bool is_after_page(std::size_t block, int score) const {
-    const auto best = matcher_.rank_by_publication(index_.latest_in_block_[block], score);
-    return best && is_page_full() && *best > best_.top().first;
+    return matcher_.rank_by_publication(index_.latest_in_block_[block], score).value_or(0) >
+           page_rank_max_;
   }
 
-  bool passes_filters(std::uint32_t number) const {
+  [[gnu::always_inline]] bool passes_filters(std::uint32_t number) const {
     const auto& one = index_.entries_[number];
     return !one.is_dead && one.partition < wanted_slots_.size() &&
            wanted_slots_[one.partition].contains(one.slot) && is_wanted_category_[one.category] &&
            (!filters_attributes_ || matcher_.accepts(index_.attributes_[number]));
   }
 
-  void collect_if_matching(const candidate& found) {
-    const auto& one = index_.entries_[found.number];
-    if (!passes_filters(found.number)) return;
-    ++by_category_[one.category];
-    ++by_condition_[one.condition];
-    if (is_after_page(found.number / block_entries, found.score)) return;
+  void collect_matches(std::span<const candidate> candidates) {
+    constexpr std::size_t prefetch_distance = 32;
+    for (std::size_t i = 0; i < candidates.size(); ++i) {
+      if (i + prefetch_distance < candidates.size())
+        __builtin_prefetch(&index_.entries_[candidates[i + prefetch_distance].number]);
+      const auto& found = candidates[i];
+      if (!passes_filters(found.number)) continue;
+      const auto& one = index_.entries_[found.number];
+      ++counts_[one.category][one.condition];
+      if (!is_after_page(found.number / block_entries, found.score)) offer_for_page(found);
+    }
+  }
+
+  void offer_for_page(const candidate& found) {
     const auto& listing = index_.attributes_[found.number];
-    const position at{matcher_.rank(listing, found.score), listing.id};
+    const auto rank = matcher_.rank(listing, found.score);
+    if (rank > page_rank_max_) return;
+    const position at{rank, listing.id};
     if ((after_ && at <= *after_) || (is_page_full() && at > best_.top())) return;
     if (is_page_full()) best_.pop();
     best_.push(at);
+    if (is_page_full()) page_rank_max_ = best_.top().first;
   }
 
   /// Returns the best bids for matching listings.
@@ -340,17 +364,19 @@ class listing_index::query_run {
   }
 
   void add_counts(results& found) const {
-    for (std::size_t i = 0; i < by_category_.size(); ++i) {
-      if (by_category_[i] == 0) continue;
-      found.total += by_category_[i];
+    counts_by_condition all{};
+    for (std::size_t i = 0; i < counts_.size(); ++i) {
+      const auto sum = std::reduce(counts_[i].begin(), counts_[i].end());
+      if (sum == 0) continue;
+      std::ranges::transform(all, counts_[i], all.begin(), std::plus{});
+      found.total += sum;
       const auto& id = index_.categories_[i].id;
-      found.facets.category[id] += by_category_[i];
+      found.facets.category[id] += sum;
       for (auto dot = id.find('.'); dot != std::string::npos; dot = id.find('.', dot + 1))
-        found.facets.category[id.substr(0, dot)] += by_category_[i];
+        found.facets.category[id.substr(0, dot)] += sum;
     }
-    for (std::size_t i = 0; i < by_condition_.size(); ++i)
-      if (by_condition_[i] > 0)
-        found.facets.condition.emplace(enum_names<listing::condition>[i], by_condition_[i]);
+    for (std::size_t i = 0; i < all.size(); ++i)
+      if (all[i] > 0) found.facets.condition.emplace(enum_names<listing::condition>[i], all[i]);
   }
 
   const listing_index& index_;
@@ -361,9 +387,9 @@ class listing_index::query_run {
   std::vector<std::uint8_t> is_wanted_category_;
   std::vector<alternatives> words_;
   std::optional<position> after_;
-  std::priority_queue<position> best_;  ///< the worst one is on top
-  std::vector<std::uint64_t> by_category_;
-  std::array<std::uint64_t, enum_names<listing::condition>.size()> by_condition_{};
+  std::priority_queue<position> best_;        ///< the worst one is on top
+  std::uint64_t page_rank_max_ = UINT64_MAX;  ///< the rank of that one, once the page is full
+  std::vector<counts_by_condition> counts_;   ///< by category
 };
 
 results listing_index::search(const request& wanted, const partition_list& partitions,
