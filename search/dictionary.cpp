@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <boost/unordered/unordered_flat_map.hpp>
+#include <utility>
 
 #include "search/matcher.hpp"
 #include "search/words.hpp"
@@ -9,8 +10,15 @@
 namespace resalehub::search {
 namespace {
 
+constexpr char no_language = '*';
+
 std::string word_key(std::string_view word, std::optional<listing::language> language) {
-  return (language ? static_cast<char>(*language) : '*') + to_lower_case(word);
+  return (language ? static_cast<char>(*language) : no_language) + to_lower_case(word);
+}
+
+std::vector<std::string> terms_of_key(std::string_view key) {
+  if (key.front() == no_language) return terms_of(key.substr(1), std::nullopt);
+  return terms_of(key.substr(1), static_cast<listing::language>(key.front()));
 }
 
 }  // namespace
@@ -19,11 +27,12 @@ dictionary::word_postings& dictionary::find_or_add(std::string_view word,
                                                    std::optional<listing::language> language) {
   const auto [found, is_new] = words_.try_emplace(word_key(word, language));
   if (is_new) {
-    const auto terms = terms_of(word, language);
+    const auto terms = terms_of_key(found->first);
     for (const auto& term : terms)
       terms_.emplace(term, term_source{.word = &*found, .is_folded_word = term == terms.front()});
+    queue_.push_back(&*found);
   }
-  return found->second;
+  return renumbered(found->second);
 }
 
 void dictionary::add(std::uint32_t entry, const document& listing) {
@@ -33,39 +42,62 @@ void dictionary::add(std::uint32_t entry, const document& listing) {
     find_or_add(word, listing.language).descriptions.append(entry);
 }
 
-bool dictionary::has_all_words(std::uint32_t entry, const document& listing) const {
+bool dictionary::has_all_words(std::uint32_t entry, const document& listing) {
   const auto has_text = [&](std::string_view text, postings word_postings::*field) {
     return std::ranges::all_of(split_words(text), [&](std::string_view word) {
       const auto found = words_.find(word_key(word, listing.language));
-      return found != words_.end() && (found->second.*field).contains(entry);
+      return found != words_.end() && (renumbered(found->second).*field).contains(entry);
     });
   };
   return has_text(listing.card.title, &word_postings::titles) &&
          has_text(listing.description, &word_postings::descriptions);
 }
 
-void dictionary::renumber(const std::vector<std::uint32_t>& new_numbers) {
-  for (auto& [key, word] : words_) {
-    word.titles.renumber(new_numbers);
-    word.descriptions.renumber(new_numbers);
+void dictionary::start_renumbering(std::vector<std::uint32_t> new_numbers) {
+  continue_renumbering(words_to_renumber_);
+  new_numbers_ = std::move(new_numbers);
+  words_to_renumber_ = queue_.size();
+  ++numbering_;
+}
+
+void dictionary::continue_renumbering(std::size_t words_max) {
+  for (; words_max > 0 && words_to_renumber_ > 0; --words_max, --words_to_renumber_) {
+    auto* word = queue_.front();
+    queue_.pop_front();
+    const auto& lists = renumbered(word->second);
+    if (lists.titles.empty() && lists.descriptions.empty()) drop(*word);
+    else queue_.push_back(word);
   }
-  const auto is_unused = [](const word_map::value_type& word) {
-    return word.second.titles.empty() && word.second.descriptions.empty();
-  };
-  std::erase_if(terms_, [&](const auto& term) { return is_unused(*term.second.word); });
-  std::erase_if(words_, is_unused);
+}
+
+dictionary::word_postings& dictionary::renumbered(word_postings& word) {
+  if (std::exchange(word.numbering, numbering_) != numbering_) {
+    word.titles.renumber(new_numbers_);
+    word.descriptions.renumber(new_numbers_);
+  }
+  return word;
+}
+
+void dictionary::drop(const word_map::value_type& word) {
+  for (const auto& term : terms_of_key(word.first)) {
+    auto at = terms_.lower_bound(term);
+    while (at->second.word != &word) ++at;
+    terms_.erase(at);
+  }
+  words_.erase(words_.find(word.first));
 }
 
 std::vector<dictionary::occurrences> dictionary::find(const std::vector<std::string>& terms,
-                                                      word_mode mode) const {
+                                                      word_mode mode) {
   std::vector<occurrences> found;
   boost::unordered_flat_map<const word_map::value_type*, int> points_by_word;
   const auto add = [&](const term_source& source, int points) {
     auto& best = points_by_word[source.word];
     if (points <= best) return;
     best = points;
-    found.push_back({.entries = &source.word->second.titles, .points = title_factor * points});
-    found.push_back({.entries = &source.word->second.descriptions, .points = points});
+    const auto& word = renumbered(source.word->second);
+    found.push_back({.entries = &word.titles, .points = title_factor * points});
+    found.push_back({.entries = &word.descriptions, .points = points});
   };
   const auto& typed = terms.front();
   for (const auto& term : terms)
@@ -80,13 +112,14 @@ std::vector<dictionary::occurrences> dictionary::find(const std::vector<std::str
   return found;
 }
 
-std::vector<dictionary::completion> dictionary::complete(const std::string& folded_prefix) const {
+std::vector<dictionary::completion> dictionary::complete(const std::string& folded_prefix) {
   std::vector<completion> found;
   for (auto at = terms_.lower_bound(folded_prefix);
        at != terms_.end() && at->first.starts_with(folded_prefix); ++at) {
-    const auto& [key, word] = *at->second.word;
+    auto& [key, word] = *at->second.word;
     if (at->second.is_folded_word)
-      found.push_back({.word = std::string_view{key}.substr(1), .titles = &word.titles});
+      found.push_back(
+          {.word = std::string_view{key}.substr(1), .titles = &renumbered(word).titles});
   }
   return found;
 }

@@ -14,6 +14,8 @@ namespace {
 
 constexpr std::size_t block_entries = 64;
 constexpr std::size_t completed_bytes_min = 2;
+/// Enough to finish before the next renumbering, with up to 10 different words for each listing.
+constexpr std::size_t words_renumbered_per_change = 32;
 
 /// Postings of which an entry must be in at least one. Those with the highest points come first.
 using alternatives = std::vector<dictionary::occurrences>;
@@ -68,6 +70,7 @@ void listing_index::erase(keys::partition_number partition, const listing_id& id
   if (found == numbers_.end()) return;
   entries_[found->second].is_dead = true;
   numbers_.erase(found);
+  words_.continue_renumbering(words_renumbered_per_change);
   if (4 * dead_entries() > entries_.size()) drop_dead_entries();
 }
 
@@ -83,10 +86,10 @@ void listing_index::drop_dead_entries() {
   latest_in_block_.clear();
   for (std::uint32_t number = 0; number < alive; ++number) add_to_last_block(number);
   for (auto& [key, number] : numbers_) number = new_numbers[number];
-  words_.renumber(new_numbers);
   for (auto& category : categories_) category.entries.renumber(new_numbers);
   for (auto& [seller, entries] : sellers_) entries.renumber(new_numbers);
   std::erase_if(sellers_, [](const auto& seller) { return seller.second.empty(); });
+  words_.start_renumbering(std::move(new_numbers));
 }
 
 void listing_index::put_bid(keys::partition_number partition, const auction::bid& offered) {
@@ -113,7 +116,7 @@ void listing_index::update_has_bids(const listing_key& key) {
 
 // -- verification ---------------------------------------------------------------------------------
 
-bool listing_index::contains(keys::partition_number partition, const document& listing) const {
+bool listing_index::contains(keys::partition_number partition, const document& listing) {
   const auto found = numbers_.find({partition, listing.card.id});
   if (found == numbers_.end()) return false;
   const auto& one = entries_[found->second];
@@ -137,7 +140,7 @@ std::vector<listing_id> listing_index::ids_in(keys::partition_number partition) 
 /// give them points, and the filters decide.
 class listing_index::query_run {
  public:
-  query_run(const listing_index& index, const request& wanted, const partition_list& partitions,
+  query_run(listing_index& index, const request& wanted, const partition_list& partitions,
             const std::vector<slot_range>& slots)
       : index_(index), wanted_(wanted), matcher_(wanted), counts_(index.categories_.size()) {
     if (!partitions.empty()) wanted_slots_.resize(std::ranges::max(partitions) + 1);
@@ -379,7 +382,7 @@ class listing_index::query_run {
       if (all[i] > 0) found.facets.condition.emplace(enum_names<listing::condition>[i], all[i]);
   }
 
-  const listing_index& index_;
+  listing_index& index_;
   const request& wanted_;
   const matcher matcher_;
   const bool filters_attributes_ = matcher_.filters_attributes();
@@ -393,8 +396,7 @@ class listing_index::query_run {
 };
 
 results listing_index::search(const request& wanted, const partition_list& partitions,
-                              const document_reader& read,
-                              const std::vector<slot_range>& slots) const {
+                              const document_reader& read, const std::vector<slot_range>& slots) {
   query_run run{*this, wanted, partitions, slots};
   return wanted.words == word_mode::complete ? run.find_completions() : run.find_hits(read);
 }

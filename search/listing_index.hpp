@@ -38,10 +38,10 @@ class listing_index {
   /// Searches the listings of these partitions. Calls `read` for each hit that needs JSON.
   /// `slots` may limit each of the partitions to a range.
   results search(const request& wanted, const partition_list& partitions,
-                 const document_reader& read, const std::vector<slot_range>& slots = {}) const;
+                 const document_reader& read, const std::vector<slot_range>& slots = {});
 
   /// Returns true if the index has this listing with its attributes and all its words.
-  bool contains(keys::partition_number partition, const document& listing) const;
+  bool contains(keys::partition_number partition, const document& listing);
   std::vector<listing_id> ids_in(keys::partition_number partition) const;
   std::size_t size() const { return numbers_.size(); }
   std::size_t dead_entries() const { return entries_.size() - size(); }

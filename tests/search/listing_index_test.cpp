@@ -132,6 +132,30 @@ TEST_CASE("completions come from the titles of listings that have the other word
   CHECK(complete("?").empty());
 }
 
+TEST_CASE("words are found while they wait to be renumbered, and after they were dropped") {
+  const auto numbered = [](int number) {
+    std::string description;  // more words than the changes renumber
+    for (int i = 0; i < 100; ++i) description += std::to_string(1000 * number + i) + "é ";
+    return with_texts("Vélo" + std::to_string(number), description);
+  };
+  listing_index index;
+  for (int round = 0; round < 2; ++round) {
+    for (int number = 0; number < 10; ++number) index.put(0, numbered(number));
+    for (int erased = 0; erased < 10; ++erased) {
+      CAPTURE(round, erased);
+      index.erase(0, numbered(erased).card.id);
+      const request word{.criteria = {.q = std::to_string(9050 + erased) + "e"},
+                         .with_json = false};
+      const auto hits = index.search(word, {0}, {}).hits;
+      REQUIRE(hits.size() == (erased < 9 ? 1U : 0U));
+      if (!hits.empty()) CHECK(hits.front().id == numbered(9).card.id);
+      const request prefix{.criteria = {.q = "velo"}, .words = word_mode::complete};
+      CHECK(std::ssize(index.search(prefix, {0}, {}).completions) == 9 - erased);
+      CHECK(index.contains(0, numbered(7)) == (erased < 7));
+    }
+  }
+}
+
 TEST_CASE("merged pages equal a scan while listings change") {
   const bool is_full_size = std::getenv("RESALEHUB_FULL_SIZE") != nullptr;
   const std::size_t listings = is_full_size ? 20'000 : 500;
