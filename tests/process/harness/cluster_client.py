@@ -21,11 +21,15 @@ class ClusterClient:
         fields = self.fields | ({"Idempotency-Key": key} if key else {})
 
         def attempt():
-            try:
-                response = random.choice(self.clients).exchange(
-                    method, path, body and json.dumps(body).encode(), fields)
-            except (OSError, http.client.HTTPException):
-                return None
-            return response.status < 500 and response
+            for client in random.sample(self.clients, len(self.clients)):
+                try:
+                    response = client.exchange(
+                        method, path, body and json.dumps(body).encode(), fields)
+                except ConnectionRefusedError:
+                    continue  # a pause would slow down every request while one node is dead
+                except (OSError, http.client.HTTPException):
+                    return None
+                return response.status < 500 and response
+            return None
 
         return wait_until(attempt, f"{method} {path} is answered", 60)
