@@ -14,6 +14,7 @@ namespace {
 constexpr std::size_t page_rows = 1000;
 /// A search may have to wait for one step, so this should take about a millisecond.
 constexpr std::size_t changes_per_step = 64;
+constexpr std::size_t cached_hit_bytes_max = std::size_t{16} << 20;
 
 std::string documents_prefix(keys::partition_number partition) {
   return keys::index_row_key(partition, documents_index, "");
@@ -110,9 +111,25 @@ std::optional<document> index_service::read_document(const std::string& key) con
   return row ? std::optional{decode_document(*row)} : std::nullopt;
 }
 
+/// Searches often return the same listings, and the store takes longer for a hit than the index.
+std::optional<document> index_service::read_hit(const std::string& key) {
+  if (const auto cached = rows_of_hits_.find(key); cached != rows_of_hits_.end())
+    return decode_document(cached->second);
+  const auto row = ports_.store.get(family::rows, key);
+  if (!row) return std::nullopt;
+  if (hit_bytes_ > cached_hit_bytes_max) {
+    rows_of_hits_.clear();
+    hit_bytes_ = 0;
+  }
+  hit_bytes_ += key.size() + row->size();
+  rows_of_hits_.emplace(key, *row);
+  return decode_document(*row);
+}
+
 void index_service::take_changes() {
   for (auto& key : ports_.store.take_changed_keys()) {
     const auto partition = keys::partition_of_key(key);
+    rows_of_hits_.erase(key);
     if (keys::is_in_index(key, slot_ownership_index)) owned_slots_.erase(partition);
     else changed_[partition].insert(std::move(key));
   }
@@ -228,7 +245,7 @@ result<results> index_service::try_search(const local_search& part) {
   auto found = index_.search(
       part.wanted, part.partitions,
       [this](auto partition, const listing_id& id) {
-        return read_document(document_key(partition, id));
+        return read_hit(document_key(partition, id));
       },
       part.slots);
   if (!is_readable()) return not_leading;  // a snapshot may have replaced some of the rows

@@ -67,6 +67,7 @@ class index_service {
   void step();
   std::string read_page(const std::string& from, const row_visitor& visit) const;
   std::optional<document> read_document(const std::string& key) const;
+  std::optional<document> read_hit(const std::string& key);
   void take_changes();
   bool owns_slots_of(const local_search& part);
   keys::partition_number group_count() const;
@@ -93,8 +94,10 @@ class index_service {
   std::string build_from_;  ///< key of the next row that the build reads
   /// The keys of the rows to read again. A partition without any has no element.
   std::map<keys::partition_number, std::set<std::string>> changed_;
-  /// A cache, from which `take_changes` removes outdated elements.
+  // Two caches, from which `take_changes` removes outdated elements.
   std::map<keys::partition_number, slot_range> owned_slots_;
+  boost::unordered_flat_map<std::string, std::string> rows_of_hits_;
+  std::size_t hit_bytes_ = 0;  ///< added to `rows_of_hits_` since it was last cleared
   std::vector<waiting_search> waiting_;
 };
 

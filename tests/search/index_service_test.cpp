@@ -109,6 +109,18 @@ TEST_CASE_METHOD(indexed_store, "a build reads partitions that an outdated map l
   service.reset();
 }
 
+TEST_CASE_METHOD(indexed_store, "a hit that was shown before has the latest text") {
+  start();
+  for (const auto* title : {"red lamp", "blue lamp"}) {
+    write(0, 0, 1, title);
+    for (int repetition = 0; repetition < 2; ++repetition) {
+      const auto response = send({.criteria = {.q = "lamp"}});
+      run();
+      CHECK_THAT(merge_results(response->rows.value(), 1)->hits.at(0).json, Catch::Contains(title));
+    }
+  }
+}
+
 TEST_CASE_METHOD(indexed_store, "the index follows a snapshot and a dropped replica") {
   start();
   write(0, 0, 10, "lamp");
