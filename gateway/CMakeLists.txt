@@ -162,7 +162,7 @@ add_library(resalehub_gateway STATIC
 target_link_libraries(resalehub_gateway
   PUBLIC resalehub_server resalehub_cluster resalehub_actors PRIVATE resalehub_web_files z)
 target_link_libraries(resalehub_gateway PRIVATE resalehub_rust)
-target_link_libraries(resalehub_gateway PRIVATE archive)
+target_link_libraries(resalehub_gateway PRIVATE archive zxcvbn)
 # g++ 12 warns wrongly that operator new and operator delete of Asio's coroutines do not match.
 target_compile_options(resalehub_gateway PRIVATE -Wno-mismatched-new-delete)
 

@@ -202,8 +202,9 @@ handler_result verify_code(request_context& context) {
 
 handler_result reset_forgotten_password(request_context& context) {
   const auto& body = context.body<reset_password_body>();
-  // Hashing comes first, so that a full queue does not use up the code.
-  const auto hash = co_await context.services().passwords->hash(body.new_password.value);
+  // Hashing comes first, so that a full queue or a weak password does not use up the code.
+  const auto hash =
+      co_await context.services().passwords->hash_new(body.new_password.value, "/new_password");
   if (!hash) co_return hash.problem();
   const auto sent = co_await redeem_code(context, body.entry, code_purpose::reset_password);
   if (!sent) co_return sent.problem();

@@ -97,7 +97,7 @@ handler_result sign_up_with_password(request_context& context) {
   const auto account =
       co_await admit_account(context, context.key, command.profile, body.invitation);
   if (!account) co_return account.problem();
-  auto hash = co_await context.services().passwords->hash(body.password.value);
+  auto hash = co_await context.services().passwords->hash_new(body.password.value, "/password");
   if (!hash) co_return std::move(hash).problem();
   command.password_hash = *std::move(hash);
   if (body.otp_id) {

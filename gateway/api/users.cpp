@@ -48,7 +48,7 @@ handler_result change_password(request_context& context) {
   // A stolen password must not be enough to remove the passkeys.
   if (!account->sign_in.passkeys.empty())
     if (auto refusal = co_await check_fresh_proof(context)) co_return *std::move(refusal);
-  auto hash = co_await passwords.hash(body.new_password.value);
+  auto hash = co_await passwords.hash_new(body.new_password.value, "/new_password");
   if (!hash) co_return std::move(hash).problem();
   user::change_password command{.checked_hash = account->password_hash,
                                 .password_hash = *std::move(hash),

@@ -1,6 +1,7 @@
 #include "gateway/auth/password_hasher.hpp"
 
 #include <sodium.h>
+#include <zxcvbn.h>
 
 #include <array>
 
@@ -9,6 +10,15 @@
 
 namespace resalehub {
 namespace {
+
+/// A new password must withstand about a million guesses.
+constexpr double password_bits_min = 20;
+
+/// zxcvbn knows leaked passwords, names, English words, dates and keyboard patterns. It analyses
+/// only the first 100 bytes, which takes up to 5 ms.
+bool is_easy_to_guess(const std::string& password) {
+  return ZxcvbnMatch(password.c_str(), nullptr, nullptr) < password_bits_min;
+}
 
 class argon2_hasher final : public password_hasher {
  public:
@@ -22,6 +32,21 @@ class argon2_hasher final : public password_hasher {
     std::string out;
     if (!co_await threads_.run([&] { out = compute_hash(password); }))
       co_return queue_full_problem();
+    if (out.empty()) co_return queue_full_problem();
+    co_return out;
+  }
+
+  task<result<std::string>> hash_new(std::string password, std::string field) override {
+    bool is_weak = false;
+    std::string out;
+    const auto work = [&] {
+      is_weak = is_easy_to_guess(password);
+      if (!is_weak) out = compute_hash(password);
+    };
+    if (!co_await threads_.run(work)) co_return queue_full_problem();
+    if (is_weak)
+      co_return invalid_field(std::move(field), code::validation_failed,
+                              "this password is too easy to guess: use several unrelated words");
     if (out.empty()) co_return queue_full_problem();
     co_return out;
   }

@@ -1,7 +1,7 @@
 #pragma once
 /// Hashes passwords with Argon2id. One hash costs tens of milliseconds and tens of megabytes, so
-/// hashing has its own threads and a bounded queue. Coroutines on an event loop await both
-/// functions and resume on that loop. Both fail with `overloaded` when the queue is full.
+/// hashing has its own threads and a bounded queue. Coroutines on an event loop await the tasks
+/// and resume on that loop. Each task fails with `overloaded` when the queue is full.
 
 #include <atomic>
 #include <cstdint>
@@ -25,6 +25,9 @@ class password_hasher {
   virtual ~password_hasher() = default;
   /// Returns the hash with its salt and parameters as text.
   virtual task<result<std::string>> hash(std::string password) = 0;
+  /// Like `hash`, for a password that a person has just chosen. Refuses one that is easy to guess
+  /// with validation_failed at the JSON pointer `field`.
+  virtual task<result<std::string>> hash_new(std::string password, std::string field) = 0;
   /// Returns whether the password has this hash. For an account that does not exist, pass an empty
   /// hash: it never matches but takes as long, so the time does not reveal which accounts exist.
   virtual task<result<bool>> matches(std::string password, std::string hash) = 0;

@@ -67,6 +67,26 @@ def test_a_code_serves_one_request_purpose_and_session_once(market, node, buyer,
     assert not re.search(rb"\b%b\b" % entry["code"].encode(), stored)
 
 
+def test_a_guessable_password_is_refused_at_sign_up_change_and_reset(market, buyer):
+    def refused_fields(response):
+        errors = response.expect_problem(422, "validation_failed")["errors"]
+        return [one["pointer"] for one in errors]
+
+    entry, visitor = reset_entry(buyer), market.visitor()
+    newcomer = {"email": f"new-{buyer.email}", "display_name": "Ada"}
+    for weak in ("password", "P@ssw0rd", "12345678", "qwertyuiop", "iloveyou1", "Summer2024!",
+                 "passwort123", "01011990", "a" * 200):
+        sign_up = visitor.post_with_key("/v1/auth/signup", newcomer | {"password": weak})
+        change = buyer.api.post("/v1/me/password",
+                                {"current_password": PASSWORD, "new_password": weak})
+        reset = visitor.post(RESET, entry | {"new_password": weak})
+        assert [refused_fields(one) for one in (sign_up, change, reset)] == [
+            ["/password"], ["/new_password"], ["/new_password"]], weak
+    visitor.post_with_key("/v1/auth/signup", newcomer | {"password": "kq8zjw3v"}).expect(201)
+    buyer.log_in()
+    visitor.post(RESET, entry | {"new_password": "a bicycle for two"}).expect(204)
+
+
 def test_a_second_step_survives_the_requests_of_strangers_but_no_password_change(buyer):
     buyer.api.put("/v1/me/two-steps", {"enabled": True}).expect_problem(403, "not_verified")
     confirm(buyer, "verify_email")

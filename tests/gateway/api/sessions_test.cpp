@@ -42,7 +42,7 @@ TEST_CASE("an address has one account, and a repeated sign-up the same response"
   CHECK(again.text == first.text);
   CHECK(again.fields.at("Idempotent-Replayed") == "true");
   auto other_password = signup_body("anna");
-  other_password["password"] = "another password";
+  other_password["password"] = "a longer password";
   CHECK(api.call("POST", "/v1/auth/signup", {.key = "k1", .body = other_password}).code() ==
         "idempotency_key_reused");
   CHECK(api.call("POST", "/v1/auth/signup", {.key = "k2", .body = signup_body("anna")}).code() ==

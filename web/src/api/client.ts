@@ -12,6 +12,10 @@ export interface FieldProblem {
   detail: string;
 }
 
+/** Recognises the refusal of a new password that is too easy to guess. */
+export const isWeakPassword = ({ pointer, code }: FieldProblem) =>
+  code === 'validation_failed' && ['/password', '/new_password'].includes(pointer);
+
 /** A refusal by the API (RFC 9457), or a request that got no response: then `code` is `unreachable`. */
 export class Problem extends Error {
   constructor(

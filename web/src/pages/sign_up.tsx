@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { Link, useNavigate, useSearchParams } from 'react-router-dom';
 
-import { api, bodyOf, keyed } from '../api/client';
+import { api, bodyOf, isWeakPassword, keyed, Problem } from '../api/client';
 import { queryClient } from '../api/queries';
 import {
   type CodeEntry,
@@ -24,6 +24,11 @@ import { Page } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
 import { Welcome } from '../ui/welcome';
 import { useNext } from './sign_in';
+
+/** The form for the code has no password field that could show this refusal. */
+function showWeakPasswordAsNote(error: unknown): never {
+  throw error instanceof Problem && error.errors.some(isWeakPassword) ? new Problem(422, 'weak_password') : error;
+}
 
 export default function SignUp() {
   const t = useTexts();
@@ -48,7 +53,11 @@ export default function SignUp() {
   return (
     <Page title={t.signUp.title} width="narrow" above={<Welcome />}>
       {step && (
-        <CodeForm sent={step.sent} onSubmit={(entry) => signUp(step.values, entry)} onBack={() => setStep(undefined)} />
+        <CodeForm
+          sent={step.sent}
+          onSubmit={(entry) => signUp(step.values, entry).catch(showWeakPasswordAsNote)}
+          onBack={() => setStep(undefined)}
+        />
       )}
       <div hidden={!!step}>
         <Form submit={t.signUp.submit} onSubmit={submit}>

@@ -1181,6 +1181,7 @@ const de: Texts = {
     money_open: 'Eine Bestellung, Reservierung oder Auszahlung ist noch offen. Versuche es danach noch einmal.',
     unreachable: 'Der Server ist nicht erreichbar. Es geht nichts verloren: Versuch es gleich noch einmal.',
     internal: 'Bei uns ist etwas schiefgegangen. Versuch es gleich noch einmal.',
+    weak_password: 'Dieses Passwort ist zu leicht zu erraten. Wähl ein anderes, zum Beispiel mehrere zufällige Wörter.',
     wrong_password: 'E-Mail und Passwort passen nicht zusammen.',
     unknown_coupon: 'Mit diesem Code gibt es keinen Gutschein.',
     campaign_listings: 'Wähle 1 bis 20 Sachen, die du gerade anbietest.',

@@ -1153,6 +1153,7 @@ const en = {
     money_open: 'An order, a reservation or a payout is still open. Try again when it is finished.',
     unreachable: 'The server cannot be reached. Nothing is lost: try again in a moment.',
     internal: 'Something went wrong on our side. Try again in a moment.',
+    weak_password: 'This password is too easy to guess. Choose another one, such as several unrelated words.',
     wrong_password: 'Email and password do not match.',
     unknown_coupon: 'There is no coupon with this code.',
     campaign_listings: 'Choose 1 to 20 listings that are for sale.',

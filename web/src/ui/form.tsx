@@ -8,14 +8,16 @@ import { Text } from 'react-aria-components/Text';
 import { TextArea } from 'react-aria-components/TextArea';
 import { TextField, type TextFieldProps } from 'react-aria-components/TextField';
 
-import { type FieldProblem, Problem } from '../api/client';
+import { type FieldProblem, isWeakPassword, Problem } from '../api/client';
 import type { Texts } from '../texts/en';
 import { currentLanguage, useTexts } from '../texts/language';
 import { Button } from './button';
 import { ProblemNote } from './problem';
 
 /** Our own words for the field or the kind of problem. The API's English details serve for the others. */
-function fieldText(t: Texts, field: string, { code, detail }: FieldProblem): string {
+function fieldText(t: Texts, field: string, problem: FieldProblem): string {
+  if (isWeakPassword(problem)) return t.problems.weak_password;
+  const { code, detail } = problem;
   const own = t.fieldProblems as Record<string, string>;
   if (own[field]) return own[field];
   if (currentLanguage() === 'en' && detail) return detail[0]!.toUpperCase() + detail.slice(1);
