@@ -46,14 +46,21 @@ result<std::string> admin_client::send(const admin_request& request) {
   if (!options_.token.empty()) fields.push_back("Authorization: Bearer " + options_.token);
   if (!request.body.empty()) fields.push_back("Content-Type: application/json");
 
+  const auto& tls = options_.tls;
+  const std::string scheme = tls.empty() ? "http://" : "https://";
   problem last_error{code::shard_unavailable, "the cluster has no nodes"};
   for (const auto& address : options_.addresses) {
     auto response = http_.send({.method = request.method,
-                                .url = "http://" + address + request.path,
+                                .url = scheme + address + request.path,
                                 .fields = fields,
                                 .body = request.body,
                                 .timeout = options_.timeout,
-                                .response_bytes_max = response_bytes_max});
+                                .response_bytes_max = response_bytes_max,
+                                .authority_file = tls.authority,
+                                .certificate_file = tls.certificate,
+                                .key_file = tls.key,
+                                // A node's certificate has the node's name, not its address.
+                                .checks_host_name = tls.authority.empty()});
     if (response && response->status < 400) return std::move(response->body);
     if (response) return problem_from_response(*response);
     last_error.detail = "no answer from " + address + ": " + response.problem().detail;

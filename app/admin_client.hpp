@@ -13,6 +13,7 @@
 #include "actors/runtime/causal_trace.hpp"
 #include "actors/runtime/inspection.hpp"
 #include "actors/verify/report.hpp"
+#include "cluster/network/reloadable_tls_context.hpp"
 #include "gateway/api/backups.hpp"
 #include "gateway/api/cluster_admin_views.hpp"
 #include "gateway/providers/http_client.hpp"
@@ -30,7 +31,8 @@ struct parsed_json {
 struct admin_client_options {
   std::vector<std::string> addresses;  ///< admin listeners, as HOST:PORT
   std::string token;                   ///< the option admin.token; if empty, no token is sent
-  milliseconds timeout{12'000};        ///< how long to wait for each address
+  tls_files tls;  ///< the client's certificate and the nodes' authority; empty: plain HTTP
+  milliseconds timeout{12'000};  ///< how long to wait for each address
 };
 
 class admin_client {

@@ -17,6 +17,7 @@
 #include "cluster/node/partition_backup.hpp"
 #include "cluster/placement/controller.hpp"
 #include "gateway/auth/base64url.hpp"
+#include "gateway/server/http_server_settings.hpp"
 
 namespace resalehub {
 namespace {
@@ -233,7 +234,8 @@ result<std::string> backup_command::create(std::size_t keep) {
 result<backup_summary> backup_command::copy_snapshots(const backup_manifest& previous,
                                                       std::set<std::string>& stored) {
   admin_client node{{.addresses = {host_and_port(*options_.admin_address, options_.admin_port)},
-                     .token = *options_.admin_token}};
+                     .token = *options_.admin_token,
+                     .tls = admin_tls_files(options_)}};
   const auto source = decrypt<started_backup>(node.start_backup());
   if (!source) return source.problem();
   backup_manifest manifest{.source = *source, .chunks = {}, .erasures = {}};

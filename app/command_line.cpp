@@ -121,8 +121,24 @@ void add_backup_commands(CLI::App& app, const options& defaults, command_line& i
 
 // -- up -------------------------------------------------------------------------------------------
 
-constexpr const char* token_variable = "RESALEHUB_ADMIN_TOKEN";
-constexpr const char* token_help = "The nodes' admin.token, or file:PATH.";
+/// The environment variables are those of the options admin.*.
+void add_credential_flags(CLI::App& command, std::string& token, tls_files& tls) {
+  command.add_option("--token", token, "The nodes' admin.token, or file:PATH.")
+      ->type_name("TOKEN")
+      ->envname("RESALEHUB_ADMIN_TOKEN");
+  const auto add_file = [&](const char* flag, std::string& path, const char* variable,
+                            const char* help) {
+    return command.add_option(flag, path, help)->envname(variable)->check(CLI::ExistingFile);
+  };
+  auto* certificate = add_file("--certificate", tls.certificate, "RESALEHUB_ADMIN_CERTIFICATE",
+                               "Your certificate, if the admin listener uses TLS.");
+  auto* key = add_file("--key", tls.key, "RESALEHUB_ADMIN_KEY", "The key of --certificate.");
+  auto* authority = add_file("--authority", tls.authority, "RESALEHUB_ADMIN_AUTHORITY",
+                             "The nodes' admin.authority.");
+  certificate->needs(key)->needs(authority);
+  key->needs(certificate);
+  authority->needs(certificate);
+}
 
 void add_up_command(CLI::App& app, command_line& into) {
   auto& set = into.up;
@@ -142,7 +158,7 @@ void add_up_command(CLI::App& app, command_line& into) {
           ->capture_default_str();
   up->add_option("--config", set.config_file, "TOML file with options for all nodes.")
       ->type_name("FILE");
-  up->add_option("--token", set.token, token_help)->type_name("TOKEN")->envname(token_variable);
+  add_credential_flags(*up, set.token, set.tls);
   up->add_flag("--add", set.add, "Add one node to the cluster that runs in the folder.")
       ->excludes(nodes)
       ->excludes(http_base);
@@ -254,7 +270,7 @@ void add_admin_flags(CLI::App& command, const options& defaults, ctl_options& se
                   "Folder of a cluster that was started with `resalehub up`, instead of --admin.")
       ->type_name("FOLDER")
       ->excludes(admin);
-  command.add_option("--token", set.token, token_help)->type_name("TOKEN")->envname(token_variable);
+  add_credential_flags(command, set.token, set.tls);
   command.add_flag("--json", set.json, "Print JSON.");
 }
 

@@ -351,7 +351,7 @@ int ctl_command::purge_nodes() {
   int exit_code = 0;
   for (const auto& node : nodes->value) {
     if (node.state == "removed") continue;
-    admin_client client{{.addresses = {node.admin}, .token = options_.token}};
+    admin_client client{{.addresses = {node.admin}, .token = options_.token, .tls = options_.tls}};
     auto status = client.start_purge();
     while (status && status->value.pending) {
       if (!signals_.pause(transfer_poll_interval))
@@ -382,8 +382,10 @@ int ctl_command::verify_index() {
   std::vector<text_row> rows;
   for (const auto& node : nodes->value) {
     if (node.state == "removed") continue;
-    admin_client client{
-        {.addresses = {node.admin}, .token = options_.token, .timeout = verify_timeout}};
+    admin_client client{{.addresses = {node.admin},
+                         .token = options_.token,
+                         .tls = options_.tls,
+                         .timeout = verify_timeout}};
     // A single node may not know the address under which it is reached.
     const auto found = (nodes->value.size() == 1 ? cluster_ : client).verify_index();
     if (!found) {
@@ -448,8 +450,10 @@ std::vector<top_row> ctl_command::sample_node_metrics(const std::vector<node_sum
     row.state = node.state;
     row.leaders = node.leaders;
     row.replicas = node.replicas;
-    admin_client client{
-        {.addresses = {node.admin}, .token = options_.token, .timeout = metrics_timeout}};
+    admin_client client{{.addresses = {node.admin},
+                         .token = options_.token,
+                         .tls = options_.tls,
+                         .timeout = metrics_timeout}};
     const auto metrics = client.metrics();
     if (!metrics) {
       row.state = "no answer";
@@ -481,7 +485,9 @@ result<std::vector<std::string>> admin_addresses(const ctl_options& options) {
 int run_ctl(const ctl_options& options, const clock_port& clock, stop_signals& signals) {
   auto addresses = admin_addresses(options);
   if (!addresses) return print_error(addresses.problem().detail);
-  admin_client_options client{.addresses = *std::move(addresses), .token = options.token};
+  admin_client_options client{.addresses = *std::move(addresses),
+                              .token = options.token,
+                              .tls = options.tls};
   if (options.action == ctl_action::verify || options.action == ctl_action::verify_index ||
       options.action == ctl_action::verify_audit_log)
     client.timeout = verify_timeout;

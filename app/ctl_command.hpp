@@ -8,6 +8,7 @@
 
 #include "app/stop_signals.hpp"
 #include "base/ports.hpp"
+#include "cluster/network/reloadable_tls_context.hpp"
 
 namespace resalehub {
 
@@ -38,6 +39,7 @@ struct ctl_options {
   std::string admin_address;  ///< HOST:PORT of one node's admin listener
   std::string folder;         ///< folder used by `resalehub up`; if set, replaces admin_address
   std::string token;          ///< the option admin.token; if empty, no token is sent
+  tls_files tls;              ///< for admin listeners that demand a client certificate
   std::string name;           ///< a node's name, an entity's id or an e-mail address
   std::vector<std::string> roles;
   std::string checkpoint;  ///< file with the JSON of an earlier `audit-log verify`

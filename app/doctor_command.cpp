@@ -15,6 +15,7 @@
 #include "app/console.hpp"
 #include "cluster/network/reloadable_tls_context.hpp"
 #include "config/stage.hpp"
+#include "gateway/server/http_server_settings.hpp"
 #include "storage/data_directory.hpp"
 
 namespace resalehub {
@@ -153,6 +154,7 @@ int run_doctor(const options& set, clock_port& clock, entropy_port& entropy) {
   out.recommend(::adjtimex(&time_status) != TIME_ERROR, "synchronisation of the clock",
                 "Run an NTP client: tokens, codes and reservations expire by this clock.");
   diagnose_certificate({*set.http_certificate, *set.http_key}, out);
+  diagnose_certificate(admin_tls_files(set), out);
   diagnose_certificate({*set.links_certificate, *set.links_key, *set.links_authority}, out);
   return out.has_error() ? exit_refused : 0;
 }

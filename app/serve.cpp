@@ -241,7 +241,8 @@ result<done> server::open_admin_listener() {
                                                       .application = gateway_->admin_application(),
                                                       .clock = clock_,
                                                       .entropy = entropy_,
-                                                      .limits = admin_http_limits(options_)});
+                                                      .limits = admin_http_limits(options_),
+                                                      .tls = admin_tls_files(options_)});
   const auto port = admin_server_->listen(*options_.admin_address, options_.admin_port);
   if (!port) return port.problem();
   admin_port_ = *port;
@@ -261,7 +262,8 @@ void server::close_listeners() {
 std::string server::listener_urls() const {
   const std::string scheme = options_.http_certificate->empty() ? "http://" : "https://";
   const auto url = scheme + host_and_port(*options_.http_address, public_port_);
-  return (public_server_ ? url : "only other nodes") + " (admin: http://" +
+  const std::string admin_scheme = options_.admin_certificate->empty() ? "http://" : "https://";
+  return (public_server_ ? url : "only other nodes") + " (admin: " + admin_scheme +
          host_and_port(*options_.admin_address, admin_port_) + ")";
 }
 

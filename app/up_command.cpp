@@ -268,8 +268,10 @@ bool up_command::is_cluster_ready() const {
 }
 
 admin_client up_command::make_client(const node_process& process) const {
-  return admin_client{
-      {.addresses = {process.node.admin}, .token = options_.token, .timeout = response_timeout}};
+  return admin_client{{.addresses = {process.node.admin},
+                       .token = options_.token,
+                       .tls = options_.tls,
+                       .timeout = response_timeout}};
 }
 
 bool up_command::is_fully_replicated(const node_process& responding) const {
@@ -293,9 +295,9 @@ void up_command::print_nodes() const {
     return;
   }
   for (const auto& one : started)
-    std::printf("%-4s ready  pid %-8lld http://%s  admin http://%s  %s\n", one.node.c_str(),
-                static_cast<long long>(one.pid), one.http.c_str(), one.admin.c_str(),
-                one.dir.c_str());
+    std::printf("%-4s ready  pid %-8lld http://%s  admin %s://%s  %s\n", one.node.c_str(),
+                static_cast<long long>(one.pid), one.http.c_str(),
+                options_.tls.empty() ? "http" : "https", one.admin.c_str(), one.dir.c_str());
   std::fflush(stdout);
 }
 

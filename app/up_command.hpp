@@ -8,6 +8,7 @@
 
 #include "app/stop_signals.hpp"
 #include "base/ports.hpp"
+#include "cluster/network/reloadable_tls_context.hpp"
 
 namespace resalehub {
 
@@ -15,6 +16,7 @@ struct up_options {
   std::string folder;             ///< the cluster's folder; see local_cluster.hpp
   std::string config_file;        ///< TOML file with options for all nodes; may be empty
   std::string token;              ///< the option admin.token; if empty, no token is sent
+  tls_files tls;                  ///< for admin listeners that demand a client certificate
   std::int64_t nodes = 3;         ///< number of nodes of a new cluster
   std::int64_t http_base = 8081;  ///< public port of the first node of a new cluster
   bool add = false;               ///< add one node to a running cluster and start only that node

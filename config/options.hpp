@@ -121,6 +121,15 @@ struct options {
       all, "admin.token", "",
       "Bearer token that every request to the admin listener must send. Required unless "
       "admin.address is a loopback address."};
+  option<std::string> admin_certificate{
+      all, "admin.certificate", "",
+      "PEM file with the certificate chain of the admin listener. Empty: plain HTTP without TLS."};
+  option<std::string> admin_key{all, "admin.key", "",
+                                "PEM file with the private key of admin.certificate."};
+  option<std::string> admin_authority{
+      all, "admin.authority", "",
+      "PEM file with the certificate authority that signs admin.certificate and the certificates "
+      "that clients of the admin listener must present."};
   option<bool> admin_moves_money{
       all, "admin.moves_money", true,
       "Whether one operator can refund, decide disputes and change payouts at the admin listener. "

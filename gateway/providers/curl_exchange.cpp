@@ -62,6 +62,11 @@ curl_exchange::curl_exchange(CURL* curl, client_request request, address_policy 
   curl_easy_setopt(curl_, CURLOPT_CAPATH, nullptr);
   if (!request_.authority_file.empty())
     curl_easy_setopt(curl_, CURLOPT_CAINFO, request_.authority_file.c_str());
+  if (!request_.certificate_file.empty()) {
+    curl_easy_setopt(curl_, CURLOPT_SSLCERT, request_.certificate_file.c_str());
+    curl_easy_setopt(curl_, CURLOPT_SSLKEY, request_.key_file.c_str());
+  }
+  if (!request_.checks_host_name) curl_easy_setopt(curl_, CURLOPT_SSL_VERIFYHOST, 0L);
   if (request_.smtp) set_smtp_options();
   else set_http_options();
 }

@@ -32,6 +32,11 @@ struct client_request {
   std::string password = {};
   /// PEM file with the certificate authorities to trust; empty for those of the system.
   std::string authority_file = {};
+  /// PEM files with a client certificate and its key; empty for none.
+  std::string certificate_file = {};
+  std::string key_file = {};
+  /// False accepts any certificate of `authority_file`, which must then be a private authority.
+  bool checks_host_name = true;
   /// Sends `body` as an e-mail: its header and its text, with CRLF line ends.
   std::optional<smtp_envelope> smtp = {};
 };

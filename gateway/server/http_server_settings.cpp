@@ -23,6 +23,10 @@ bool is_origin(std::string_view text) {
 }  // namespace
 
 std::optional<problem> check_admin_options(const options& set) {
+  const auto tls = admin_tls_files(set);
+  if (!tls.empty() && (tls.certificate.empty() || tls.key.empty() || tls.authority.empty()))
+    return problem{code::validation_failed,
+                   "set admin.certificate, admin.key and admin.authority together"};
   constexpr std::size_t token_bytes_min = 16;
   const std::string& address = *set.admin_address;
   const std::string& token = *set.admin_token;
@@ -35,6 +39,12 @@ std::optional<problem> check_admin_options(const options& set) {
     return std::nullopt;
   return problem{code::validation_failed,
                  "admin.token must have at least 16 characters and no spaces or commas"};
+}
+
+tls_files admin_tls_files(const options& set) {
+  return {.certificate = *set.admin_certificate,
+          .key = *set.admin_key,
+          .authority = *set.admin_authority};
 }
 
 std::optional<problem> check_origins(const options& set) {

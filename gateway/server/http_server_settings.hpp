@@ -4,13 +4,17 @@
 #include <optional>
 
 #include "base/problem.hpp"
+#include "cluster/network/reloadable_tls_context.hpp"
 #include "config/options.hpp"
 #include "gateway/server/http_limits.hpp"
 
 namespace resalehub {
 
-/// Refuses an admin listener that other machines can reach and whose token is missing or short.
+/// Refuses an admin listener that other machines can reach and whose token is missing or short,
+/// and one that has only some of its TLS files.
 std::optional<problem> check_admin_options(const options& set);
+
+tls_files admin_tls_files(const options& set);
 
 /// Refuses an entry of http.origins that no browser would send as an origin.
 std::optional<problem> check_origins(const options& set);

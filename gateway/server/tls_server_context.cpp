@@ -32,6 +32,11 @@ result<done> configure_https_context(SSL_CTX* context) {
                                 SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER);
   // The server stores no TLS sessions: clients keep session tickets instead.
   SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_OFF);
+  // A resumed session would skip the check of the client's certificate.
+  if (SSL_CTX_get_verify_mode(context) != SSL_VERIFY_NONE) {
+    SSL_CTX_set_options(context, SSL_OP_NO_TICKET);
+    SSL_CTX_set_num_tickets(context, 0);
+  }
   SSL_CTX_set_alpn_select_cb(context, select_http_1, nullptr);
   return done{};
 }
