@@ -108,6 +108,7 @@ add_library(resalehub_actors STATIC
   moderation/rule_matcher.cpp
   money/approval.cpp
   money/balance.cpp
+  money/bank_account.cpp
   money/earning.cpp
   money/ledger.cpp
   money/payment.cpp

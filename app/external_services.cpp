@@ -41,6 +41,7 @@ result<done> external_services::configure() {
 
 void external_services::start(entity_router& entities, const secret_key& cluster_secret) {
   if (stripe_) {
+    stripe_->bank_key = derive_secrets(cluster_secret).bank;
     attach(psp::port, stripe::make_payment_port(*stripe_, add_client(), clock_));
     attach(payout_port::name, stripe::make_payout_port(*stripe_, add_client(), clock_));
   } else {

@@ -90,6 +90,8 @@ result<decision<event>> handle(const state& s, const set_standing& c, const cont
        {balance_id::kind, room_list::room_list_id::kind, vacation::vacation_id::kind})
     receivers.push_back({.kind = kind, .slot = s.id.slot, .unique = s.id.unique});
   if (s.cart) receivers.emplace_back(*s.cart);
+  if (s.is_seller && ctx.format >= 6)
+    receivers.emplace_back(payout_account_id{s.id.slot, s.id.unique});
   decision<event> d{.events = {standing_set{.standing = c.standing, .reason = c.reason}}};
   for (const auto& receiver : receivers)
     d.effects.emplace_back(report_standing(s, receiver, c.standing != account_standing::good));

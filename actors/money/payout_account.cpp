@@ -29,6 +29,8 @@ void apply_event(state& s, const requirements_changed& e) { s.requirements = e.r
 void apply_event(state& s, const activated&) { s.phase = phase::active; }
 void apply_event(state& s, const restricted&) { s.phase = phase::restricted; }
 void apply_event(state& s, const rejected&) { s.phase = phase::rejected; }
+void apply_event(state& s, const bank_added& e) { s.banks.push_back(e.bank); }
+void apply_event(state& s, const standing_notice& e) { s.standing = e; }
 
 }  // namespace
 
@@ -69,6 +71,8 @@ std::string onboarding_step(const state& s) {
   return (s.account_ref.empty() ? "create/" : "link/") + std::to_string(s.onboardings);
 }
 std::string read_step(const state& s) { return "read/" + std::to_string(s.reads); }
+/// The tag of a request to a bank account is this text, followed by the id of that account.
+std::string bank_step(const state& s) { return "bank/" + std::to_string(s.reads) + '/'; }
 
 void record(state& s, decision<event>& d, const event& e) {
   payout_account::apply(s, e);
@@ -108,6 +112,40 @@ void record_report(state& s, decision<event>& d, const payout_port::account_repo
                               .type = "payout_account.updated",
                               .body = to_json(view_of(s))});
   d.effects.emplace_back(report_to_balance(s));
+}
+
+/// Records the report, unless it has a new bank account, which is checked for bans first.
+void check_report(state& s, decision<event>& d, const payout_port::account_report& report,
+                  const context& ctx) {
+  if (report.is_rejected || ctx.format < 6) return record_report(s, d, report);
+  for (const auto& hash : report.bank_hashes) {
+    const auto bank = bank_account::derive_id(hash, ctx.parts);
+    if (std::ranges::find(s.banks, bank) != s.banks.end()) continue;
+    d.effects.emplace_back(send_to<bank_account::command>(bank, bank_account::check_seller{},
+                                                          bank_step(s) + to_text(bank)));
+    return;
+  }
+  record_report(s, d, report);
+}
+
+/// If the check has passed, the account is read again. That read checks the next bank account, or
+/// records the provider's verdict.
+decision<event> handle_answer_of_bank(state s, const receive_answer& c, const context& ctx) {
+  decision<event> d{.reply = empty_reply()};
+  if (!c.tag.starts_with(bank_step(s))) return d;
+  if (c.refused) {
+    record_report(
+        s, d,
+        {.account_ref = s.account_ref, .requirements = {std::string{other_bank_requirement}}});
+    return d;
+  }
+  const auto bank = id_from_text<bank_account::bank_account_id>(c.tag.substr(bank_step(s).size()));
+  check(bank.has_value(), "the tag names a bank account");
+  record(s, d, bank_added{*bank});
+  if (s.standing.is_restricted)
+    d.effects.emplace_back(send_to<bank_account::command>(*bank, s.standing));
+  request_read(s, d, ctx);
+  return d;
 }
 
 void answer_waiting_requests(state& s, decision<event>& d, const payout_port::outcome& outcome) {
@@ -158,12 +196,22 @@ result<decision<event>> handle(state s, const psp::refresh&, const context& ctx)
   return d;
 }
 
+result<decision<event>> handle(const state& s, const standing_notice& c, const context& ctx) {
+  if (ctx.caller != balance::seller_of(ctx.self)) return entity_not_found();
+  decision<event> d{.reply = empty_reply()};
+  if (c.number <= s.standing.number) return d;
+  d.events = {c};
+  for (const auto& bank : s.banks) d.effects.emplace_back(send_to<bank_account::command>(bank, c));
+  return d;
+}
+
 result<decision<event>> handle(state s, const receive_answer& c, const context& ctx) {
   if (ctx.caller != ctx.self) return entity_not_found();
+  if (c.tag.starts_with("bank/")) return handle_answer_of_bank(std::move(s), c, ctx);
   decision<event> d{.reply = empty_reply()};
   const auto outcome = payout_port::outcome_of(c);
   const auto* report = std::get_if<payout_port::account_report>(&outcome);
-  if (c.tag == read_step(s) && report != nullptr) record_report(s, d, *report);
+  if (c.tag == read_step(s) && report != nullptr) check_report(s, d, *report, ctx);
   if (c.tag != onboarding_step(s) || s.waiting.empty()) return d;
   if (report != nullptr) {
     record(s, d, connected{report->account_ref});

@@ -1,7 +1,8 @@
 #pragma once
 /// A seller's connected account at the payout provider. The seller enters their identity and bank
 /// details in the provider's own form, so this entity stores only the provider's verdict, and
-/// reports it to the seller's balance.
+/// reports it to the seller's balance. The verdict is recorded only after checking that no
+/// suspended or banned person has used the seller's bank accounts (bank_account.hpp).
 
 #include <optional>
 #include <string>
@@ -9,11 +10,15 @@
 #include <vector>
 
 #include "actors/money/balance.hpp"
+#include "actors/money/bank_account.hpp"
 #include "actors/ports/payout.hpp"
 
 namespace resalehub::payout_account {
 
 inline payout_account_id derive_id(const user_id& seller) { return {seller.slot, seller.unique}; }
+
+/// The only requirement of an account whose bank account has refused the seller.
+inline constexpr std::string_view other_bank_requirement = "other_bank_account";
 
 // -- state ----------------------------------------------------------------------------------------
 
@@ -30,9 +35,12 @@ struct state {
   std::uint64_t onboardings = 0;    ///< number of answered or refused rounds of such requests
   std::uint64_t reads = 0;          ///< only the answer to the latest read counts
   std::uint64_t version = 0;
+  /// All bank accounts that have passed the check, also those that are no longer in use.
+  std::vector<bank_account::bank_account_id> banks = {};
+  standing_notice standing = {};
 };
 RESALEHUB_DESCRIBE(state, seller, phase, schedule, account_ref, requirements, waiting, onboardings,
-                   reads, version)
+                   reads, version, banks, standing)
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -42,7 +50,7 @@ struct onboard {
   std::string country;
   balance::payout_schedule schedule;
 };
-using command = std::variant<onboard, psp::refresh, receive_answer>;
+using command = std::variant<onboard, psp::refresh, receive_answer, standing_notice>;
 RESALEHUB_DESCRIBE(onboard, country, schedule)
 
 // -- events ---------------------------------------------------------------------------------------
@@ -64,8 +72,12 @@ struct requirements_changed {
 struct activated {};
 struct restricted {};
 struct rejected {};
-using event = std::variant<link_requested, link_answered, connected, read_requested,
-                           requirements_changed, activated, restricted, rejected>;
+struct bank_added {
+  bank_account::bank_account_id bank;
+};
+using event =
+    std::variant<link_requested, link_answered, connected, read_requested, requirements_changed,
+                 activated, restricted, rejected, bank_added, standing_notice>;
 RESALEHUB_DESCRIBE(link_requested, seller, request, schedule)
 RESALEHUB_DESCRIBE(link_answered)
 RESALEHUB_DESCRIBE(connected, account_ref)
@@ -74,6 +86,7 @@ RESALEHUB_DESCRIBE(requirements_changed, requirements, changes_phase)
 RESALEHUB_DESCRIBE(activated)
 RESALEHUB_DESCRIBE(restricted)
 RESALEHUB_DESCRIBE(rejected)
+RESALEHUB_DESCRIBE(bank_added, bank)
 
 // -- queries --------------------------------------------------------------------------------------
 

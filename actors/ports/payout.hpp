@@ -78,6 +78,8 @@ struct account_report {
   bool is_enabled = false;                     ///< it can receive transfers and make payouts
   bool is_rejected = false;                    ///< the provider has closed it permanently
   std::vector<std::string> requirements = {};  ///< details that the provider still needs
+  /// A keyed hash for each of its bank accounts. Equal bank details give equal hashes.
+  std::vector<std::string> bank_hashes = {};
 };
 struct onboarding_link {
   std::string url;
@@ -101,7 +103,7 @@ struct refused {
 };
 using outcome =
     std::variant<account_report, onboarding_link, transfer_report, payout_report, refused>;
-RESALEHUB_DESCRIBE(account_report, account_ref, is_enabled, is_rejected, requirements)
+RESALEHUB_DESCRIBE(account_report, account_ref, is_enabled, is_rejected, requirements, bank_hashes)
 RESALEHUB_DESCRIBE(onboarding_link, url, expires_at)
 RESALEHUB_DESCRIBE(transfer_report, transfer_ref)
 RESALEHUB_DESCRIBE(payout_report, payout_ref, status, arrival_date, failure_code)

@@ -42,7 +42,8 @@ secrets derive_secrets(const secret_key& cluster_secret) {
           .device = derive_key(cluster_secret, 7),
           .unsubscribe = derive_key(cluster_secret, 10),
           .web_push = derive_key(cluster_secret, 11),
-          .webhook = derive_key(cluster_secret, 14)};
+          .webhook = derive_key(cluster_secret, 14),
+          .bank = derive_key(cluster_secret, 54)};
 }
 
 std::string mac_of(const secret_key& key, std::string_view message) {

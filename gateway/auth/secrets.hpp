@@ -32,6 +32,7 @@ struct secrets {
   secret_key unsubscribe;   ///< key for the MAC of unsubscribe links
   secret_key web_push;      ///< private P-256 key that identifies the shop to push services
   secret_key webhook;       ///< key from which the secrets of webhook endpoints are derived
+  secret_key bank;          ///< key for the hash of the fingerprints of bank accounts
 };
 
 secrets derive_secrets(const secret_key& cluster_secret);

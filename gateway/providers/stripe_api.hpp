@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "actors/runtime/request.hpp"
+#include "gateway/auth/secrets.hpp"
 #include "gateway/providers/async_client.hpp"
 
 namespace resalehub::stripe {
@@ -25,6 +26,7 @@ struct account_settings {
   std::string connect_webhook_secret;
   std::string site_url;
   milliseconds timeout;
+  secret_key bank_key = {};  ///< `secrets::bank`, which is known only after the node has started
 };
 
 /// A JSON value from Stripe. A path is like "error/code". A missing or null value reads as empty.
@@ -101,6 +103,7 @@ class port_call {
 
   const std::string& key() const { return key_; }
   const std::string& site_url() const { return port_.settings_.site_url; }
+  const secret_key& bank_key() const { return port_.settings_.bank_key; }
 
   /// `next` gets the object or a refusal.
   void get(const api_request& request, on_object next) const {

@@ -9,7 +9,7 @@ namespace {
 
 // -- outcomes -------------------------------------------------------------------------------------
 
-payout_port::outcome outcome_of_account(const api_object& account) {
+payout_port::outcome outcome_of_account(const secret_key& bank_key, const api_object& account) {
   payout_port::account_report report{
       .account_ref = account.text("id"),
       .is_enabled =
@@ -17,6 +17,9 @@ payout_port::outcome outcome_of_account(const api_object& account) {
       .is_rejected = account.text("requirements/disabled_reason").starts_with("rejected.")};
   for (const auto& one : account.items("requirements/currently_due"))
     report.requirements.push_back(one.text());
+  for (const auto& bank : account.items("external_accounts/data"))
+    if (const auto fingerprint = bank.text("fingerprint"); !fingerprint.empty())
+      report.bank_hashes.push_back(mac_of(bank_key, fingerprint));
   return report;
 }
 
@@ -41,8 +44,9 @@ payout_port::outcome outcome_of_payout(const api_object& payout) {
 }
 
 /// Returns the callback that ends a call with a refusal, or with the outcome that an object means.
-port_call::on_object finish_with(const port_call& call,
-                                 payout_port::outcome (*outcome_of)(const api_object&)) {
+port_call::on_object finish_with(
+    const port_call& call,
+    const std::function<payout_port::outcome(const api_object&)>& outcome_of) {
   return [=](const api_object& response) {
     call.finish(packed(response.is_refusal() ? payout_port::refused{response.error_code()}
                                              : outcome_of(response)));
@@ -60,7 +64,7 @@ void perform(const port_call& call, const payout_port::create_account& c) {
                {"settings[payouts][schedule][interval]", "manual"}};
   if (!c.country.empty()) account["country"] = c.country;
   call.post({.path = "/v1/accounts", .parameters = account, .idempotency_key = call.key()},
-            finish_with(call, outcome_of_account));
+            finish_with(call, std::bind_front(outcome_of_account, call.bank_key())));
 }
 
 /// Has no idempotency key, because a repeated link could have expired.
@@ -75,7 +79,8 @@ void perform(const port_call& call, const payout_port::create_link& c) {
 }
 
 void perform(const port_call& call, const payout_port::read_account& c) {
-  call.get({.path = "/v1/accounts/" + c.account_ref}, finish_with(call, outcome_of_account));
+  call.get({.path = "/v1/accounts/" + c.account_ref},
+           finish_with(call, std::bind_front(outcome_of_account, call.bank_key())));
 }
 
 void perform(const port_call& call, const payout_port::create_transfer& c) {

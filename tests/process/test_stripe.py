@@ -117,6 +117,52 @@ def test_no_key_is_printed_or_logged(node, stripe, seller, buyer, tmp_path):
     wait_until(lambda: "401 api_key_expired" in node.log_text(), "the failure is logged")
     assert API_KEY not in complaint + explained + node.log_text()
 
+# -- bans ------------------------------------------------------------------------------------------
+
+
+def test_the_bank_account_of_a_banned_seller_gets_no_payout_through_a_new_account(
+        node, market, stripe, seller, buyer):
+    def enter_bank(person, account, fingerprint):
+        account["external_accounts"] = {"data": [{"fingerprint": fingerprint}]}
+        assert stripe.send_webhook(person.market.http, account).status == 204
+
+    def verdict():
+        shown = newcomer.api.get(ACCOUNT).expect(200)
+        return shown["status"], shown["requirements"]
+
+    def events(entity, name):
+        found = market.operator().get(f"/admin/entities/{entity}?history=1").json
+        return [one["fields"] for one in found.get("events", []) if one["type"] == name]
+
+    enter_bank(seller, onboard(stripe, seller), "fingerprint-of-the-banned")
+    payout_account = seller.id.replace("usr", "pacc", 1)
+    [added] = wait_until(lambda: events(payout_account, "bank_added"), "the bank is added")
+    bank = f"bnk_{added['bank']}"
+    moderator = market.staff("moderator")
+    moderator.api.post(f"/v1/admin/users/{seller.id}/ban", {"reason": "fraud"}).expect(200)
+    wait_for(lambda: len(events(bank, "standing_notice")), 1)
+
+    newcomer = market.seller()
+    account = onboard(stripe, newcomer)
+    enter_bank(newcomer, account, "fingerprint-of-the-banned")
+    wait_for(verdict, ("restricted", ["other_bank_account"]))
+    earn(newcomer, buyer)
+    wait_for(lambda: balance(newcomer)[2], 9000)
+    market.operator().post_with_key("/admin/payouts/run").expect(202)
+    assert payouts(newcomer) == [] and balance(newcomer)[2] == 9000
+
+    enter_bank(newcomer, account, "fingerprint-of-another")
+    wait_for(verdict, ("active", []))
+    pay_out(newcomer)
+    enter_bank(newcomer, account, "fingerprint-of-the-banned")
+    wait_for(verdict, ("restricted", ["other_bank_account"]))
+    moderator.api.post(f"/v1/admin/users/{seller.id}/reinstate").expect(200)
+    wait_for(lambda: len(events(bank, "standing_notice")), 2)
+    newcomer.api.post(ACCOUNT).expect(200)
+    wait_for(verdict, ("active", []))
+    stored = b"".join(path.read_bytes() for path in [node.log, *node.data.rglob("*.log")])
+    assert account["id"].encode() in stored and b"fingerprint-of" not in stored
+
 # -- unknown outcomes ------------------------------------------------------------------------------
 
 

@@ -25,6 +25,17 @@ entity at_provider() {
   return entity{self}.after(ann, onboard{}).after(self, answer_to("create/0", incomplete));
 }
 
+const auto bank = bank_account::derive_id("hash", {});
+const payout_port::account_report with_bank{"acct", true, false, {}, {"hash"}};
+const standing_notice ban{.user = ann, .number = 7, .is_restricted = true};
+
+receive_answer answer_of_bank(std::optional<problem> refusal = {}) {
+  return {.tag = "bank/1/" + to_text(bank), .value = {}, .refused = std::move(refusal)};
+}
+entity checking_bank() {
+  return at_provider().after({}, psp::refresh{}).after(self, answer_to("read/1", with_bank));
+}
+
 }  // namespace
 
 TEST_CASE("simultaneous onboardings create one account and all get the link", "[ledger]") {
@@ -53,6 +64,29 @@ TEST_CASE("a payout account takes only the answer to its latest read", "[ledger]
   asked.when(self, answer_to("read/2", enabled)).then_a<requirements_changed, activated>();
 }
 
+TEST_CASE("a payout account becomes active only after the check of its bank account", "[ledger]") {
+  CHECK(checking_bank().state().phase == phase::pending);
+  checking_bank()
+      .after(self, answer_of_bank())
+      .when(self, answer_to("read/2", with_bank))
+      .then_a<requirements_changed, activated>();
+  checking_bank()
+      .when(self, answer_of_bank(account_suspended_problem()))
+      .then(requirements_changed{{"other_bank_account"}, false});
+  checking_bank().after({}, psp::refresh{}).when(self, answer_of_bank()).then();
+}
+
+TEST_CASE("a ban reaches a bank account that is added before or after it", "[ledger]") {
+  const auto before = checking_bank().after(self, answer_of_bank()).when(ann, ban).effects<send>();
+  const auto after = checking_bank().after(ann, ban).when(self, answer_of_bank()).effects<send>();
+  for (const auto& sent : {before, after}) {
+    REQUIRE(sent.size() == 1);
+    CHECK(sent[0].to == bank);
+    CHECK(sent[0].command == packed_as<bank_account::command>(ban));
+  }
+  checking_bank().when(nth<user_id>(2), ban).refused(code::not_found);
+}
+
 TEST_CASE("a payout account takes every transition of its table", "[ledger]") {
   check_transitions<entity>({entity{self}, at_provider()}, [](const state& s) {
     const auto step = "read/" + std::to_string(s.reads);
@@ -68,7 +102,32 @@ TEST_CASE("golden bytes of payout account events decode", "[ledger]") {
       "payout_account",
       {link_requested{ann, nth_request(1), {milliseconds{1000}, 100}}, link_answered{},
        connected{"acct"}, read_requested{}, requirements_changed{{"external_account"}, true},
-       activated{}, restricted{}, rejected{}});
+       activated{}, restricted{}, rejected{}, bank_added{bank}, ban});
 }
 
 }  // namespace resalehub::payout_account
+
+namespace resalehub::bank_account {
+
+using namespace given_words;
+
+DECLARE_RULES()
+
+TEST_CASE("a bank account refuses others until its banned user is reinstated", "[ledger]") {
+  const auto ann = nth<user_id>(1);
+  const auto of_ann = payout_account::derive_id(ann);
+  const auto of_bob = payout_account::derive_id(nth<user_id>(2));
+  const standing_notice ban{.user = ann, .number = 7, .is_restricted = true};
+  const auto unused = [] { return given<state, command, event, query>{derive_id("hash", {})}; };
+  unused().when(of_bob, check_seller{}).then();
+  unused().when(ann, ban).refused(code::not_found);
+  unused().after(of_ann, ban).when(of_bob, check_seller{}).refused(code::account_suspended);
+  unused().after(of_ann, ban).when(of_ann, check_seller{}).then();
+  const auto reinstated =
+      unused().after(of_ann, ban).after(of_ann, standing_notice{.user = ann, .number = 8});
+  reinstated.when(of_ann, ban).then();
+  reinstated.when(of_bob, check_seller{}).then();
+  check_golden<event>("bank_account", {ban});
+}
+
+}  // namespace resalehub::bank_account

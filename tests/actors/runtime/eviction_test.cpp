@@ -19,6 +19,7 @@
 #include "actors/feed/webhook_endpoint.hpp"
 #include "actors/moderation/rule_book.hpp"
 #include "actors/money/approval.hpp"
+#include "actors/money/payout_account.hpp"
 #include "actors/promotion/campaign.hpp"
 #include "actors/trade/offer.hpp"
 #include "actors/trade/order.hpp"
@@ -131,6 +132,7 @@ class random_marketplace {
       bargain(who);
       upload_and_moderate(who);
       ask_support(who);
+      report_ban_to_bank_account(who);
       send<deletion::command>(deletion::derive_id(who), who,
                               deletion::request{std::chrono::days{14}, {}});
       send<deletion::command>(deletion::derive_id(who), who, deletion::cancel{});
@@ -277,6 +279,11 @@ class random_marketplace {
     send<support_ticket::command>(id, who, support_ticket::open{{"Parcel", "Where is it?"}});
     send<support_ticket::command>(id, {}, support_ticket::post{{.text = "On its way"}});
     send<support_ticket::command>(id, who, support_ticket::close{});
+  }
+  void report_ban_to_bank_account(const user_id& who) {
+    send<bank_account::command>(bank_account::derive_id("shared", {}),
+                                payout_account::derive_id(who),
+                                standing_notice{.user = who, .number = 1, .is_restricted = true});
   }
   void fill_cart(const user_id& who) {
     if (const auto facts = market_.quote(any(listings_)))

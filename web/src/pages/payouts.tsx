@@ -92,10 +92,10 @@ function PayoutAccount() {
   });
   return (
     <Load query={query} ghost={<Loading count={1} />}>
-      {({ status, allowed_actions }) => (
+      {({ status, requirements, allowed_actions }) => (
         <section className="payout-account">
           <h2>{t.account}</h2>
-          <p role="status">{t.accountStatuses[status]}</p>
+          <p role="status">{requirements.includes('other_bank_account') ? t.otherBank : t.accountStatuses[status]}</p>
           {allowed_actions.includes('onboard') && (
             <Button
               kind={status === 'active' ? 'secondary' : 'primary'}

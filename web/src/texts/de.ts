@@ -1110,6 +1110,7 @@ const de: Texts = {
       restricted: 'Auszahlungen pausieren, bis du deine Angaben aktualisiert hast.',
       rejected: 'Unser Zahlungsanbieter hat dieses Konto abgelehnt. Bitte melde dich bei uns.',
     },
+    otherBank: 'Auf dieses Bankkonto können wir nicht auszahlen. Gib ein anderes an oder melde dich bei uns.',
     setUp: 'Auszahlungen einrichten',
     changeAccount: 'Angaben ändern',
     testBank: 'Wähle eine Testbank',

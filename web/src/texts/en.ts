@@ -1087,6 +1087,7 @@ const en = {
       restricted: 'Payouts are paused until you have updated your details.',
       rejected: 'Our payment provider has rejected this account. Please contact us.',
     },
+    otherBank: 'We cannot pay out to this bank account. Enter another one, or contact us.',
     setUp: 'Set up payouts',
     changeAccount: 'Change details',
     testBank: 'Choose a test bank',
