@@ -157,6 +157,7 @@ def test_an_address_takes_the_announced_file_once(market, seller, buyer):
     send(JPEG + b"x").expect_problem(413, "payload_too_large")
     send(headers={"content-type": "image/png"}).expect_problem(415, "unsupported_media")
     complete(seller, started).expect_problem(409, "invalid_transition")
+    seller.api.get(f"/v1/media/{started['upload_id']}").expect_problem(404, "not_found")
     picture = send().expect(200)
     send().expect_problem(410, "upload_url_used")
     send(None, "GET").expect_problem(405, "method_not_allowed")
