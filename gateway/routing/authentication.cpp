@@ -148,16 +148,17 @@ task<result<session_claims>> redeem_ticket(loop_state& loop, std::string_view ti
   use.mode = request_mode::keyed;
   use.id = read->use;
   // A random fingerprint makes every further attempt to use the ticket fail as
-  // idempotency_key_reused, even one that arrives while this one is running.
+  // idempotency_key_reused, or as idempotency_in_progress if it meets another attempt.
   use.fingerprint = loop.shared.ports.entropy.next() | 1;
   use.body = packed_as<user::command>(user::use_ticket{read->claims.session});
   use.deadline = loop.shared.deadline();
   auto response = co_await loop.entities->send(std::move(use));
   if (response) co_return read->claims;
-  if (response.problem().code == code::idempotency_key_reused)
+  const auto why = response.problem().code;
+  if (why == code::idempotency_key_reused || why == code::idempotency_in_progress)
     co_return problem{code::unauthenticated,
                       "This ticket has been used. Get a new one from POST /v1/ws/tickets."};
-  if (response.problem().code == code::not_found) co_return session_revoked_problem();
+  if (why == code::not_found) co_return session_revoked_problem();
   co_return std::move(response).problem();
 }
 

@@ -57,7 +57,7 @@ result<answer> in_memory_entities::outcome_of(const resalehub::request_envelope&
                                               bool& deferred) {
   if (unavailable.contains(request.to.kind)) {
     unavailable_deadline = request.deadline;
-    return problem{code::shard_unavailable, "not now"};
+    return problem{unavailable_code, "not now"};
   }
   auto* there = find(request.to);
   if (there == nullptr) return problem{code::not_found, "no such kind"};

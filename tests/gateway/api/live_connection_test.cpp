@@ -184,6 +184,15 @@ TEST_CASE("a ticket from one node is valid at another, but only once") {
   CHECK(chat.api.upgrade("/v1/ws?ticket=" + ticket, none).code() == "unauthenticated");
 }
 
+TEST_CASE("a ticket that another connection is redeeming is refused as used") {
+  chat_fixture chat;
+  live_client none;
+  const auto ticket = chat.ticket(chat.bob);
+  chat.api.market.unavailable.insert(user_id::kind);
+  chat.api.market.unavailable_code = code::idempotency_in_progress;
+  CHECK(chat.api.upgrade("/v1/ws?ticket=" + ticket, none).code() == "unauthenticated");
+}
+
 TEST_CASE("a ticket whose use cannot be recorded is refused and stays valid") {
   chat_fixture chat;
   live_client none;
