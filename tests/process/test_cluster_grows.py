@@ -69,7 +69,7 @@ def remove_node(cluster, load, leaving):
         if words[0] == "drain":
             assert leaving.name not in counts(cluster)
             load.wait_for_more(5)
-            load.addresses = [one for one in load.addresses if one != leaving.http]
+            load.stop_using(leaving.http)
     wait_until(lambda: not leaving.is_running(), f"{leaving.name} ends by itself", 20)
 
 

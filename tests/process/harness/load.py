@@ -125,6 +125,7 @@ class Load:
         self.delays = []     # (time, delay of this thread or duration of an fsync)
         self.probe = open(cluster.folder / "probe", "wb", buffering=0)
         self.failed = []
+        self.latest_starts = {}  # for each client: when its latest request began
         self.stopped = threading.Event()
         self.thread = threading.Thread(target=lambda: asyncio.run(self.run()))
 
@@ -154,6 +155,7 @@ class Load:
         reads = number % 3 == 2
         try:
             while not self.stopped.is_set() and not self.failed:
+                self.latest_starts[client] = time.monotonic()
                 await self.send_one(client, counted, reads)
                 await asyncio.sleep(self.pause)
         except Exception as error:
@@ -174,6 +176,13 @@ class Load:
         self.slowest = sorted([*self.slowest, (ended - begun, begun)])[-20:]
         if attempts:
             self.retried.append((begun, attempts))
+
+    def stop_using(self, address):
+        """Sends no further requests to a node, and waits for those that may be running there."""
+        self.addresses = [one for one in self.addresses if one != address]
+        since = time.monotonic()
+        wait_until(lambda: self.failed or min(self.latest_starts.copy().values()) > since,
+                   f"the requests to {address} have ended", ANSWER_SECONDS)
 
     # -- results -----------------------------------------------------------------------------------
 
