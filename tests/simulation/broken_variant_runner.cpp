@@ -51,6 +51,11 @@ std::string table_cell(std::string text) {
   return text.size() > longest ? text.substr(0, longest) + " ..." : text;
 }
 
+bool needs_splits(bug which) {
+  return which == bug::move_misses_writes || which == bug::feed_barrier_ignored ||
+         which == bug::moved_slots_unchecked;
+}
+
 class variant_runner {
  public:
   variant_runner(const scenario& what, const seed_plan& plan) : what_(what), plan_(plan) {}
@@ -60,8 +65,13 @@ class variant_runner {
     const auto seconds = [&] {
       return std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();
     };
+    auto what = what_;
+    if (needs_splits(row.which))
+      what.options = [](std::uint64_t seed) {
+        return with_splits(linked_scenario().options(seed));
+      };
     for (std::uint64_t tried = 1; tried <= plan_.seeds; ++tried) {
-      auto one = draw_job(what_, plan_.from + tried - 1);
+      auto one = draw_job(what, plan_.from + tried - 1);
       if (!plan_.workloads.empty()) one.options.workloads = plan_.workloads;
       const auto broken = run(one, row.which);
       if (!broken || run(one, bug::none)) continue;  // this seed also fails without the variant
