@@ -7,6 +7,7 @@ add_library(resalehub_storage STATIC
   file_purge.cpp
   io_error_monitor.cpp
   keys.cpp
+  log_dictionary.cpp
   log_store.cpp
   log_writer.cpp
   partition_snapshot.cpp

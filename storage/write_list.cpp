@@ -5,11 +5,14 @@
 #include <optional>
 
 #include "base/check.hpp"
+#include "storage/log_dictionary.hpp"
 
 namespace resalehub {
 namespace {
 
 constexpr char compressed_marker = 'z';
+constexpr char dictionary_marker = 'd';
+constexpr std::uint32_t dictionary_format = 6;
 /// LZ4 cannot shrink anything by a greater factor.
 constexpr std::size_t compression_factor_max = 255;
 
@@ -98,7 +101,8 @@ bool visit_operations(std::string_view operations, write_visitor& visitor) {
   return true;
 }
 
-std::optional<std::string> decompress_operations(std::string_view compressed) {
+std::optional<std::string> decompress_operations(std::string_view compressed,
+                                                 std::string_view dictionary) {
   operation_reader reader(compressed);
   const auto size = reader.read_size();
   const auto block = reader.rest();
@@ -106,10 +110,40 @@ std::optional<std::string> decompress_operations(std::string_view compressed) {
     return std::nullopt;
   std::string operations(*size, '\0');
   const auto expected = static_cast<int>(*size);
-  const int written = LZ4_decompress_safe(block.data(), operations.data(),
-                                          static_cast<int>(block.size()), expected);
+  const int written = LZ4_decompress_safe_usingDict(
+      block.data(), operations.data(), static_cast<int>(block.size()), expected, dictionary.data(),
+      static_cast<int>(dictionary.size()));
   if (written != expected) return std::nullopt;
   return operations;
+}
+
+/// Like LZ4_compress_default, with the log's dictionary.
+int compress_with_dictionary(const char* from, char* into, int size, int capacity) {
+  // Copying a prepared stream is much faster than indexing the dictionary again.
+  static const LZ4_stream_t prepared = [] {
+    LZ4_stream_t stream;
+    LZ4_initStream(&stream, sizeof stream);
+    LZ4_loadDict(&stream, log_dictionary().data(), static_cast<int>(log_dictionary().size()));
+    return stream;
+  }();
+  auto stream = prepared;
+  return LZ4_compress_fast_continue(&stream, from, into, size, capacity, 1);
+}
+
+std::string compress_with_marker(std::string list, char marker) {
+  std::string compressed(1, marker);
+  append_size(compressed, list.size());
+  const auto header_bytes = compressed.size();
+  if (list.size() <= header_bytes) return list;
+  compressed.resize(list.size());
+  const auto compress =
+      marker == dictionary_marker ? compress_with_dictionary : LZ4_compress_default;
+  const int written =
+      compress(list.data(), compressed.data() + header_bytes, static_cast<int>(list.size()),
+               static_cast<int>(list.size() - header_bytes));
+  if (written == 0) return list;  // the result would be longer
+  compressed.resize(header_bytes + static_cast<std::size_t>(written));
+  return compressed;
 }
 
 }  // namespace
@@ -136,22 +170,20 @@ void write_list::erase_range(family column_family, std::string_view from, std::s
 }
 
 std::string compress_write_list(std::string list) {
-  std::string compressed(1, compressed_marker);
-  append_size(compressed, list.size());
-  const auto header_bytes = compressed.size();
-  if (list.size() <= header_bytes) return list;
-  compressed.resize(list.size());
-  const int written = LZ4_compress_default(list.data(), compressed.data() + header_bytes,
-                                           static_cast<int>(list.size()),
-                                           static_cast<int>(list.size() - header_bytes));
-  if (written == 0) return list;  // the result would be longer
-  compressed.resize(header_bytes + static_cast<std::size_t>(written));
-  return compressed;
+  return compress_with_marker(std::move(list), compressed_marker);
+}
+
+std::string compress_log_entry(std::string list, std::uint32_t cluster_format) {
+  const auto marker = cluster_format >= dictionary_format ? dictionary_marker : compressed_marker;
+  return compress_with_marker(std::move(list), marker);
 }
 
 bool visit(std::string_view list, write_visitor& visitor) {
-  if (!list.starts_with(compressed_marker)) return visit_operations(list, visitor);
-  const auto operations = decompress_operations(list.substr(1));
+  const bool has_dictionary = list.starts_with(dictionary_marker);
+  if (!has_dictionary && !list.starts_with(compressed_marker))
+    return visit_operations(list, visitor);
+  const auto operations =
+      decompress_operations(list.substr(1), has_dictionary ? log_dictionary() : "");
   return operations && visit_operations(*operations, visitor);
 }
 

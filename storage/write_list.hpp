@@ -3,7 +3,8 @@
 /// of a log entry: the leader's entities decide what to write, and every replica applies the same
 /// list without knowing the entities. The encoding is stored in the log and must stay readable.
 ///
-///   write_list := op* | 'z' size LZ4(op*)     size := varint, bytes before compression
+///   write_list := op* | marker size LZ4(op*)  size := varint, bytes before compression
+///   marker     := 'z' | 'd'                   'd': with the dictionary of log_dictionary.hpp
 ///   op         := put | erase | erase_range
 ///   put        := 'p' family key value        erase := 'e' family key
 ///   erase_range:= 'r' family key(from) key(to, excluded)
@@ -42,6 +43,8 @@ class write_list {
 /// shorter. Events, views and index rows of one decision repeat the same ids, field names and
 /// texts.
 std::string compress_write_list(std::string list);
+/// The same for a log entry. From data format 6 on, it uses a dictionary.
+std::string compress_log_entry(std::string list, std::uint32_t cluster_format);
 
 /// Receives the operations of a write list, in order.
 class write_visitor {

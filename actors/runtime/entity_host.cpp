@@ -516,7 +516,7 @@ std::string entity_host::take_batch() {
   feed_.write_rows(open_batch_.rows);
   audit_log_.write_rows(open_batch_.rows);
   const auto next = open_batch_.number + 1;
-  auto bytes = compress_write_list(open_batch_.rows.take());
+  auto bytes = compress_log_entry(open_batch_.rows.take(), ports_.entities->cluster_format());
   count(ports_.metrics, &runtime_metrics::batches);
   count(ports_.metrics, &runtime_metrics::batch_bytes, bytes.size());
   batches_in_flight_.push_back(std::exchange(open_batch_, decision_batch{}));
