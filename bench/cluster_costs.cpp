@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::size_t connections = 64;
 constexpr std::size_t idle_nodes = 3;
-constexpr double idle_percent_max = 3;  ///< of one core, per node
+constexpr double idle_percent_max = 1;  ///< of one core, per node
 constexpr auto idle_wait = std::chrono::seconds(3);
 
 struct finished_work {

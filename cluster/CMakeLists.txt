@@ -34,6 +34,7 @@ target_link_libraries(resalehub_placement PUBLIC resalehub_runtime)
 
 # A node: Raft groups, partitions, request forwarding, joining.
 add_library(resalehub_cluster STATIC
+  network/idle_partitions.cpp
   network/node_messages.cpp
   node/controller_actor.cpp
   node/format_gate.cpp
@@ -53,7 +54,7 @@ add_library(resalehub_cluster STATIC
   node/slot_receiver.cpp
   node/slot_sender.cpp
   node/stale_reads.cpp
-  node/ticker_actor.cpp
+  node/ticker.cpp
   raft/raft_group.cpp
   raft/replica.cpp
   raft/snapshot_receiver.cpp

@@ -53,6 +53,8 @@ uint64_t resalehub_raft_propose(resalehub_raft_group* group, const uint8_t* byte
 uint8_t resalehub_raft_read_index(resalehub_raft_group* group, uint64_t context);
 /// `ticks` must be in [election-ticks, 2 * election-ticks).
 void resalehub_raft_set_election_ticks(resalehub_raft_group* group, uint64_t ticks);
+/// Sets for how many ticks a follower has received nothing from its leader. Other roles ignore it.
+void resalehub_raft_set_silent_ticks(resalehub_raft_group* group, uint64_t ticks);
 
 /// Proposes new members; the list of outgoing ones must be empty. Returns 1 if the change is
 /// proposed.

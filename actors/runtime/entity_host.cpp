@@ -785,6 +785,18 @@ void entity_host::tick() {
   feed_.fan_out();
 }
 
+std::optional<instant> entity_host::idle_until() const {
+  const bool has_requests = requests_.size() > 0 || scans_.size() > 0;
+  const bool has_rows = has_rows_to_propose() || !batches_in_flight_.empty();
+  const bool has_deliveries =
+      !outbox_.empty() || !finished_deliveries_.empty() || !feed_.is_fanned_out();
+  const auto next_timer = timers_.idle_until();
+  if (has_requests || has_rows || has_deliveries || !next_timer || is_moving_slots() ||
+      breaker_.has_failures())
+    return std::nullopt;
+  return std::min(*next_timer, start_of_idempotency_day(cleaned_day_ + 1));
+}
+
 void entity_host::fire_timer(std::string key, std::string command) {
   if (draining_ || !serves(keys::parse_timer(key).entity.slot)) return timers_.retry_later(key);
   request_envelope request;

@@ -94,6 +94,9 @@ class entity_host {
   void on_delivery_results(external_call_result response);
   /// Expires requests, fires timers, retries deliveries and erases old idempotency records.
   void tick();
+  /// Returns the time before which `tick` has nothing to do, unless a request arrives. Returns
+  /// nothing while the host has work. Call it only while this node leads.
+  std::optional<instant> idle_until() const;
   void on_actor_down(const caf::actor_addr& actor);
 
   // -- leadership ---------------------------------------------------------------------------------

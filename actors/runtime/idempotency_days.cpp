@@ -4,9 +4,13 @@
 
 namespace resalehub {
 
+constexpr std::int64_t idempotency_day_ms = milliseconds{std::chrono::days{1}}.count();
+
 std::uint32_t idempotency_day_of(instant at) {
-  return static_cast<std::uint32_t>(at.unix_ms / (24 * 3600 * 1000));
+  return static_cast<std::uint32_t>(at.unix_ms / idempotency_day_ms);
 }
+
+instant start_of_idempotency_day(std::uint32_t day) { return {day * idempotency_day_ms}; }
 
 /// Jumps from the first record of each day to the next day, instead of reading all records.
 idempotency_days idempotency_days::read(const state_store& store,

@@ -14,6 +14,7 @@ namespace resalehub {
 
 /// The number of the day under which a record from this time is stored.
 std::uint32_t idempotency_day_of(instant at);
+instant start_of_idempotency_day(std::uint32_t day);
 
 class idempotency_days {
  public:

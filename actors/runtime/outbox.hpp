@@ -63,6 +63,7 @@ class outbox {
   /// Forgets the deliveries whose senders have these slots, and ignores their running attempts.
   void remove_slots(slot_range slots);
   void clear();
+  bool empty() const { return items_.empty(); }
 
   /// Returns true if the next attempt may succeed after this problem.
   static bool is_retryable(const problem& why);

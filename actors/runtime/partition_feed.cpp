@@ -208,7 +208,7 @@ void partition_feed::fan_out() {
     if (round_->is_full()) next_attempt_ = now;
     round_.reset();
   }
-  if (positions_.fanned_out == positions_.last || now < next_attempt_) return;
+  if (is_fanned_out() || now < next_attempt_) return;
   next_attempt_ = now + limits_.fan_out_interval;
   const auto deadline = now + limits_.delivery_deadline;
   if (round_) {

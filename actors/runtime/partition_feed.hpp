@@ -49,6 +49,7 @@ class partition_feed {
   void write_rows(write_list& rows);
   /// Continues the fan-out. Call this on every tick while this node leads.
   void fan_out();
+  bool is_fanned_out() const { return positions_.fanned_out == positions_.last; }
   listed_row fanned_out_row() const;
 
   /// Returns the marks that cover all events of this partition's entities so far.

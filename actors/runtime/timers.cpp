@@ -71,6 +71,11 @@ void timers::fire_due(instant now, slot_range slots) {
       });
 }
 
+std::optional<instant> timers::idle_until() const {
+  if (is_reading_ || !firing_.empty()) return std::nullopt;
+  return next_due_;
+}
+
 void timers::on_erased(const std::string& key) { firing_.erase(key); }
 
 void timers::retry_later(const std::string& key) {

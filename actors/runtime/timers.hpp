@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -28,6 +29,8 @@ class timers {
   /// Starts to read the timers that are due and not firing yet, and then fires at most `fired_max`
   /// of them. A later call fires the others. Timers of other slots are skipped.
   void fire_due(instant now, slot_range slots);
+  /// Returns the time before which `fire_due` has nothing to do; nothing while timers are firing.
+  std::optional<instant> idle_until() const;
   /// Call this when the row of a firing timer is erased.
   void on_erased(const std::string& key);
   /// Call this when the command of a firing timer failed: the timer fires again.

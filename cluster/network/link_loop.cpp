@@ -403,7 +403,11 @@ link_task<result<std::string>> link_loop::request_join_from(std::string address,
 // -- timers ---------------------------------------------------------------------------------------
 
 void link_loop::schedule_timeout_check() {
-  const auto interval_ms = std::clamp<std::int64_t>(options_.heartbeat_ms / 4, 5, 50);
+  // Every check wakes the thread, so check often only during dials and handshakes.
+  const bool is_connected = pending_.empty() && metrics_.connected == peers_.size();
+  const auto interval_ms = is_connected
+                               ? std::clamp<std::int64_t>(options_.heartbeat_ms / 2, 5, 250)
+                               : std::clamp<std::int64_t>(options_.heartbeat_ms / 4, 5, 50);
   timer_.expires_after(std::chrono::milliseconds{interval_ms});
   timer_.async_wait([this](error_code error) {
     if (error) return;

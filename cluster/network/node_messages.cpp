@@ -17,6 +17,8 @@ BOOST_DESCRIBE_STRUCT(snapshot_chunk, (),
 BOOST_DESCRIBE_STRUCT(raft_message_batch, (), (partition, from, to, steps))
 BOOST_DESCRIBE_STRUCT(membership_query, (), (partition, member))
 BOOST_DESCRIBE_STRUCT(membership_ended, (), (partition, member))
+BOOST_DESCRIBE_STRUCT(idle_group, (), (partition, term))
+BOOST_DESCRIBE_STRUCT(idle_announcement, (), (groups))
 BOOST_DESCRIBE_STRUCT(remote_request, (),
                       (ticket, to, by, mode, request, fingerprint, body, remaining_ms,
                        expected_version, trace, record_refusal, staff_request, partition))

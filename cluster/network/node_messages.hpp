@@ -48,6 +48,23 @@ struct membership_ended {
   member_number member = 0;
 };
 
+struct idle_group {
+  keys::partition_number partition = 0;
+  std::uint64_t term = 0;
+  friend auto operator<=>(const idle_group&, const idle_group&) = default;
+};
+/// Stands for the heartbeats, and the responses to them, of all idle groups that the sender and the
+/// receiver share (cluster/network/idle_partitions.hpp).
+struct idle_announcement {
+  static constexpr std::uint32_t format = 6;  ///< nodes with older formats do not know it
+  /// Announcements are this many ticks further apart than heartbeats, and a sleeping follower waits
+  /// that much longer for its leader. The default interval equals that of the `node_report`, so
+  /// both messages usually leave in one write to the socket.
+  static constexpr int extra_ticks = 3;
+
+  std::vector<idle_group> groups;  ///< sorted
+};
+
 // -- requests to entities -------------------------------------------------------------------------
 
 /// A request to an entity, forwarded to the node that leads its partition. The fields mean the same
@@ -245,7 +262,8 @@ std::vector<peer> peers_of(const roster& known, node_number self);
 using node_message =
     std::variant<raft_message_batch, membership_query, membership_ended, remote_request,
                  remote_responses, remote_scan, remote_rows, leadership_announcement, remote_pushes,
-                 snapshot_part, snapshot_acknowledgement, node_report, replica_command, roster>;
+                 snapshot_part, snapshot_acknowledgement, node_report, replica_command, roster,
+                 idle_announcement>;
 
 std::string encoded(const node_message& message);
 /// Returns nothing if the bytes are invalid or the message is of an unknown type.

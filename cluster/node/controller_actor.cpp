@@ -8,7 +8,6 @@
 #include "base/log.hpp"
 #include "base/message_pack.hpp"
 #include "cluster/node/format_gate.hpp"
-#include "cluster/node/partition_actor.hpp"
 #include "cluster/node/peer_router_actor.hpp"
 #include "search/index_service.hpp"
 
@@ -81,9 +80,10 @@ caf::behavior controller_actor::make_behavior() {
             published_nodes_.clear();
           },
           [this](partition_report& report) {
-            if (report.has_replica) own_report_.holds.push_back(report.partition);
-            if (report.leads) own_report_.leads.push_back(std::move(*report.leads));
+            add_to_own_report(report);
+            if (report.is_cacheable) cached_reports_[report.partition] = report;
           },
+          [this](report_outdated outdated) { cached_reports_.erase(outdated.partition); },
           [this](peer_report_received& peer) {
             if (is_active_controller()) reports_[peer.node] = {std::move(peer.report), now_us()};
           },
@@ -124,8 +124,17 @@ void controller_actor::send_node_report() {
     caf::anon_send(node_.peer_router, message_to_node{.to = partition_zero_leader_,
                                                       .message = std::move(own_report_)});
   own_report_ = {};
-  for (const auto& partition : node_.partitions)
-    caf::anon_send(partition, partition_report_request{caf::actor_cast<caf::actor>(this)});
+  const partition_report_request request{caf::actor_cast<caf::actor>(this)};
+  for (keys::partition_number p = 0; p < node_.partitions.size(); ++p) {
+    const auto cached = cached_reports_.find(p);
+    if (cached == cached_reports_.end()) caf::anon_send(node_.partitions[p], request);
+    else add_to_own_report(cached->second);
+  }
+}
+
+void controller_actor::add_to_own_report(const partition_report& report) {
+  if (report.has_replica) own_report_.holds.push_back(report.partition);
+  if (report.leads) own_report_.leads.push_back(*report.leads);
 }
 
 void controller_actor::update_metrics() const {

@@ -16,12 +16,13 @@
 #include <vector>
 
 #include "cluster/node/node_context.hpp"
+#include "cluster/node/partition_actor.hpp"
 #include "cluster/placement/controller.hpp"
 
 namespace resalehub {
 
-// The actor also receives `leader_hint` for partition 0, `partition_report` and
-// `peer_report_received`.
+// The actor also receives `leader_hint` for partition 0, `partition_report`,
+// `report_outdated` and `peer_report_received`.
 struct controller_tick {};
 /// Sent when this node is about to stop and should not get any leaderships.
 struct node_stopping {};
@@ -41,6 +42,7 @@ class controller_actor : public caf::event_based_actor {
   // -- on every node ------------------------------------------------------------------------------
   void tick();
   void send_node_report();
+  void add_to_own_report(const partition_report& report);
   void update_metrics() const;
   void announce_this_node();
   void send_to_controller_entity(std::uint64_t ticket, request_mode mode, std::string body);
@@ -65,6 +67,7 @@ class controller_actor : public caf::event_based_actor {
   node_number partition_zero_leader_ = 0;
   int ticks_ = 0;
   node_report own_report_;  ///< collected from this node's partitions since the last report
+  std::map<keys::partition_number, partition_report> cached_reports_;  ///< of idle partitions
   bool stopping_ = false;
   std::set<std::uint64_t> pending_;  ///< tickets of requests to the controller entity
   std::map<node_number, received_report> reports_;

@@ -4,6 +4,7 @@
 #include <caf/actor_system_config.hpp>
 #include <caf/event_based_actor.hpp>
 #include <caf/send.hpp>
+#include <list>
 #include <utility>
 
 #include "base/log.hpp"
@@ -13,7 +14,7 @@
 #include "cluster/node/node_settings.hpp"
 #include "cluster/node/partition_actor.hpp"
 #include "cluster/node/peer_router_actor.hpp"
-#include "cluster/node/ticker_actor.hpp"
+#include "cluster/node/ticker.hpp"
 
 namespace resalehub {
 namespace {
@@ -181,9 +182,7 @@ class real_node final : public node {
   threaded_log_writer* writer_ = nullptr;  ///< `actors_` owns this log writer
   std::unique_ptr<node_actors> actors_;
   caf::actor directory_writer_;
-  caf::actor membership_ticker_;
-  caf::actor disk_ticker_;
-  caf::actor purge_ticker_;
+  std::list<ticker> tickers_;
 };
 
 // -- start ----------------------------------------------------------------------------------------
@@ -217,7 +216,7 @@ result<done> real_node::open() {
       system_.spawn<directory_writer, caf::detached>(*directory_, directory_format_);
   actors_ = std::make_unique<node_actors>(options_.actors, actor_ports());
   actors_->start();
-  actors_->start_ticker();
+  tickers_.emplace_back("ticker", options_.actors.tick, [this] { actors_->tick_unless_busy(); });
   // Load the peer list before accepting connections; an early peer would be rejected and back off.
   links_->set_peers(peers_of(known_, options_.actors.self));
   links_->start(*actors_);
@@ -369,27 +368,21 @@ void real_node::on_roster(const roster& known) {
 void real_node::start_membership_and_disk_checks() {
   membership_checker_ = std::make_unique<membership_checker>(*links_, options_.actors.join_request,
                                                              ports_.on_removed);
-  membership_ticker_ = system_.spawn<ticker_actor>(
-      [this] {
-        auto addresses = addresses_.all();
-        addresses.insert(addresses.end(), options_.join.begin(), options_.join.end());
-        membership_checker_->check(std::move(addresses));
-      },
-      membership_check_interval);
+  tickers_.emplace_back("membership", membership_check_interval, [this] {
+    auto addresses = addresses_.all();
+    addresses.insert(addresses.end(), options_.join.begin(), options_.join.end());
+    membership_checker_->check(std::move(addresses));
+  });
   update_disk_space_level();
-  // This ticker has its own thread, because reading the free space may be slow.
-  disk_ticker_ = system_.spawn<ticker_actor, caf::detached>([this] { update_disk_space_level(); },
-                                                            disk_check_interval);
+  tickers_.emplace_back("disk space", disk_check_interval, [this] { update_disk_space_level(); });
 }
 
 void real_node::start_purges() {
   purge_ =
       std::make_unique<node_purge>(actors_->shared_context(), *directory_, options_.purge_interval);
-  purge_ticker_ = system_.spawn<ticker_actor, caf::detached>(
-      [this] {
-        for (bool continues = true; continues && !stopped_;) continues = purge_->step();
-      },
-      purge_poll_interval);
+  tickers_.emplace_back("purge", purge_poll_interval, [this] {
+    for (bool continues = true; continues && !stopped_;) continues = purge_->step();
+  });
 }
 
 void real_node::update_disk_space_level() {
@@ -437,8 +430,8 @@ void real_node::hand_over_leadership() {
 void real_node::stop() {
   if (stopped_.exchange(true) || !links_) return;
   if (actors_) {
-    for (const auto& one : {directory_writer_, membership_ticker_, disk_ticker_, purge_ticker_})
-      caf::anon_send_exit(one, caf::exit_reason::user_shutdown);
+    tickers_.clear();
+    caf::anon_send_exit(directory_writer_, caf::exit_reason::user_shutdown);
     actors_->stop();
   }
   links_->stop();

@@ -11,7 +11,6 @@
 #include "cluster/node/leader_directory.hpp"
 #include "cluster/node/partition_actor.hpp"
 #include "cluster/node/peer_router_actor.hpp"
-#include "cluster/node/ticker_actor.hpp"
 #include "search/index_service.hpp"
 
 namespace resalehub {
@@ -106,12 +105,11 @@ void node_actors::start() {
   caf::anon_send(context_.peer_router, peer_router_tick{});
 }
 
-void node_actors::start_ticker() {
-  ticker_ = context_.ports.system->spawn<ticker_actor>([this] { tick(); }, context_.options.tick);
+void node_actors::tick_unless_busy() {
+  if (!context_.is_tick_queued.exchange(true)) tick();
 }
 
 void node_actors::tick() {
-  for (const auto& partition : context_.partitions) caf::anon_send(partition, partition_tick{});
   caf::anon_send(context_.peer_router, peer_router_tick{});
   caf::anon_send(context_.controller, controller_tick{});
   context_.search_index->wake();
@@ -126,8 +124,7 @@ void node_actors::hand_over_leadership(std::shared_ptr<handover_progress> progre
 void node_actors::end_actors(stop_mode mode) {
   const auto reason =
       mode == stop_mode::immediate ? caf::exit_reason::kill : caf::exit_reason::user_shutdown;
-  for (const auto* one : {&ticker_, &context_.controller})
-    if (*one) caf::anon_send_exit(*one, reason);
+  if (context_.controller) caf::anon_send_exit(context_.controller, reason);
   for (const auto& partition : context_.partitions) caf::anon_send_exit(partition, reason);
   if (context_.peer_router) caf::anon_send_exit(context_.peer_router, reason);
 }
@@ -148,6 +145,12 @@ bool node_actors::ready() const {
   const auto space = node.disk_space.load(std::memory_order_relaxed);
   const bool leads = std::find(node.leads.begin(), node.leads.end(), true) != node.leads.end();
   return space == disk_space_level::enough || (space == disk_space_level::low && leads);
+}
+
+void node_actors::set_disk_space_level(disk_space_level now) {
+  context_.disk_space.store(now, std::memory_order_relaxed);
+  // A sleeping follower has to notice that it cannot accept entries.
+  for (const auto& partition : context_.partitions) caf::anon_send(partition, partition_flush{});
 }
 
 node_actors::queue_lengths node_actors::partition_queue_lengths() const {
@@ -201,10 +204,17 @@ void node_actors::on_disconnected(node_number from) {
   caf::anon_send(context_.peer_router, peer_disconnected{from});
 }
 
-/// Passes a message of another node to the peer router, which handles it in
-/// peer_router_actor.cpp.
-void node_actors::on_message(node_number from, std::uint64_t, std::string message) {
-  caf::anon_send(context_.peer_router, peer_message{.node = from, .bytes = std::move(message)});
+/// Decodes a message of another node on the thread of the links. The most frequent ones go
+/// directly to their receiver; the peer router handles all others.
+void node_actors::on_message(node_number from, std::uint64_t, std::string bytes) {
+  auto message = decode_node_message(bytes);
+  if (!message) return count(&context_.counters, &runtime_metrics::messages_undecodable);
+  if (auto* announcement = std::get_if<idle_announcement>(&*message))
+    return context_.idle.receive(from, std::move(*announcement));
+  auto* batch = std::get_if<raft_message_batch>(&*message);
+  if (batch != nullptr && batch->partition < context_.partitions.size())
+    return caf::anon_send(context_.partitions[batch->partition], std::move(*batch));
+  caf::anon_send(context_.peer_router, peer_message{.node = from, .message = *std::move(message)});
 }
 
 /// Handles the request of a node that wants to join the cluster and waits in `join_cluster`

@@ -23,10 +23,10 @@ class node_actors : public entity_router, public cluster_admin, public link_list
 
   /// Creates the actors. Call it before the links start.
   void start();
-  /// Starts to call `tick` at a fixed interval. The simulator does not use this; it calls `tick`
-  /// itself.
-  void start_ticker();
   void tick();
+  /// Skips the tick while the previous one waits in the peer router's mailbox. Otherwise ticks
+  /// would pile up on an overloaded node, and let its election timeouts pass at once.
+  void tick_unless_busy();
   /// Call before `stop`. Asks every partition that this node leads to transfer its leadership, and
   /// the cluster not to give this node new ones. Repeat it until `progress` shows that no
   /// leadership is left.
@@ -57,7 +57,7 @@ class node_actors : public entity_router, public cluster_admin, public link_list
   // -- link_listener ------------------------------------------------------------------------------
   void on_connected(node_number from, std::uint64_t incarnation) override;
   void on_disconnected(node_number from) override;
-  void on_message(node_number from, std::uint64_t incarnation, std::string message) override;
+  void on_message(node_number from, std::uint64_t incarnation, std::string bytes) override;
   void on_join_request(std::string name, std::string request,
                        std::function<void(std::string)> reply) override;
 
@@ -65,9 +65,7 @@ class node_actors : public entity_router, public cluster_admin, public link_list
   /// reached from here, no operator wants the node to leave, and its disk has space. A node that is
   /// short of space stays ready while it still leads partitions.
   bool ready() const;
-  void set_disk_space_level(disk_space_level now) {
-    context_.disk_space.store(now, std::memory_order_relaxed);
-  }
+  void set_disk_space_level(disk_space_level now);
   node_context& shared_context() { return context_; }
   const runtime_metrics& metrics() const { return context_.counters; }
   const partition_actor_list& partition_actors() const { return context_.partitions; }
@@ -94,7 +92,6 @@ class node_actors : public entity_router, public cluster_admin, public link_list
                                   "Requests for partitions on other nodes that wait.",
                                   [this] { return context_.peer_router_queue.load(); }};
   std::unique_ptr<cluster_push_sink> pushes_;
-  caf::actor ticker_;
 };
 
 }  // namespace resalehub

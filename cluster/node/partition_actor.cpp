@@ -113,8 +113,8 @@ caf::behavior partition_actor::make_behavior() {
   return own.or_else(raft_behavior());
 }
 
-/// Handles messages of other nodes, which peer_router_actor passes on, and of this node's other
-/// actors.
+/// Handles messages of other nodes, which node_actors::on_message and peer_router_actor pass on,
+/// and of this node's other actors.
 caf::message_handler partition_actor::raft_behavior() {
   return {[this](raft_message_batch& batch) {
             if (!accepts_raft_messages()) return;
@@ -138,6 +138,9 @@ caf::message_handler partition_actor::raft_behavior() {
             replica_.receive(ended);
             request_flush();
           },
+          [this](const leader_silence& silence) {
+            replica_.set_leader_silence(silence.term, silence.ticks);
+          },
           [this](log_compaction_request) { replica_.compact_log(); },
           [this](peer_lost lost) { replica_.on_peer_disconnected(lost.node); },
           [this](replica_command& command) { execute_replica_command(command); },
@@ -160,7 +163,9 @@ void partition_actor::on_exit() {
 /// (entity_host::accept_request). While this node takes over or hands over the leadership, the
 /// request waits. Otherwise it goes to the peer router, which knows the leader.
 void partition_actor::accept(request_envelope request) {
-  ++requests_since_report_;
+  // One request per report does not count as work. Otherwise the controller's regular read would
+  // keep partition 0 awake.
+  if (++requests_since_report_ > 1 && replica_.is_leader()) ticks_without_work_ = 0;
   if (accepts_requests()) {
     if (request.mode == request_mode::backup)
       backup_.accept(std::move(request), node_.ports.clock->steady_now(), host_.is_moving_slots());
@@ -179,6 +184,7 @@ void partition_actor::accept(request_envelope request) {
 }
 
 void partition_actor::accept(scan request) {
+  if (replica_.is_leader()) ticks_without_work_ = 0;
   if (accepts_requests()) {
     // The reader of a whole partition must be able to find the slots that have left it.
     const bool is_served = request.partition ? host_.serves_all_owned_slots() &&
@@ -253,6 +259,7 @@ void partition_actor::advance_move() {
 // -- flush ----------------------------------------------------------------------------------------
 
 void partition_actor::tick() {
+  if (ticks_without_work_ < node_.options.raft.election_ticks) ++ticks_without_work_;
   replica_.tick();
   host_.tick();
   if (sender_) sender_->tick();
@@ -266,8 +273,11 @@ void partition_actor::tick() {
   flush();
 }
 
+/// Call this last in a message handler, because it may flush at once.
 void partition_actor::request_flush() {
-  if (std::exchange(flush_requested_, true)) return;
+  if (flush_requested_) return;
+  if (mailbox().empty()) return flush();
+  flush_requested_ = true;
   caf::anon_send(this, partition_flush{});
 }
 
@@ -284,6 +294,7 @@ void partition_actor::flush() {
   if (accepts_requests() || !replica_.is_leader()) process_queued_requests();
   node_.readable[number_].store(replica_.can_serve_scans(), std::memory_order_relaxed);
   host_.deliver_responses();
+  report_idleness();
 }
 
 /// Proposes the decisions that the host has gathered as one log entry. While an earlier entry is
@@ -330,6 +341,29 @@ void partition_actor::confirm_leadership() {
   if (replica_.read_index(next_read_context_))
     unconfirmed_reads_.emplace(next_read_context_++, std::move(requests));
   else host_.retry_leadership_proof(std::move(requests));
+}
+
+/// Returns nothing while the partition needs ticks. A partition that has just had work keeps them,
+/// so that a busy one does not report a change for each request.
+std::optional<idle_state> partition_actor::current_idle_state() const {
+  if (ticks_without_work_ < node_.options.raft.election_ticks) return std::nullopt;
+  // With home regions, replicas need ticks to prove the age of their rows.
+  if (node_.ages.is_enabled() || !accepts_raft_messages()) return std::nullopt;
+  if (sender_ || handover_ || backup_.is_running()) return std::nullopt;
+  if (!switching_requests_.empty() || !switching_scans_.empty()) return std::nullopt;
+  std::optional<instant> until = instant{INT64_MAX};
+  if (replica_.is_leader()) until = host_.is_leading() ? host_.idle_until() : std::nullopt;
+  auto peers = replica_.peers_if_idle();
+  if (!until || !peers) return std::nullopt;
+  return idle_state{.term = replica_.term(), .peers = *std::move(peers), .until = *until};
+}
+
+void partition_actor::report_idleness() {
+  auto state = current_idle_state();
+  if (state == idle_) return;
+  idle_ = std::move(state);
+  node_.idle.update(number_, idle_);
+  caf::anon_send(node_.controller, report_outdated{number_});
 }
 
 // -- replica_owner --------------------------------------------------------------------------------
@@ -418,6 +452,7 @@ void partition_actor::cancel_handover() {
 void partition_actor::send_partition_report(const caf::actor& by) {
   partition_report report{.partition = number_,
                           .has_replica = replica_.has_raft_group(),
+                          .is_cacheable = idle_ && requests_since_report_ == 0,
                           .leads = replica_.make_group_report()};
   if (report.leads) report.leads->load = requests_since_report_;
   requests_since_report_ = 0;

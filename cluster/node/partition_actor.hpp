@@ -5,7 +5,8 @@
 /// the host decides, the replica replicates.
 ///
 /// Most messages only request a flush. The flush is processed after the messages that already wait
-/// in the mailbox, so that one log entry and one round of responses cover all of them.
+/// in the mailbox, so that one log entry and one round of responses cover all of them. With an
+/// empty mailbox, the actor flushes at once.
 
 #include <atomic>
 #include <caf/actor.hpp>
@@ -47,8 +48,13 @@ struct partition_report_request {
 struct partition_report {
   keys::partition_number partition;
   bool has_replica;
+  bool is_cacheable;  ///< the report stays true until the partition sends `report_outdated`
   /// The state of the Raft group; set only if this node leads the partition.
   std::optional<group_report> leads;
+};
+/// Asks the controller actor to drop its cached report of the partition.
+struct report_outdated {
+  keys::partition_number partition;
 };
 struct peer_membership_query {
   membership_query query;
@@ -100,6 +106,8 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   void propose();
   void propose_batch_if_full();
   void confirm_leadership();
+  std::optional<idle_state> current_idle_state() const;
+  void report_idleness();
 
   void execute_replica_command(const replica_command& command);
   void begin_shutdown_handover(handover_progress& progress);
@@ -109,7 +117,10 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   void send_partition_report(const caf::actor& by);
 
   // -- replica_owner ------------------------------------------------------------------------------
-  void on_committed(std::uint64_t index) override { host_.on_committed(index); }
+  void on_committed(std::uint64_t index) override {
+    host_.on_committed(index);
+    ticks_without_work_ = 0;
+  }
   void on_applied(std::uint64_t index) override {
     host_.on_applied(index);
     backup_.on_applied(index);
@@ -154,6 +165,8 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   std::deque<scan> held_scans_;
   std::uint64_t requests_since_report_ = 0;
   int leaderless_ticks_ = 0;
+  int ticks_without_work_ = 0;      ///< counted up to the election timeout
+  std::optional<idle_state> idle_;  ///< as it was last reported
   /// Orders the constructor before `make_behavior`, which runs on another thread. CAF does so, too,
   /// but the thread sanitizer cannot see that.
   std::atomic<bool> constructed_{false};
@@ -165,6 +178,8 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::request_envelope)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::scan)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::partition_tick)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::partition_flush)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::report_outdated)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::leader_silence)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::durable_append_notice)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::applied_notice)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::finished_read)

@@ -45,6 +45,7 @@ class partition_backup {
   void accept(request_envelope request, steady_instant now, bool is_moving_slots);
   /// Returns true while the leader must not propose, unless it calls `cancel` first.
   bool is_paused() const { return phase_ == phase::applying || phase_ == phase::paused; }
+  bool is_running() const { return phase_ != phase::idle; }
   void on_proposed(std::uint64_t index) { proposed_ = index; }
   void on_applied(std::uint64_t index);
 

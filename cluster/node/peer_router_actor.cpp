@@ -13,7 +13,7 @@ namespace resalehub {
 namespace {
 
 /// Leaderships are announced again at this interval, in case an announcement was lost.
-constexpr int announcement_ticks = 10;
+constexpr int leadership_announcement_ticks = 10;
 
 remote_rows to_remote_rows(scan_response scan) {
   remote_rows rows{.ticket = scan.ticket, .rows = {}, .refused = {}, .redirect = {}};
@@ -137,12 +137,14 @@ caf::behavior peer_router_actor::make_behavior() {
             nearby_replicas_.erase(peer.node);
             formats_.erase(peer.node);
             forwarder_.on_node_lost(peer.node);
+            node_.idle.on_peer_disconnected(peer.node);
+            update_sleep();
             for (const auto& partition : node_.partitions)
               caf::anon_send(partition, peer_lost{peer.node});
             forwarder_.deliver_responses();
           },
-          [this](const peer_message& from_peer) {
-            decode_and_dispatch(from_peer);
+          [this](peer_message& from_peer) {
+            std::visit([&](auto& one) { handle_message(from_peer.node, one); }, from_peer.message);
             forwarder_.deliver_responses();
           },
           [this](remote_pushes& pushes) { send_to_all(pushes); },
@@ -161,14 +163,31 @@ void peer_router_actor::on_exit() {
 }
 
 void peer_router_actor::tick() {
+  node_.is_tick_queued = false;
+  tick_partitions();
   forwarder_.tick();
   forwarder_.deliver_responses();
   count_partitions_with_leader();
   notify_of_missed_pushes();
   formats_[node_.options.self] = node_.own_format_report();
-  if (++ticks_ % announcement_ticks != 0) return;
+  if (ticks_++ % leadership_announcement_ticks != 0) return;
   for (const auto peer : connected_) announce_leaderships(peer);
   advance_format_gate();
+}
+
+void peer_router_actor::tick_partitions() {
+  update_sleep();
+  for (const auto partition : node_.idle.tick(node_.partitions.size(), node_.ports.clock->now()))
+    caf::anon_send(node_.partitions[partition], partition_tick{});
+  const bool is_due = ticks_ % node_.idle.interval_ticks() == 0;
+  if (!is_due || node_.cluster_format < idle_announcement::format) return;
+  for (const auto peer : connected_)
+    if (auto announcement = node_.idle.take_announcement_for(peer)) (void)send(peer, *announcement);
+}
+
+void peer_router_actor::update_sleep() {
+  for (const auto& silence : node_.idle.update_sleep())
+    forward_to_partition(silence.partition, silence);
 }
 
 void peer_router_actor::advance_format_gate() {
@@ -314,12 +333,6 @@ void peer_router_actor::update_map(const partition_map& newer) {
 }
 
 // -- messages of other nodes ----------------------------------------------------------------------
-
-void peer_router_actor::decode_and_dispatch(const peer_message& from_peer) {
-  auto message = decode_node_message(from_peer.bytes);
-  if (!message) return count(&node_.counters, &runtime_metrics::messages_undecodable);
-  std::visit([&](auto& one) { handle_message(from_peer.node, one); }, *message);
-}
 
 template <class Message>
 void peer_router_actor::forward_to_partition(keys::partition_number partition, Message message) {

@@ -1,9 +1,10 @@
 #pragma once
 /// The connection between the actors of this node and the other nodes. Each node has one. It
 ///   - forwards requests to partitions that other nodes lead (request_forwarder),
-///   - receives all messages of other nodes and passes them on to the actor that handles them,
+///   - receives the messages of other nodes and passes them on to the actor that handles them,
 ///   - knows who leads each partition, and keeps the list of nodes and the partition map up to
-///   date.
+///     date,
+///   - sends a tick to each partition that is not asleep (idle_partitions).
 
 #include <caf/actor.hpp>
 #include <caf/event_based_actor.hpp>
@@ -31,7 +32,7 @@ struct peer_disconnected {
 };
 struct peer_message {
   node_number node;
-  std::string bytes;
+  node_message message;
 };
 /// Asks the peer router to send a message to all nodes that are connected now.
 struct message_to_all {
@@ -84,13 +85,14 @@ class peer_router_actor : public caf::event_based_actor, private request_forward
   bool answers_stale_reads(keys::partition_number partition) const;
   bool is_in_own_region(node_number peer) const;
   void tick();
+  void tick_partitions();
+  void update_sleep();
   void advance_format_gate();
   void notify_of_missed_pushes();
   void count_partitions_with_leader();
   cluster_status current_cluster_status() const;
 
   // -- messages of other nodes: one function for each alternative of node_message -----------------
-  void decode_and_dispatch(const peer_message& from_peer);
   void handle_message(node_number from, raft_message_batch& batch);
   void handle_message(node_number from, membership_query& query);
   void handle_message(node_number from, membership_ended& ended);
@@ -105,6 +107,7 @@ class peer_router_actor : public caf::event_based_actor, private request_forward
   void handle_message(node_number from, remote_pushes& pushes);
   void handle_message(node_number from, node_report& report);
   void handle_message(node_number from, roster& newer);
+  void handle_message(node_number, idle_announcement&) {}  // see node_actors::on_message
   template <class Message>
   void forward_to_partition(keys::partition_number partition, Message message);
 

@@ -189,6 +189,10 @@ class raft_rs_group final : public raft_group {
     resalehub_raft_set_election_ticks(core_.get(), static_cast<std::uint64_t>(within));
   }
 
+  void set_silent_ticks(int ticks) override {
+    resalehub_raft_set_silent_ticks(core_.get(), static_cast<std::uint64_t>(ticks));
+  }
+
   bool has_ready() override { return resalehub_raft_has_ready(core_.get()) != 0; }
 
   raft_ready take_ready() override {

@@ -132,6 +132,8 @@ class raft_group {
   /// Sets how long this member waits for a silent leader before it starts an election. The value is
   /// clamped to the range that `raft_timing` allows and holds until the next call.
   virtual void set_election_ticks(int ticks) = 0;
+  /// Sets for how many ticks a follower has received nothing from its leader.
+  virtual void set_silent_ticks(int ticks) = 0;
 
   // -- membership and leadership ------------------------------------------------------------------
   /// Proposes a new set of voters and learners (`outgoing` must be empty). If more than one voter

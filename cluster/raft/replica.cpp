@@ -215,15 +215,21 @@ void replica::close_group() {
 void replica::tick() {
   if (!group_) return;
   group_->tick();
-  // Voters that have not seen a connection close ignore an early election, so repeat it at the
-  // regular time.
-  if (role_ == raft_role::pre_candidate && skipped_ticks_ > 0 && --skipped_ticks_ == 0)
+  // Voters that do not miss the leader yet ignore an early election, so repeat it once.
+  if (role_ == raft_role::pre_candidate && early_ticks_ > 0 && --early_ticks_ == 0)
     group_->campaign();
   snapshots_out_.tick();
   recent_log_ends_.push_back(group_->last_index());
   if (std::ssize(recent_log_ends_) > options_.timing.election_ticks / 2 + 1)
     recent_log_ends_.pop_front();
   silent_ticks_ = is_leader() ? 0 : silent_ticks_ + 1;
+}
+
+void replica::set_leader_silence(std::uint64_t term, int ticks) {
+  if (!group_ || role_ != raft_role::follower || term != group_->term()) return;
+  group_->set_silent_ticks(ticks);
+  silent_ticks_ = ticks;
+  early_ticks_ = 0;
 }
 
 void replica::on_append_durable(std::uint64_t ready) {
@@ -251,7 +257,7 @@ void replica::receive(const raft_message_batch& batch) {
   if (!group_ || snapshot_in_.is_complete()) return;
   // Only messages of the leader reset `silent_ticks_`: other members that were removed keep
   // sending, too.
-  if (node_of(batch.from) == known_leader_.node) silent_ticks_ = skipped_ticks_ = 0;
+  if (node_of(batch.from) == known_leader_.node) silent_ticks_ = early_ticks_ = 0;
   for (const auto& step : batch.steps) group_->step(step);
 }
 
@@ -297,7 +303,7 @@ std::optional<membership_ended> replica::answer_membership_query(
 void replica::on_peer_disconnected(node_number peer) {
   if (!group_) return;
   if (peer == known_leader_.node && silent_ticks_ <= options_.timing.heartbeat_ticks)
-    for (; skipped_ticks_ < options_.timing.election_ticks - 1; ++skipped_ticks_) group_->tick();
+    for (; early_ticks_ < options_.timing.election_ticks - 1; ++early_ticks_) group_->tick();
   if (!is_leader()) return;
   for (const auto* list : {&members_.members.voters, &members_.members.learners})
     for (const auto member : *list)
@@ -474,6 +480,10 @@ void replica::update_role_and_leader(const raft_ready& ready) {
                         .term = ready.term};
   const bool new_leader = now.node != known_leader_.node || now.term != known_leader_.term;
   if (ready.role != role_ || new_leader) choose_election_timeout(ready.leader);
+  // A voter that was asleep notices the leader's silence later, so any election may be early for
+  // it.
+  if (role_ == raft_role::follower && ready.role == raft_role::pre_candidate)
+    early_ticks_ = std::max(early_ticks_, idle_announcement::extra_ticks);
   role_ = ready.role;
   if (led && !is_leader()) stop_leading();
   if (!led && is_leader()) count(ports_.counters, &runtime_metrics::elections);
@@ -506,6 +516,21 @@ void replica::choose_election_timeout(member_number leader) {
                                              .election_ticks = options_.timing.election_ticks},
                                             members_.members, ports_.entropy->next());
   group_->set_election_ticks(ticks);
+}
+
+std::optional<std::vector<node_number>> replica::peers_if_idle() const {
+  std::vector<node_number> peers;
+  if (!group_) return peers;
+  if (has_pending_appends() || committed_ != group_->last_index()) return std::nullopt;
+  if (role_ == raft_role::follower && known_leader_.node != 0)
+    return std::vector{known_leader_.node};
+  if (!leading_ || group_->is_transferring_leadership() || snapshots_out_.is_sending())
+    return std::nullopt;
+  for (const auto& other : group_->progress()) {
+    if (other.matched != committed_ || !other.active || other.awaits_snapshot) return std::nullopt;
+    peers.push_back(node_of(other.member));
+  }
+  return peers;
 }
 
 std::optional<group_report> replica::make_group_report() const {

@@ -68,6 +68,9 @@ class replica {
 
   // -- inputs: call `process_ready` after one or several of them ----------------------------------
   void tick();
+  /// Sets for how many ticks the leader of `term` has been silent. Call it for a follower that
+  /// stops or starts to get ticks.
+  void set_leader_silence(std::uint64_t term, int ticks);
   /// Call when the log writer has synced the append with the number `ready`.
   void on_append_durable(std::uint64_t ready);
   /// Call when the applier has written entries or snapshot chunks, or has synced the state.
@@ -105,6 +108,10 @@ class replica {
   std::uint64_t applied_index() const { return applied_; }
   std::uint64_t term() const { return known_leader_.term; }
   member_number member() const { return member_; }
+  /// Returns nothing unless the group is idle: all entries are committed, and a leader has nothing
+  /// to send but heartbeats. Otherwise returns the nodes that this member exchanges heartbeats
+  /// with.
+  std::optional<std::vector<node_number>> peers_if_idle() const;
   /// Returns true if this member has received nothing from a leader for long. It may have been
   /// removed without noticing, so its owner asks other nodes with a `membership_query`.
   bool has_lost_leader() const { return has_raft_group() && silent_ticks_ >= leader_lost_ticks; }
@@ -153,9 +160,9 @@ class replica {
   hard_state hard_;
   raft_role role_ = raft_role::follower;
   leader_hint known_leader_;
-  bool leading_ = false;   ///< the owner was notified that this replica leads
-  int silent_ticks_ = 0;   ///< ticks since the last message from the leader
-  int skipped_ticks_ = 0;  ///< by which `on_peer_disconnected` has brought the election forward
+  bool leading_ = false;  ///< the owner was notified that this replica leads
+  int silent_ticks_ = 0;  ///< ticks since the last message from the leader
+  int early_ticks_ = 0;   ///< by which this member's election may be too early for other voters
   int pending_appends_ = 0;
   /// Number of log appends that were pending when the Raft group was closed or restarted. Their
   /// completion is ignored.

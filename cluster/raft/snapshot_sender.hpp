@@ -36,6 +36,7 @@ class snapshot_sender {
   void receive(const snapshot_acknowledgement& acknowledgement);
   void tick();
   void abort_all() { sessions_.clear(); }  ///< ends all snapshots without calling back
+  bool is_sending() const { return !sessions_.empty(); }
   bool is_sending_to(member_number member) const { return sessions_.contains(member); }
 
  private:

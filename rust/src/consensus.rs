@@ -103,6 +103,11 @@ pub extern "C" fn resalehub_raft_set_election_ticks(group: *mut Guarded, ticks: 
 }
 
 #[no_mangle]
+pub extern "C" fn resalehub_raft_set_silent_ticks(group: *mut Guarded, ticks: u64) {
+    guard(group, |inner| inner.set_silent_ticks(ticks))
+}
+
+#[no_mangle]
 pub extern "C" fn resalehub_raft_has_ready(group: *mut Guarded) -> u8 {
     guard(group, |inner| u8::from(inner.has_ready()))
 }

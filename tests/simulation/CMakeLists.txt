@@ -133,7 +133,7 @@ target_link_libraries(kit_test PRIVATE resalehub_test_main resalehub_kit)
 add_executable(fault_matrix_test fault_matrix_test.cpp)
 target_link_libraries(fault_matrix_test PRIVATE resalehub_test_main resalehub_kit)
 target_compile_definitions(fault_matrix_test PRIVATE RESALEHUB_DOCS="${CMAKE_SOURCE_DIR}/docs")
-add_executable(simulated_cluster_test cluster_test.cpp failover_test.cpp
+add_executable(simulated_cluster_test cluster_test.cpp failover_test.cpp idle_test.cpp
   moderation_outage_test.cpp split_test.cpp regions_test.cpp upgrade_test.cpp
   roles_test.cpp soak_test.cpp versions_test.cpp)
 target_link_libraries(simulated_cluster_test PRIVATE resalehub_test_main resalehub_kit)

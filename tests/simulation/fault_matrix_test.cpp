@@ -154,6 +154,16 @@ void run_load_with_lost_machine(test_cluster& market, const actor_fault& fault) 
   check_balances(market, {deposits, deposits});
 }
 
+/// Lets the partitions fall asleep, and makes a deposit in each after the fault.
+void run_load_after_sleep(test_cluster& market, const actor_fault& fault) {
+  market.run_for(milliseconds{5'000});
+  market.inject(fault);
+  market.run_for(milliseconds{1'000});
+  for (const auto slot : {first_slot, other_slot})
+    REQUIRE(market.execute(account(slot), command{deposit{1}}));
+  check_balances(market, {1, 1});
+}
+
 template <class Message>
 matrix_row ordinary(empty_reasons empty = {}) {
   return {message<Message>(), {}, run_ordinary_load, empty};
@@ -186,6 +196,7 @@ std::vector<matrix_row> rows() {
       ordinary<node_report>(),
       with_a_loss<replica_command>(),
       with_a_loss<roster>(),
+      {message<idle_announcement>(), {}, run_load_after_sleep, {}},
       ordinary<registers::write>(),
       ordinary<registers::read>(for_query),
       ordinary<deposit>(),

@@ -138,6 +138,12 @@ impl Group {
         self.election_ticks = ticks as usize;
     }
 
+    pub fn set_silent_ticks(&mut self, ticks: u64) {
+        if self.core.raft.state == StateRole::Follower {
+            self.core.raft.election_elapsed = ticks as usize;
+        }
+    }
+
     pub fn applied(&mut self, index: u64) {
         if index <= self.core.raft.raft_log.applied {
             return;
