@@ -264,6 +264,8 @@ void replica::receive(const raft_message_batch& batch) {
 /// Passes a chunk of a snapshot to the applier. When the last one is written, `on_applied` calls
 /// `install_snapshot`.
 void replica::receive(snapshot_part part) {
+  // Entries that earlier messages have committed must not reach the applier after the last chunk.
+  process_ready();
   if (!group_ || part.to != member_)
     return snapshot_receiver::send_outcome(*ports_.sender, part, snapshot_outcome::failed);
   if (snapshot_in_.is_complete()) return;  // the received snapshot is about to be installed

@@ -20,7 +20,8 @@ struct recording_writer final : log_writer {
 struct recording_applier final : applier {
   std::vector<snapshot_chunk> chunks;
   int drops = 0;
-  void submit(committed_entries) override {}
+  int entries_after_chunks = 0;
+  void submit(committed_entries) override { entries_after_chunks += chunks.empty() ? 0 : 1; }
   void submit(snapshot_chunk chunk) override { chunks.push_back(std::move(chunk)); }
   void drop_partition(keys::partition_number) override { ++drops; }
   void sync_now() override {}
@@ -171,6 +172,35 @@ TEST_CASE("a re-added member gets a snapshot despite chunks for its former repli
   REQUIRE(node.applier.chunks.size() == 2);
   node.one.on_applied(chunk_written);
   CHECK(node.acknowledged(2) == 1);
+}
+
+TEST_CASE("entries that were committed before a snapshot arrives are applied before it") {
+  const auto member = make_member_number(2, 1);
+  const stored_membership members{.members = {.voters = {source, member}}, .index = 1};
+  lone_replica leader(1, members), follower(2, members);
+  for (int round = 0; follower.owner.commits_to < 2; ++round) {
+    REQUIRE(round < 100);
+    leader.one.tick();
+    leader.write_log();
+    leader.deliver_to(follower);
+    follower.write_log();
+    follower.deliver_to(leader);
+  }
+  REQUIRE(leader.one.propose("rows") == 3);
+  leader.write_log();
+  leader.deliver_to(follower);
+  follower.write_log();
+  follower.deliver_to(leader);
+  for (int tick = 0; tick < 2; ++tick) leader.one.tick();
+  leader.write_log();
+  leader.deliver_to(follower);  // this heartbeat commits entry 3
+  REQUIRE(follower.owner.commits_to == 2);
+
+  follower.send_chunk(member, 1, 1);
+  follower.one.process_ready();
+  REQUIRE(follower.applier.chunks.size() == 1);
+  CHECK(follower.owner.commits_to == 3);
+  CHECK(follower.applier.entries_after_chunks == 0);
 }
 
 TEST_CASE("a leader whose group failed gives up leadership and reports it") {
