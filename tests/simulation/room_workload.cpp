@@ -202,6 +202,7 @@ class room_workload final : public client_workload {
     if (!cluster_.is_up(at) || cluster_.at(at).has_flipped_bit) return;
     const auto& store = cluster_.at(at).running->state();
     if (store.members(partition).empty()) return;
+    if (store.applied(partition).inconsistent_until > 0) return;  // a snapshot is partly installed
     std::vector<std::string> events;
     const auto from = keys::event_key(partition, one.id, 0);
     const auto to = keys::event_key(partition, one.id, UINT64_MAX);
