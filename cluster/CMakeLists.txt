@@ -34,10 +34,10 @@ target_link_libraries(resalehub_placement PUBLIC resalehub_runtime)
 
 # A node: Raft groups, partitions, request forwarding, joining.
 add_library(resalehub_cluster STATIC
-  network/idle_partitions.cpp
   network/node_messages.cpp
   node/controller_actor.cpp
   node/format_gate.cpp
+  node/idle_partitions.cpp
   node/joining.cpp
   node/local_list.cpp
   node/move_step.cpp

@@ -54,7 +54,7 @@ struct idle_group {
   friend auto operator<=>(const idle_group&, const idle_group&) = default;
 };
 /// Stands for the heartbeats, and the responses to them, of all idle groups that the sender and the
-/// receiver share (cluster/network/idle_partitions.hpp).
+/// receiver share (cluster/node/idle_partitions.hpp).
 struct idle_announcement {
   static constexpr std::uint32_t format = 6;  ///< nodes with older formats do not know it
   /// Announcements are this many ticks further apart than heartbeats, and a sleeping follower waits

@@ -83,7 +83,7 @@ caf::behavior controller_actor::make_behavior() {
             add_to_own_report(report);
             if (report.is_cacheable) cached_reports_[report.partition] = report;
           },
-          [this](report_outdated outdated) { cached_reports_.erase(outdated.partition); },
+          [this](const idleness_change& change) { cached_reports_.erase(change.partition); },
           [this](peer_report_received& peer) {
             if (is_active_controller()) reports_[peer.node] = {std::move(peer.report), now_us()};
           },

@@ -22,7 +22,7 @@
 namespace resalehub {
 
 // The actor also receives `leader_hint` for partition 0, `partition_report`,
-// `report_outdated` and `peer_report_received`.
+// `idleness_change` and `peer_report_received`.
 struct controller_tick {};
 /// Sent when this node is about to stop and should not get any leaderships.
 struct node_stopping {};

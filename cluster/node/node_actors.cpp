@@ -204,17 +204,10 @@ void node_actors::on_disconnected(node_number from) {
   caf::anon_send(context_.peer_router, peer_disconnected{from});
 }
 
-/// Decodes a message of another node on the thread of the links. The most frequent ones go
-/// directly to their receiver; the peer router handles all others.
-void node_actors::on_message(node_number from, std::uint64_t, std::string bytes) {
-  auto message = decode_node_message(bytes);
-  if (!message) return count(&context_.counters, &runtime_metrics::messages_undecodable);
-  if (auto* announcement = std::get_if<idle_announcement>(&*message))
-    return context_.idle.receive(from, std::move(*announcement));
-  auto* batch = std::get_if<raft_message_batch>(&*message);
-  if (batch != nullptr && batch->partition < context_.partitions.size())
-    return caf::anon_send(context_.partitions[batch->partition], std::move(*batch));
-  caf::anon_send(context_.peer_router, peer_message{.node = from, .message = *std::move(message)});
+/// Passes a message of another node to the peer router, which handles it in
+/// peer_router_actor.cpp.
+void node_actors::on_message(node_number from, std::uint64_t, std::string message) {
+  caf::anon_send(context_.peer_router, peer_message{.node = from, .bytes = std::move(message)});
 }
 
 /// Handles the request of a node that wants to join the cluster and waits in `join_cluster`

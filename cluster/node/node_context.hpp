@@ -1,8 +1,8 @@
 #pragma once
 /// State that the actors of one node share: options, stores, counters, and the handles of the other
 /// actors. node_actors owns it. It fills everything in before the first actor runs and destroys it
-/// after the last one has ended; from then on only the atomic members and `idle` change, and any
-/// thread may use them.
+/// after the last one has ended; from then on only the atomic members change, and any thread may
+/// use them.
 
 #include <atomic>
 #include <caf/actor.hpp>
@@ -19,7 +19,6 @@
 #include "actors/runtime/host_ports.hpp"
 #include "actors/runtime/index_rows_port.hpp"
 #include "actors/runtime/runtime_metrics.hpp"
-#include "cluster/network/idle_partitions.hpp"
 #include "cluster/network/links.hpp"
 #include "cluster/network/message_sender.hpp"
 #include "cluster/node/fatal_errors.hpp"
@@ -139,7 +138,6 @@ struct node_context {
   /// For each partition: true if its rows on this node are up to date.
   std::vector<std::atomic<bool>> readable;
   replica_ages ages{readable.size(), options.read_age_max, *ports.clock};
-  idle_partitions idle{options.raft.heartbeat_ticks};
   /// The number of partitions whose leader this node can reach.
   std::atomic<std::uint32_t> partitions_with_leader{0};
   /// True once the controller has answered this node's announcement of its current addresses.

@@ -113,8 +113,8 @@ caf::behavior partition_actor::make_behavior() {
   return own.or_else(raft_behavior());
 }
 
-/// Handles messages of other nodes, which node_actors::on_message and peer_router_actor pass on,
-/// and of this node's other actors.
+/// Handles messages of other nodes, which peer_router_actor passes on, and of this node's other
+/// actors.
 caf::message_handler partition_actor::raft_behavior() {
   return {[this](raft_message_batch& batch) {
             if (!accepts_raft_messages()) return;
@@ -362,8 +362,8 @@ void partition_actor::report_idleness() {
   auto state = current_idle_state();
   if (state == idle_) return;
   idle_ = std::move(state);
-  node_.idle.update(number_, idle_);
-  caf::anon_send(node_.controller, report_outdated{number_});
+  for (const auto* to : {&node_.peer_router, &node_.controller})
+    caf::anon_send(*to, idleness_change{.partition = number_, .state = idle_});
 }
 
 // -- replica_owner --------------------------------------------------------------------------------

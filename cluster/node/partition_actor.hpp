@@ -20,6 +20,7 @@
 #include <vector>
 
 #include "actors/runtime/entity_host.hpp"
+#include "cluster/node/idle_partitions.hpp"
 #include "cluster/node/node_context.hpp"
 #include "cluster/node/partition_backup.hpp"
 #include "cluster/node/slot_receiver.hpp"
@@ -48,13 +49,14 @@ struct partition_report_request {
 struct partition_report {
   keys::partition_number partition;
   bool has_replica;
-  bool is_cacheable;  ///< the report stays true until the partition sends `report_outdated`
+  bool is_cacheable;  ///< the report stays true until the partition sends `idleness_change`
   /// The state of the Raft group; set only if this node leads the partition.
   std::optional<group_report> leads;
 };
-/// Asks the controller actor to drop its cached report of the partition.
-struct report_outdated {
+/// Sent to the peer router, and to the controller actor, which drops its cached report.
+struct idleness_change {
   keys::partition_number partition;
+  std::optional<idle_state> state;  ///< not set if the partition has work again
 };
 struct peer_membership_query {
   membership_query query;
@@ -178,7 +180,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::request_envelope)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::scan)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::partition_tick)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::partition_flush)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::report_outdated)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::idleness_change)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::leader_silence)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::durable_append_notice)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(resalehub::applied_notice)

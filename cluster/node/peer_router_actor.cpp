@@ -116,6 +116,7 @@ caf::behavior peer_router_actor::make_behavior() {
                                                   .map_version = roster_.map.version});
             forwarder_.deliver_responses();
           },
+          [this](const idleness_change& change) { idle_.update(change.partition, change.state); },
           [this](message_to_all& order) { send_to_all(order.message); },
           [this](message_to_node& order) {
             if (order.to != node_.options.self) {
@@ -137,14 +138,14 @@ caf::behavior peer_router_actor::make_behavior() {
             nearby_replicas_.erase(peer.node);
             formats_.erase(peer.node);
             forwarder_.on_node_lost(peer.node);
-            node_.idle.on_peer_disconnected(peer.node);
+            idle_.on_peer_disconnected(peer.node);
             update_sleep();
             for (const auto& partition : node_.partitions)
               caf::anon_send(partition, peer_lost{peer.node});
             forwarder_.deliver_responses();
           },
-          [this](peer_message& from_peer) {
-            std::visit([&](auto& one) { handle_message(from_peer.node, one); }, from_peer.message);
+          [this](const peer_message& from_peer) {
+            decode_and_dispatch(from_peer);
             forwarder_.deliver_responses();
           },
           [this](remote_pushes& pushes) { send_to_all(pushes); },
@@ -177,17 +178,16 @@ void peer_router_actor::tick() {
 
 void peer_router_actor::tick_partitions() {
   update_sleep();
-  for (const auto partition : node_.idle.tick(node_.partitions.size(), node_.ports.clock->now()))
+  for (const auto partition : idle_.tick(node_.partitions.size(), node_.ports.clock->now()))
     caf::anon_send(node_.partitions[partition], partition_tick{});
-  const bool is_due = ticks_ % node_.idle.interval_ticks() == 0;
+  const bool is_due = ticks_ % idle_.interval_ticks() == 0;
   if (!is_due || node_.cluster_format < idle_announcement::format) return;
   for (const auto peer : connected_)
-    if (auto announcement = node_.idle.take_announcement_for(peer)) (void)send(peer, *announcement);
+    if (auto announcement = idle_.take_announcement_for(peer)) (void)send(peer, *announcement);
 }
 
 void peer_router_actor::update_sleep() {
-  for (const auto& silence : node_.idle.update_sleep())
-    forward_to_partition(silence.partition, silence);
+  for (const auto& silence : idle_.update_sleep()) forward_to_partition(silence.partition, silence);
 }
 
 void peer_router_actor::advance_format_gate() {
@@ -334,6 +334,12 @@ void peer_router_actor::update_map(const partition_map& newer) {
 
 // -- messages of other nodes ----------------------------------------------------------------------
 
+void peer_router_actor::decode_and_dispatch(const peer_message& from_peer) {
+  auto message = decode_node_message(from_peer.bytes);
+  if (!message) return count(&node_.counters, &runtime_metrics::messages_undecodable);
+  std::visit([&](auto& one) { handle_message(from_peer.node, one); }, *message);
+}
+
 template <class Message>
 void peer_router_actor::forward_to_partition(keys::partition_number partition, Message message) {
   if (partition < node_.partitions.size())
@@ -439,6 +445,10 @@ void peer_router_actor::handle_message(node_number, remote_pushes& pushes) {
 void peer_router_actor::handle_message(node_number from, node_report& report) {
   formats_[from] = report.format;
   caf::anon_send(node_.controller, peer_report_received{.node = from, .report = std::move(report)});
+}
+
+void peer_router_actor::handle_message(node_number from, idle_announcement& announcement) {
+  idle_.receive(from, std::move(announcement));
 }
 
 void peer_router_actor::handle_message(node_number from, roster& newer) {

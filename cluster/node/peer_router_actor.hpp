@@ -1,7 +1,7 @@
 #pragma once
 /// The connection between the actors of this node and the other nodes. Each node has one. It
 ///   - forwards requests to partitions that other nodes lead (request_forwarder),
-///   - receives the messages of other nodes and passes them on to the actor that handles them,
+///   - receives all messages of other nodes and passes them on to the actor that handles them,
 ///   - knows who leads each partition, and keeps the list of nodes and the partition map up to
 ///     date,
 ///   - sends a tick to each partition that is not asleep (idle_partitions).
@@ -15,14 +15,15 @@
 #include <vector>
 
 #include "cluster/node/cluster_admin.hpp"
+#include "cluster/node/idle_partitions.hpp"
 #include "cluster/node/node_context.hpp"
 #include "cluster/node/request_forwarder.hpp"
 
 namespace resalehub {
 
 // -- messages -------------------------------------------------------------------------------------
-// The actor also receives request_envelope and scan, `leader_hint` from partition actors, a
-// `roster` from the controller actor, and a `partition_map` from both.
+// The actor also receives request_envelope and scan, `leader_hint` and `idleness_change` from
+// partition actors, a `roster` from the controller actor, and a `partition_map` from both.
 
 struct peer_connected {
   node_number node;
@@ -32,7 +33,7 @@ struct peer_disconnected {
 };
 struct peer_message {
   node_number node;
-  node_message message;
+  std::string bytes;
 };
 /// Asks the peer router to send a message to all nodes that are connected now.
 struct message_to_all {
@@ -93,6 +94,7 @@ class peer_router_actor : public caf::event_based_actor, private request_forward
   cluster_status current_cluster_status() const;
 
   // -- messages of other nodes: one function for each alternative of node_message -----------------
+  void decode_and_dispatch(const peer_message& from_peer);
   void handle_message(node_number from, raft_message_batch& batch);
   void handle_message(node_number from, membership_query& query);
   void handle_message(node_number from, membership_ended& ended);
@@ -107,13 +109,14 @@ class peer_router_actor : public caf::event_based_actor, private request_forward
   void handle_message(node_number from, remote_pushes& pushes);
   void handle_message(node_number from, node_report& report);
   void handle_message(node_number from, roster& newer);
-  void handle_message(node_number, idle_announcement&) {}  // see node_actors::on_message
+  void handle_message(node_number from, idle_announcement& announcement);
   template <class Message>
   void forward_to_partition(keys::partition_number partition, Message message);
 
   node_context& node_;
   leader_directory leaders_;
   request_forwarder forwarder_;
+  idle_partitions idle_{node_.options.raft.heartbeat_ticks};
   std::map<node_number, node_load> peer_loads_;
   roster roster_;
   format_reports formats_;  ///< of this node and connected ones

@@ -1,7 +1,6 @@
 #pragma once
 /// Calls a function again and again on a thread of its own, with a fixed pause before each call.
-/// The destructor waits for a running call. A delayed message of CAF would wake three threads for
-/// each call, which was a sixth of the processor time of an idle node.
+/// The destructor waits for a running call. It wakes fewer threads than a delayed message of CAF.
 
 #include <functional>
 #include <future>

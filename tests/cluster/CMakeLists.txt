@@ -1,5 +1,5 @@
 resalehub_test(cluster
-  network/idle_partitions_test.cpp
+  node/idle_partitions_test.cpp
   node/request_forwarder_test.cpp
   raft/raft_group_test.cpp
   raft/raft_invalid_messages_test.cpp

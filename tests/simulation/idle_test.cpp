@@ -1,4 +1,4 @@
-// Tests of a cluster whose partitions are asleep (cluster/network/idle_partitions.hpp).
+// Tests of a cluster whose partitions are asleep (cluster/node/idle_partitions.hpp).
 
 #include <catch2/catch.hpp>
 
@@ -61,6 +61,8 @@ TEST_CASE("sleeping partitions replace a lost leader without waiting for a reque
       [&] { return idle.partitions_led_without(lost) == partition_count; }, milliseconds{800});
 }
 
+/// The limit is that of docs/performance.md: 400 ms, and 150 each for the missing entry and the
+/// sleep.
 TEST_CASE("a follower that slept through the last entry does not hold up the election") {
   idle_cluster idle(GENERATE(range(40u, 52u)));
   const auto leader = idle.leader_of(bell);
@@ -72,7 +74,7 @@ TEST_CASE("a follower that slept through the last entry does not hold up the ele
   idle.pause_machine(leader, milliseconds{10'000});
   const auto& leads = idle.node(successor).shared_context().leads[idle.partition_of(bell)];
   idle.run_until(
-      "the follower with the entry leads", [&] { return leads.load(); }, milliseconds{600});
+      "the follower with the entry leads", [&] { return leads.load(); }, milliseconds{700});
 }
 
 TEST_CASE("sleeping leaders report a follower that has become silent") {

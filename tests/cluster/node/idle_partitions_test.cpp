@@ -1,4 +1,4 @@
-#include "cluster/network/idle_partitions.hpp"
+#include "cluster/node/idle_partitions.hpp"
 
 #include <catch2/catch.hpp>
 

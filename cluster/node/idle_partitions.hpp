@@ -1,5 +1,5 @@
 #pragma once
-/// Decides which partitions of a node need no ticks. Actors and the links' thread call it. A
+/// Decides which partitions of a node need no ticks. The peer router is its only caller. A
 /// partition without work reports that it is idle. Each node lists its idle partitions in one
 /// `idle_announcement` per peer, which stands for their Raft heartbeats. A partition sleeps, which
 /// means that it gets no ticks, while this node and its peers keep listing it. A mistake here can
@@ -7,7 +7,6 @@
 /// (docs/decisions/0024-idle-partitions-sleep.md).
 
 #include <map>
-#include <mutex>
 #include <optional>
 #include <vector>
 
@@ -66,7 +65,6 @@ class idle_partitions {
   bool is_listed_by_both(node_number peer, const idle_group& group) const;
 
   const int interval_ticks_;
-  std::mutex mutex_;
   std::map<keys::partition_number, idle_partition> idle_;
   std::map<node_number, peer_state> peers_;
 };

@@ -1,4 +1,4 @@
-#include "cluster/network/idle_partitions.hpp"
+#include "cluster/node/idle_partitions.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -7,20 +7,17 @@ namespace resalehub {
 
 void idle_partitions::update(keys::partition_number partition,
                              const std::optional<idle_state>& state) {
-  const std::lock_guard lock(mutex_);
   if (state) idle_[partition] = {.state = *state, .is_asleep = false};
   else idle_.erase(partition);
 }
 
 void idle_partitions::receive(node_number from, idle_announcement announcement) {
-  const std::lock_guard lock(mutex_);
   auto& peer = peers_[from];
   peer.received = std::move(announcement.groups);
   peer.silent_ticks = 0;
 }
 
 void idle_partitions::on_peer_disconnected(node_number peer) {
-  const std::lock_guard lock(mutex_);
   peers_[peer].sent.clear();
   peers_[peer].received.clear();
 }
@@ -35,7 +32,6 @@ bool idle_partitions::is_listed_by_both(node_number peer, const idle_group& grou
 }
 
 std::vector<leader_silence> idle_partitions::update_sleep() {
-  const std::lock_guard lock(mutex_);
   std::vector<leader_silence> changes;
   for (auto& [partition, one] : idle_) {
     const idle_group group{.partition = partition, .term = one.state.term};
@@ -51,7 +47,6 @@ std::vector<leader_silence> idle_partitions::update_sleep() {
 }
 
 std::vector<keys::partition_number> idle_partitions::tick(std::size_t count, instant now) {
-  const std::lock_guard lock(mutex_);
   for (auto& [node, peer] : peers_)
     if (peer.silent_ticks <= interval_ticks_) ++peer.silent_ticks;
   std::vector<keys::partition_number> awake;
@@ -65,7 +60,6 @@ std::vector<keys::partition_number> idle_partitions::tick(std::size_t count, ins
 }
 
 std::optional<idle_announcement> idle_partitions::take_announcement_for(node_number peer) {
-  const std::lock_guard lock(mutex_);
   idle_announcement announcement;
   for (const auto& [partition, one] : idle_)
     if (std::ranges::count(one.state.peers, peer) > 0)
