@@ -22,11 +22,11 @@ namespace {
 
 /// New log lines are dropped while the buffer holds this many bytes.
 constexpr std::size_t buffer_bytes_max = 4 << 20;
-/// How often buffered log lines are written. Warnings and errors are written at once.
-constexpr std::chrono::milliseconds flush_interval{100};
+/// The longest wait of a line in the buffer. Warnings and errors are written at once.
+constexpr std::chrono::milliseconds flush_delay_max{100};
 
-/// Collects lines in memory; its thread writes them together. Logging a line does not wake this
-/// thread, because a wake-up per line took a sixth of the time of a small request.
+/// Collects lines in memory; its thread writes them together. A line wakes this thread only if
+/// the buffer was empty, because a wake-up per line took a sixth of the time of a small request.
 class buffered_sink final : public spdlog::sinks::base_sink<std::mutex> {
  public:
   explicit buffered_sink(int file) : file_(file), writer_([this] { write_until_closed(); }) {}
@@ -35,16 +35,20 @@ class buffered_sink final : public spdlog::sinks::base_sink<std::mutex> {
       const std::lock_guard lock{mutex_};
       closed_ = true;
     }
-    flush_requested_.notify_one();
+    wake_.notify_one();
     writer_.join();
     if (file_ != STDERR_FILENO) ::close(file_);
   }
 
  protected:
   void sink_it_(const spdlog::details::log_msg& line) override {
+    if (buffer_.size() == 0) wake_.notify_one();  // the caller holds mutex_
     if (buffer_.size() < buffer_bytes_max) formatter_->format(line, buffer_);
   }
-  void flush_() override { flush_requested_.notify_one(); }
+  void flush_() override {
+    is_flush_requested_ = true;
+    wake_.notify_one();
+  }
 
  private:
   void write_until_closed() {
@@ -52,7 +56,9 @@ class buffered_sink final : public spdlog::sinks::base_sink<std::mutex> {
     spdlog::memory_buf_t lines;
     std::unique_lock lock{mutex_};
     while (!closed_ || buffer_.size() > 0) {
-      if (!closed_) flush_requested_.wait_for(lock, flush_interval);
+      wake_.wait(lock, [this] { return closed_ || buffer_.size() > 0; });
+      wake_.wait_for(lock, flush_delay_max, [this] { return closed_ || is_flush_requested_; });
+      is_flush_requested_ = false;
       lines.clear();
       lines.append(buffer_.data(), buffer_.data() + buffer_.size());
       buffer_.clear();
@@ -75,7 +81,8 @@ class buffered_sink final : public spdlog::sinks::base_sink<std::mutex> {
   int file_;
   spdlog::memory_buf_t buffer_;
   bool closed_ = false;
-  std::condition_variable flush_requested_;
+  bool is_flush_requested_ = false;
+  std::condition_variable wake_;
   std::thread writer_;
 };
 

@@ -1,8 +1,11 @@
 #include "base/log.hpp"
 
 #include <catch2/catch.hpp>
+#include <chrono>
 #include <cstdio>
+#include <filesystem>
 #include <fstream>
+#include <thread>
 
 using namespace resalehub;
 
@@ -50,6 +53,22 @@ TEST_CASE("nothing is logged below the minimum level or before the log is open")
   CHECK_FALSE(std::getline(in, second));
   CHECK(first.starts_with("{\"time\":\"20"));
   CHECK(first.ends_with(R"(Z","level":"error","event":"loud","status":500,"route":"/v1/me"})"));
+  std::remove(file.c_str());
+}
+
+TEST_CASE("a line is written without a later line or a flush, also after the log was empty") {
+  const std::string file = "/tmp/resalehub_log_wake_test.jsonl";
+  std::remove(file.c_str());
+  REQUIRE(open_log({log_level::info, file}));
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds{30};
+  for (int lines = 0; lines < 2; ++lines) {
+    const auto size = std::filesystem::file_size(file);
+    log_event(log_level::info, "alone");
+    while (std::filesystem::file_size(file) == size && std::chrono::steady_clock::now() < deadline)
+      std::this_thread::yield();
+    CHECK(std::filesystem::file_size(file) > size);
+  }
+  close_log();
   std::remove(file.c_str());
 }
 
