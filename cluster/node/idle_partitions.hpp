@@ -62,11 +62,13 @@ class idle_partitions {
     std::vector<idle_group> received;  ///< the peer's latest announcement
     int silent_ticks = 0;              ///< since then; counted until the next one is overdue
   };
+  bool is_overdue(const peer_state& peer) const { return peer.silent_ticks > interval_ticks_; }
   bool is_listed_by_both(node_number peer, const idle_group& group) const;
 
   const int interval_ticks_;
   std::map<keys::partition_number, idle_partition> idle_;
   std::map<node_number, peer_state> peers_;
+  bool has_changes_ = false;  ///< every change of an input of `update_sleep` must set this
 };
 
 }  // namespace resalehub
