@@ -101,8 +101,10 @@ class server {
   external_services services_{options_, clock_, entropy_};
   node_monitor monitor_;
   std::unique_ptr<otlp_exporter> exporter_;  ///< null: otlp.url is not set
-  std::unique_ptr<node> node_;
+  /// Must outlive the node: destroying a waiting request posts its coroutine to its event loop. So
+  /// the destructors of coroutines and handlers must not use the node or the gateway.
   std::unique_ptr<loop_group> loops_;
+  std::unique_ptr<node> node_;
   std::unique_ptr<gateway> gateway_;
   std::unique_ptr<http_server> public_server_;
   std::unique_ptr<http_server> admin_server_;
