@@ -8,6 +8,12 @@ add_library(resalehub_simulated_disk STATIC
   support/driven_env.cpp support/crash_test_env.cpp support/crash_test_files.cpp)
 target_link_libraries(resalehub_simulated_disk PUBLIC resalehub_storage)
 
+if(RESALEHUB_SANITIZE STREQUAL "thread")
+  add_library(resalehub_annotate_caf OBJECT support/annotate_caf.cpp)
+  target_link_libraries(resalehub_annotate_caf PRIVATE resalehub_flags)
+  target_sources(resalehub PRIVATE $<TARGET_OBJECTS:resalehub_annotate_caf>)
+endif()
+
 function(resalehub_test part)
   add_executable(${part}_test ${ARGN})
   target_link_libraries(${part}_test PRIVATE resalehub_test_main resalehub_${part})
