@@ -103,13 +103,14 @@ class Adder:
 
 def watch_readiness(member, since, end):
     """Returns how many seconds after `since` the node stopped being ready. It must stay so until
-    `end`."""
+    `end`. The first GRACE_S seconds are not checked: an earlier election may still be running."""
     not_ready_after = None
     while time.monotonic() < end:
-        ready = member.ready()
-        assert not_ready_after is None or not ready, "ready again while it is disconnected"
-        if not_ready_after is None and not ready:
-            not_ready_after = time.monotonic() - since
+        if time.monotonic() - since >= GRACE_S:
+            ready = member.ready()
+            assert not_ready_after is None or not ready, "ready again while it is disconnected"
+            if not_ready_after is None and not ready:
+                not_ready_after = time.monotonic() - since
         time.sleep(0.02)
     return not_ready_after
 

@@ -3,6 +3,7 @@
 import contextlib
 import hashlib
 import io
+import os
 import pathlib
 import re
 import socket
@@ -130,7 +131,8 @@ def test_bad_files_are_refused_by_name_and_take_no_memory(start_node, figure):
         upload(seller, PNG[:33] + chunk(name, b"a\0\0" + zeros) + PNG[33:], "image/png")
     growth = peak_memory_mb(node) - before
     figure(f"pictures that unpack to 100 MB and more raised the peak memory by {growth:.0f} MB")
-    assert growth < 50
+    if not os.environ.get("RESALEHUB_SANITIZE"):  # sanitizers multiply the use of memory
+        assert growth < 50
 
 # -- the upload address ----------------------------------------------------------------------------
 

@@ -162,5 +162,7 @@ TEST_CASE("both stores on a test-driven disk open and close within milliseconds"
   for (int i = 0; i < times; ++i) const driven_stores stores(*disk);
   const auto micros = (std::clock() - begin) * 1'000'000 / CLOCKS_PER_SEC / times;
   if (std::getenv("SAY_TIMES") != nullptr) WARN("open and close: " << micros << " us of work");
+#if !defined(__SANITIZE_ADDRESS__) && !defined(__SANITIZE_THREAD__)
   CHECK(micros < 50'000);  // far more than needed, for slow machines
+#endif
 }
