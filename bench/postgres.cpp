@@ -6,8 +6,11 @@
 #include <algorithm>
 #include <chrono>
 #include <cmath>
+#include <cstdio>
 #include <fstream>
 #include <iterator>
+#include <numeric>
+#include <sstream>
 #include <stdexcept>
 #include <thread>
 
@@ -80,6 +83,16 @@ std::vector<std::string> server_command(const files::path& programs, const files
   return unprivileged(arguments);
 }
 
+/// Returns the rate of each report "progress: 2.0 s, 634.0 tps, ..." in the output of pgbench.
+std::vector<double> progress_rates(const std::string& output) {
+  std::vector<double> rates;
+  std::istringstream lines(output);
+  for (std::string line; std::getline(lines, line);)
+    if (double rate = 0; std::sscanf(line.c_str(), "progress: %*f s, %lf tps", &rate) == 1)
+      rates.push_back(rate);
+  return rates;
+}
+
 }  // namespace
 
 std::optional<std::string> postgres_pair::missing_reason(const settings& all) {
@@ -140,7 +153,7 @@ std::string postgres_pair::ask(const std::string& query) const {
   return text_of(output_file());
 }
 
-double postgres_pair::run_pgbench(double seconds, shape wanted) const {
+std::string postgres_pair::run_pgbench(long seconds, shape wanted) const {
   const auto script = place_.path() / "purchase.sql";
   std::ofstream(script) << (wanted == shape::one_transaction ? purchase_as_one_transaction()
                                                              : purchase_as_steps());
@@ -155,7 +168,8 @@ double postgres_pair::run_pgbench(double seconds, shape wanted) const {
                "--max-tries",
                "100",
                "-T",
-               std::to_string(std::max(1L, std::lround(seconds))),
+               std::to_string(seconds),
+               "--progress=1",
                "-f",
                script.string(),
                "-h",
@@ -166,25 +180,33 @@ double postgres_pair::run_pgbench(double seconds, shape wanted) const {
                database_user,
                database_user},
               output_file());
-  const auto text = text_of(output_file());
-  const auto number_behind = [&](const std::string& arguments) {
-    const auto at = text.find(arguments);
-    if (at == text.npos) throw std::runtime_error("unexpected output of pgbench: " + text);
-    return std::strtod(text.c_str() + at + arguments.size(), nullptr);
-  };
-  if (number_behind("number of failed transactions: ") > 0)
-    throw std::runtime_error("unexpected output of pgbench: " + text);
-  return number_behind("tps = ");
+  return text_of(output_file());
 }
 
+/// Each run of pgbench opens new connections, which first fill their caches and prepare their
+/// statements. So the warm-up is part of the same run.
 postgres_pair::outcome postgres_pair::buy_for(double seconds, shape wanted) const {
-  run_pgbench(seconds / 5, wanted);
   const auto used = [&] {
     return tree_processor_s(primary_->id()) + tree_processor_s(standby_->id());
   };
+  const auto warm_up_s = std::lround(std::ceil(seconds / 5));
+  const auto measured_s = std::max(1L, std::lround(seconds));
   const auto before = used();
-  const auto per_s = run_pgbench(seconds, wanted);
-  return {.per_s = per_s, .processor_us = 1e6 * (used() - before) / (per_s * std::lround(seconds))};
+  // One second more, because pgbench may omit the last report.
+  const auto text = run_pgbench(warm_up_s + measured_s + 1, wanted);
+  const auto processor_us = 1e6 * (used() - before);
+  const auto number_after = [&](const std::string& label) {
+    const auto at = text.find(label);
+    if (at == text.npos) throw std::runtime_error("unexpected output of pgbench: " + text);
+    return std::strtod(text.c_str() + at + label.size(), nullptr);
+  };
+  if (number_after("number of failed transactions: ") > 0)
+    throw std::runtime_error("pgbench reports failed transactions: " + text);
+  auto rates = progress_rates(text);
+  if (std::ssize(rates) <= warm_up_s) throw std::runtime_error("pgbench reports no rate: " + text);
+  rates.erase(rates.begin(), rates.begin() + warm_up_s);
+  return {.per_s = std::reduce(rates.begin(), rates.end()) / static_cast<double>(rates.size()),
+          .processor_us = processor_us / number_after("transactions actually processed: ")};
 }
 
 }  // namespace resalehub::bench

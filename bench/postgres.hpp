@@ -25,13 +25,14 @@ class postgres_pair {
   };
   struct outcome {
     double per_s = 0;
-    double processor_us = 0;  ///< of both servers, per purchase
+    double processor_us = 0;  ///< of both servers, per purchase, including the warm-up
   };
-  /// Measures purchases, after a warm-up of a fifth of the time.
+  /// Measures purchases, after a warm-up of a fifth of the time, rounded up to whole seconds.
   outcome buy_for(double seconds, shape wanted) const;
 
  private:
-  double run_pgbench(double seconds, shape wanted) const;
+  /// Returns what pgbench has printed.
+  std::string run_pgbench(long seconds, shape wanted) const;
   void sql(const std::string& text) const;
   std::string ask(const std::string& query) const;
   std::filesystem::path output_file() const { return place_.path() / "said"; }
