@@ -356,6 +356,19 @@ TEST_CASE("a stop waits for running requests up to a limit") {
   }
 }
 
+TEST_CASE("the accepting loop is destroyed after the handlers of all other loops") {
+  std::vector<std::size_t> destroyed;
+  {
+    loop_group loops(3);
+    for (std::size_t n = 0; n < loops.size(); ++n) {
+      const std::shared_ptr<void> guard(nullptr, [&, n](void*) { destroyed.push_back(n); });
+      boost::asio::post(loops.executor(n), [guard] {});
+    }
+  }
+  REQUIRE(destroyed.size() == 3);
+  CHECK(destroyed.back() == 0);
+}
+
 TEST_CASE("an unavailable address is reported as an error") {
   http_server_fixture world;
   loop_group loops(1);
