@@ -488,6 +488,9 @@ refusal handle(draft& d, const report_payment& c) {
   if (d.s.phase == phase::disputed)
     d.made.effects.push_back(
         send_to<dispute::command>(d.s.disputes.back(), report_for_dispute(d.s)));
+  // This order's refund is lowered if it has to bear money that went back for another order. If
+  // that order's own refund is reversed, it bears that money again, and this order owes the rest.
+  if (sale_of(d.s).is_undone) refund_amount(d, refundable(d.s), "remainder");
   return {};
 }
 

@@ -174,6 +174,20 @@ TEST_CASE("a refund freezes the earning until it is settled, then lowers it", "[
   CHECK(refundable(one.state()) == 2800);
 }
 
+TEST_CASE("a cancelled order refunds what a lowered refund has left unpaid", "[order]") {
+  auto one = paid().after(bob, cancel{});
+  const std::set refunds{*one.state().history.back().refund_id};
+  const report_payment lowered{.version = 1,
+                               .refunded = 100,
+                               .refunding = 3400,
+                               .refunds = refunds};
+  CHECK(refunded_by(one.when(charge, lowered)) == 0);
+  const report_payment too_little{.version = 2, .refunding = 3400, .refunds = refunds};
+  CHECK(refunded_by(one.after(charge, lowered).when(charge, too_little)) == 100);
+  const report_payment later{.version = 3, .refunded = 3400, .refunds = refunds};
+  CHECK(refunded_by(one.after(charge, too_little).when(charge, later)) == 0);
+}
+
 TEST_CASE("the pick-up code has limited tries, and a retry uses none", "[order]") {
   auto one = to_pick_up();
   const hand_over right{{one.state().pickup_code}};
