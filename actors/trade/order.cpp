@@ -488,8 +488,8 @@ refusal handle(draft& d, const report_payment& c) {
   if (d.s.phase == phase::disputed)
     d.made.effects.push_back(
         send_to<dispute::command>(d.s.disputes.back(), report_for_dispute(d.s)));
-  // This order's refund is lowered if it has to bear money that went back for another order. If
-  // that order's own refund is reversed, it bears that money again, and this order owes the rest.
+  // A cancelled or refunded order must return its whole total. The payment may have lowered the
+  // refund because of an amount that it has since moved to another order (docs/charges.md).
   if (sale_of(d.s).is_undone) refund_amount(d, refundable(d.s), "remainder");
   return {};
 }
