@@ -163,17 +163,29 @@ std::uint64_t resident_bytes_max(pid_t id) { return status_bytes(id, "VmHWM:"); 
 
 // -- ports and directories ------------------------------------------------------------------------
 
-std::uint16_t free_port() {
+namespace {
+
+bool can_bind(std::uint16_t port) {
   const int socket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
   sockaddr_in own{};
   own.sin_family = AF_INET;
+  own.sin_port = htons(port);
   own.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-  socklen_t size = sizeof own;
-  const bool bound = ::bind(socket, reinterpret_cast<sockaddr*>(&own), size) == 0 &&
-                     ::getsockname(socket, reinterpret_cast<sockaddr*>(&own), &size) == 0;
+  const bool is_bound = ::bind(socket, reinterpret_cast<sockaddr*>(&own), sizeof own) == 0;
   ::close(socket);
-  if (!bound) throw std::runtime_error("no port is free");
-  return ntohs(own.sin_port);
+  return is_bound;
+}
+
+}  // namespace
+
+std::uint16_t free_port() {
+  constexpr int first = 10'000, count = 22'000;  // outgoing connections use ports from 32,768 on
+  static int next = ::getpid();                  // so that two benchmarks rarely try the same ports
+  for (int tried = 0; tried < count; ++tried) {
+    const auto port = static_cast<std::uint16_t>(first + next++ % count);
+    if (can_bind(port)) return port;
+  }
+  throw std::runtime_error("no port is free");
 }
 
 work_directory::work_directory(const std::filesystem::path& within) {

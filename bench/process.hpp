@@ -55,6 +55,8 @@ class processor_monitor {
 std::uint64_t resident_bytes(pid_t id);
 std::uint64_t resident_bytes_max(pid_t id);
 
+/// Returns a free loopback port below those that Linux gives to outgoing connections, or throws.
+/// Successive calls return different ports. Not thread-safe.
 std::uint16_t free_port();
 
 /// A new directory that is removed when this object is destroyed.
