@@ -9,15 +9,18 @@ import pytest
 from harness.cluster import Cluster, fetch
 from harness.load import LONG_TOKENS, Load
 from harness.node import run_program
-from harness.waiting import wait_until
+from harness.waiting import TIMEOUT_FACTOR, wait_until
 
 EVEN_SECONDS = 60
 STEADY_SECONDS = 5
+# Under a sanitizer, five nodes can miss heartbeats, and the resulting election fails requests.
+# Longer timeouts prevent that.
+SLOW_TIMING = {"cluster.tick_ms": 150, "cluster.leader_wait_ms": 8000} if TIMEOUT_FACTOR > 1 else {}
 
 
 @pytest.fixture
 def cluster():
-    with Cluster(3, options=LONG_TOKENS) as running:
+    with Cluster(3, options=LONG_TOKENS | SLOW_TIMING) as running:
         running.wait_until_fully_replicated()
         yield running
 
