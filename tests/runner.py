@@ -13,7 +13,7 @@ These are the kinds of jobs:
 - Broken variants of the product, which the simulation must detect: simulation_breakable.
 
 Each report of a sanitizer counts as a failed test, also if it comes from a program that a test
-started.
+started. The thread sanitizer skips tests/simulation/, where everything runs in one thread.
 """
 
 import concurrent.futures
@@ -30,6 +30,7 @@ import xml.etree.ElementTree as tree
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 PYTHON = str(ROOT / "build" / "python" / "bin" / "python")  # has tests/requirements.txt
 JOB_SECONDS_MAX = 1200
+JOB_SECONDS_MAX_SANITIZED = 3600
 SIMULATED_SEEDS = 200  # on two cores: two to four minutes; `./test sim --seeds N` runs more
 SIMULATED_SEEDS_SANITIZED = 100  # a run takes ten times as long
 SPLIT_SEEDS = 12  # with splits and merges; `./test sim --splits --seeds 1000` is the full check
@@ -123,8 +124,10 @@ def parse_incomplete_catch(results, printed, status):
     return Outcome(passed, failed + 1, 0, report + printed[-8000:])
 
 
-def catch_jobs(folder, name, output):
+def catch_jobs(folder, sanitizer, name, output):
     for program in sorted((ROOT / folder / "tests").glob("*/*_test")):
+        if sanitizer == "thread" and program.parent.name == "simulation":
+            continue
         results = output / f"{program.name}.xml"
         command = [str(program), "--filenames-as-tags", "-r", "xml", "-o", str(results)]
         command += catch_filter(program.parent.name, program.name, name)
@@ -207,7 +210,9 @@ def parse_simulation(_, printed, status):
 
 def simulation_jobs(folder, sanitizer, name, output):
     program = ROOT / folder / "tests" / "simulation" / "simulation"
-    if not program.exists() or name not in ("", "simulation", "tests/simulation"):
+    if sanitizer == "thread" or not program.exists():
+        return
+    if name not in ("", "simulation", "tests/simulation"):
         return
     seeds = SIMULATED_SEEDS_SANITIZED if sanitizer else SIMULATED_SEEDS
     command = [str(program), "--seeds", str(seeds), "--jobs", str(os.cpu_count() or 1),
@@ -255,12 +260,13 @@ def test_environment(folder, sanitizer, output):
 
 def run(job, environment):
     started = time.monotonic()
+    is_sanitized = environment.get("RESALEHUB_SANITIZE")
     job.results.unlink(missing_ok=True)
     with open(job.results.with_suffix(".log"), "w+", errors="replace") as printed:
         process = subprocess.Popen(job.command, cwd=ROOT, env=environment, stdout=printed,
                                    stderr=subprocess.STDOUT, start_new_session=True)
         try:
-            status = process.wait(JOB_SECONDS_MAX)
+            status = process.wait(JOB_SECONDS_MAX_SANITIZED if is_sanitized else JOB_SECONDS_MAX)
         except subprocess.TimeoutExpired:
             status = "timeout"
         finally:
@@ -313,7 +319,7 @@ def main(folder, sanitizer, name):
     # The simulation keeps all cores busy. Real processes have deadlines, so they run afterwards.
     run_all([*simulation_jobs(folder, sanitizer, name, output),
              *broken_jobs(folder, sanitizer, name, output)], environment, total)
-    run_all([*pytest_jobs(sanitizer, name, output), *catch_jobs(folder, name, output),
+    run_all([*pytest_jobs(sanitizer, name, output), *catch_jobs(folder, sanitizer, name, output),
              *shop_jobs(sanitizer, name, output)], environment, total)
     for report in sanitizer_reports(output):
         total.failed += 1

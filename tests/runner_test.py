@@ -106,6 +106,20 @@ def test_nothing_is_simulated_without_a_simulation_program(tmp_path):
     assert str(runner.SIMULATED_SEEDS_SANITIZED) in sanitized.command
 
 
+def test_the_thread_sanitizer_skips_only_the_simulation(tmp_path):
+    for name in ("simulation/simulation", "simulation/kit_test", "storage/storage_test"):
+        program = tmp_path / "tests" / name
+        program.parent.mkdir(parents=True, exist_ok=True)
+        program.touch()
+
+    def names(sanitizer):
+        return [job.name for kind in (runner.simulation_jobs, runner.catch_jobs)
+                for job in kind(tmp_path, sanitizer, "", tmp_path)]
+
+    assert names("thread") == ["storage_test"]
+    assert names("address") == ["simulation", "simulated splits", "kit_test", "storage_test"]
+
+
 def test_a_name_selects_a_component_or_matching_cases_tags_and_files():
     assert runner.catch_filter("base", "base_test", "") == []
     assert runner.catch_filter("base", "base_test", "base") == []
