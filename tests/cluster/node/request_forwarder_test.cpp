@@ -252,6 +252,22 @@ TEST_CASE("a stale read asks the nearby replica, and the leader if that one is b
   CHECK(f.answers() == words{"projection_lagging"});
 }
 
+TEST_CASE("a response to a request from before a restart is ignored") {
+  fixture f;
+  f.ask_one(request_mode::query);
+  auto old_response = fixture::reply("old");
+  old_response.ticket = f.owner.asked.back().second;
+  request_forwarder restarted{self, f.leaders, f.owner, f.ports, milliseconds{1500}, 4};
+  request_envelope request;
+  request.deadline = f.clock.steady_now() + milliseconds{1000};
+  request.sink = f.sink;
+  restarted.send(std::move(request));
+  REQUIRE(f.owner.asked.size() == 2);
+  restarted.receive(other, {{std::move(old_response)}});
+  restarted.deliver_responses();
+  CHECK(f.answers().empty());
+}
+
 TEST_CASE("a response from a node that is not currently asked is ignored") {
   fixture f;
   f.ask_one(request_mode::query);

@@ -174,6 +174,34 @@ TEST_CASE("a re-added member gets a snapshot despite chunks for its former repli
   CHECK(node.acknowledged(2) == 1);
 }
 
+TEST_CASE("a late sync of the previous Raft group does not confirm a newer write") {
+  lone_replica node(1);
+  node.one.process_ready();  // it votes for itself
+  REQUIRE(node.one.has_pending_appends());
+  const auto vote = node.writer.appends.back().ready;
+  SECTION("a retired member keeps its rows until the retirement is durable") {
+    node.one.receive(membership_ended{partition, source});
+    node.one.on_append_durable(vote);
+    REQUIRE(node.applier.drops == 0);
+    node.one.on_append_durable(node.writer.appends.back().ready);
+    CHECK(node.applier.drops == 1);
+  }
+  SECTION("a group that starts from a snapshot waits for its own append") {
+    snapshot_part part{.session = 1, .number = 1, .from = source, .to = source};
+    part.chunk = {.partition = partition,
+                  .as_of = {.index = 10, .term = 2},
+                  .members = packed(stored_membership{.members = {.voters = {source}}}),
+                  .last = 1};
+    node.one.receive(std::move(part));
+    node.one.on_applied({.chunks = 1});
+    node.one.process_ready();
+    node.one.on_append_durable(vote);
+    REQUIRE(node.one.has_pending_appends());
+    node.one.on_append_durable(node.writer.appends.back().ready);
+    CHECK_FALSE(node.one.has_pending_appends());
+  }
+}
+
 TEST_CASE("entries that were committed before a snapshot arrives are applied before it") {
   const auto member = make_member_number(2, 1);
   const stored_membership members{.members = {.voters = {source, member}}, .index = 1};
