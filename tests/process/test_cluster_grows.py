@@ -13,8 +13,8 @@ from harness.waiting import TIMEOUT_FACTOR, wait_until
 
 EVEN_SECONDS = 60
 STEADY_SECONDS = 5
-# Under a sanitizer, five nodes can miss heartbeats, and the resulting election fails requests.
-# Longer timeouts prevent that.
+# With the default timeouts and the thread sanitizer, requests have failed with 503, probably
+# because the slow nodes missed heartbeats and held an election.
 SLOW_TIMING = {"cluster.tick_ms": 150, "cluster.leader_wait_ms": 8000} if TIMEOUT_FACTOR > 1 else {}
 
 
