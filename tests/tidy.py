@@ -181,6 +181,11 @@ def rules_use_no_floats_or_unordered_containers(tree):
                       "{0}: the result of a rule must repeat exactly")
 
 
+def no_condition_is_inside_an_await(tree):
+    yield from search(tree, lambda path: True, r"\bco_await\b[^;]*\?",
+                      "g++ 12 miscompiles a conditional expression here: store its result first")
+
+
 def production_knows_no_tests(tree):
     yield from search(tree, lambda path: not re.match(OUTSIDE, path),
                       r"\bif\s*\(\s*!?\s*(testing|is_test|in_test|under_test)\b",
@@ -263,6 +268,7 @@ RULES = [
     no_code_sleeps,
     locks_stay_in_allowed_files,
     rules_use_no_floats_or_unordered_containers,
+    no_condition_is_inside_an_await,
     production_knows_no_tests,
     the_root_holds_no_source_file,
     a_folder_has_few_files,

@@ -61,6 +61,9 @@ EXAMPLES = {
          {"actors/community/room.hpp": "std::unordered_map<int, int> members;\n"}],
         [{"actors/trade/cart.cpp": "std::int64_t total = 0;  // not a double\n"},
          {"actors/runtime/host/outbox.cpp": "std::unordered_map<int, int> sent;\n"}]),
+    tidy.no_condition_is_inside_an_await: (
+        [{"gateway/api/trade/carts.cpp": "co_await send(cart ? *cart : empty);\n"}],
+        [{"gateway/api/trade/carts.cpp": "co_await send(cart);\nreturn sent ? 1 : 0;\n"}]),
     tidy.production_knows_no_tests: (
         [{"cluster/node/node.cpp": "if (testing) return;\n"}],
         [{"cluster/node/node.cpp": "if (running) return;\n"}]),
