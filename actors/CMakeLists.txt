@@ -45,9 +45,7 @@ add_library(resalehub_runtime STATIC
   runtime/inspection/inspection.cpp
   runtime/partition_map.cpp
   runtime/ports/index_rows_port.cpp
-  runtime/ports/sandbox_messaging_port.cpp
-  runtime/ports/sandbox_payment_port.cpp
-  runtime/ports/sandbox_payout_port.cpp
+  runtime/ports/sandbox_ports.cpp
   runtime/privacy/erasure_step.cpp
   runtime/privacy/holder_reader.cpp
   runtime/privacy/personal_export.cpp
@@ -71,6 +69,7 @@ const std::string_view built_in_categories = R"json(@BUILT_IN_CATEGORIES@)json";
 
 # The rules of the market.
 add_library(resalehub_actors STATIC
+  accounts/admission.cpp
   accounts/consents.cpp
   accounts/deletion.cpp
   accounts/email_claim.cpp
@@ -95,6 +94,7 @@ add_library(resalehub_actors STATIC
   catalog/vacation.cpp
   catalog/watchers.cpp
   catalog/wishlist.cpp
+  community/dispute_evidence.cpp
   community/inbox.cpp
   community/notification_preferences.cpp
   community/notification_rules.cpp

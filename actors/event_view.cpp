@@ -2,8 +2,20 @@
 #include "actors/integration/event_view.hpp"
 
 #include "actors/entity_kinds.hpp"
+#include "base/message_pack_json.hpp"
 
 namespace resalehub {
+
+namespace {
+
+raw_json data_as_json(const entity_kind* kind, const feed_event& event) {
+  if (is_json_object(event.data)) return {event.data};
+  if (const auto* type = kind != nullptr ? kind->find_event_type(event.type) : nullptr)
+    return type->data_as_json(event.data);
+  return {message_pack_as_json(event.data).value_or("{}")};
+}
+
+}  // namespace
 
 event_view view_of_event(const feed_event& event) {
   // During an upgrade, a newer node may have written events of a kind that this one does not know.
@@ -15,7 +27,7 @@ event_view view_of_event(const feed_event& event) {
           .entity = {.type = kind != nullptr ? std::string{kind->name} : event.entity.kind.text(),
                      .id = event.entity,
                      .version = event.version},
-          .data = {event.data}};
+          .data = data_as_json(kind, event)};
 }
 
 std::string event_json(const feed_event& event) { return to_json(view_of_event(event)); }

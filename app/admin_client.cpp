@@ -80,14 +80,13 @@ problem admin_client::explain(problem refusal, const admin_request& request) {
 
 template <class T>
 result<parsed_json<T>> admin_client::fetch(const admin_request& request) {
-  auto body = send(request);
-  if (!body) return std::move(body).problem();
-  auto value = from_json<T>(*body);
+  TRY(body, send(request));
+  auto value = from_json<T>(body);
   if (!value)
     return problem{code::internal,
                    "the node's response is not understood: use the version of resalehub that the "
                    "node runs"};
-  return parsed_json<T>{*std::move(value), *std::move(body)};
+  return parsed_json<T>{*std::move(value), std::move(body)};
 }
 
 bool admin_client::is_ready() { return send({"GET", "/readyz", ""}).ok(); }
@@ -160,12 +159,10 @@ result<parsed_json<audit_log::verification>> admin_client::verify_audit_log(
 
 result<std::string> admin_client::set_roles(const std::string& email,
                                             const std::vector<std::string>& roles) {
-  const auto found =
-      fetch<found_accounts>({"GET", "/admin/users?email=" + percent_encode(email), ""});
-  if (!found) return found.problem();
-  if (found->value.data.empty())
+  TRY(found, fetch<found_accounts>({"GET", "/admin/users?email=" + percent_encode(email), ""}));
+  if (found.value.data.empty())
     return problem{code::not_found, "no account has this e-mail address: sign up first"};
-  return send({"PUT", "/admin/users/" + to_text(found->value.data[0].id) + "/roles",
+  return send({"PUT", "/admin/users/" + to_text(found.value.data[0].id) + "/roles",
                R"({"roles":)" + to_json(roles) + "}"});
 }
 
@@ -174,23 +171,20 @@ result<parsed_json<causal_trace>> admin_client::trace_entity(const std::string& 
 }
 
 result<inspected> admin_client::inspect_entity(const std::string& id, std::uint64_t as_of) {
-  auto found =
-      fetch<inspected>({"GET", "/admin/entities/" + id + "?as_of=" + std::to_string(as_of), ""});
-  if (!found) return std::move(found).problem();
-  return std::move(found->value);
+  TRY(found,
+      fetch<inspected>({"GET", "/admin/entities/" + id + "?as_of=" + std::to_string(as_of), ""}));
+  return std::move(found.value);
 }
 
 result<inspected> admin_client::inspect_entity_history(const std::string& id, std::uint64_t as_of) {
   const auto path = "/admin/entities/" + id + "?history=1&as_of=" + std::to_string(as_of);
-  auto first_page = fetch<inspected>({"GET", path, ""});
-  if (!first_page) return std::move(first_page).problem();
-  auto entity = std::move(first_page->value);
+  TRY(first_page, fetch<inspected>({"GET", path, ""}));
+  auto entity = std::move(first_page.value);
   while (entity.more && !entity.events.empty()) {
     const auto last = entity.events.back().version;
-    auto page = fetch<inspected>({"GET", path + "&after=" + std::to_string(last), ""});
-    if (!page) return std::move(page).problem();
-    entity.more = page->value.more && !page->value.events.empty();
-    for (auto& event : page->value.events) entity.events.push_back(std::move(event));
+    TRY(page, fetch<inspected>({"GET", path + "&after=" + std::to_string(last), ""}));
+    entity.more = page.value.more && !page.value.events.empty();
+    for (auto& event : page.value.events) entity.events.push_back(std::move(event));
   }
   return entity;
 }
@@ -212,10 +206,9 @@ result<parsed_json<node_summary>> admin_client::remove_dead_node(const std::stri
 }
 
 result<parsed_json<move_summary>> admin_client::start_split(std::uint32_t partition) {
-  const auto all = partitions();
-  if (!all) return all.problem();
+  TRY(all, partitions());
   split_body body;  // `send` may repeat the request at another node
-  for (const auto& one : all->value)
+  for (const auto& one : all.value)
     if (const auto slots = one.slots.value_or(0); one.partition == partition && slots >= 2)
       body.slots.emplace().value = slots;
   return fetch<move_summary>(

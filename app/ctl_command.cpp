@@ -2,7 +2,6 @@
 
 #include <unistd.h>
 
-#include <algorithm>
 #include <fstream>
 #include <map>
 #include <vector>
@@ -485,11 +484,10 @@ std::vector<top_row> ctl_command::sample_node_metrics(const std::vector<node_sum
 /// Returns the addresses of the admin listeners to which `ctl` may send its requests.
 result<std::vector<std::string>> admin_addresses(const ctl_options& options) {
   if (options.folder.empty()) return std::vector<std::string>{options.admin_address};
-  const auto cluster = local_cluster::read(options.folder);
-  if (!cluster) return cluster.problem();
-  if (!*cluster) return problem{code::not_found, "there is no cluster in " + options.folder};
+  TRY(cluster, local_cluster::read(options.folder));
+  if (!cluster) return problem{code::not_found, "there is no cluster in " + options.folder};
   std::vector<std::string> addresses;
-  for (const auto& node : (*cluster)->nodes()) addresses.push_back(node.admin);
+  for (const auto& node : cluster->nodes()) addresses.push_back(node.admin);
   return addresses;
 }
 

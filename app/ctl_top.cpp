@@ -1,23 +1,20 @@
 #include "app/ctl_top.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <limits>
 
 #include "app/console.hpp"
+#include "base/text.hpp"
 
 namespace resalehub {
 namespace {
 
 constexpr std::string_view latency_metric = "resalehub_http_request_duration_seconds_bucket{";
 
-std::optional<double> parse_number(std::string_view text) {
+std::optional<double> parse_sample(std::string_view text) {
   if (text == "+Inf") return std::numeric_limits<double>::infinity();
-  double value = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
-  return value;
+  return parse_number<double>(text);
 }
 
 /// Returns the upper bound of a histogram bucket, which Prometheus writes as the label `le`.
@@ -26,7 +23,7 @@ std::optional<double> parse_bucket_bound(std::string_view labels) {
   const auto at = labels.find(name);
   if (at == std::string_view::npos) return std::nullopt;
   const auto rest = labels.substr(at + name.size());
-  return parse_number(rest.substr(0, rest.find('"')));
+  return parse_sample(rest.substr(0, rest.find('"')));
 }
 
 std::string number_or_dash(const std::optional<std::int64_t>& value) {
@@ -54,7 +51,7 @@ metrics_sample parse_metrics(std::string_view text, std::int64_t taken_us) {
     text.remove_prefix(std::min(text.size(), line.size() + 1));
     const auto blank = line.rfind(' ');
     if (line.starts_with('#') || blank == std::string_view::npos) continue;
-    const auto value = parse_number(line.substr(blank + 1));
+    const auto value = parse_sample(line.substr(blank + 1));
     if (!value) continue;
     const auto name = line.substr(0, blank);
     for (const auto& [known, into] : metrics)

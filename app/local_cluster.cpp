@@ -66,8 +66,7 @@ result<local_cluster> local_cluster::create(const std::string& folder, std::uint
   // The certificate authority exists already if an earlier attempt failed after this step.
   if (!files::exists(created.certificates_folder() + "/ca.pem", error)) {
     const validity_period valid{.from = now, .days = authority_days};
-    auto authority = make_authority(created.certificates_folder(), valid, entropy);
-    if (!authority) return std::move(authority).problem();
+    TRY_VOID(make_authority(created.certificates_folder(), valid, entropy));
   }
   return created;
 }
@@ -88,11 +87,10 @@ result<local_node> local_cluster::add_node(instant now, entropy_port& entropy) {
   std::error_code error;
   if (!files::exists(certificates_folder() + "/" + name + ".pem", error)) {
     const validity_period valid{.from = now, .days = node_days};
-    auto certificate = make_node_certificate(certificates_folder(), name, valid, entropy);
-    if (!certificate) return std::move(certificate).problem();
+    TRY_VOID(make_node_certificate(certificates_folder(), name, valid, entropy));
   }
   nodes_.push_back(added);
-  if (auto saved = save(); !saved) return std::move(saved).problem();
+  TRY_VOID(save());
   return added;
 }
 

@@ -132,16 +132,15 @@ result<done> server::start() {
     monitor_.add_metrics(exporter_->metrics());
   }
   if (auto started = start_node(); !started) return started;
-  const auto secret = load_cluster_secret();
-  if (!secret) return secret.problem();
-  services_.start(node_->entities(), node_->admin(), *secret);
-  const auto market = market_id_of(std::string{secret->begin(), secret->end()});
+  TRY(secret, load_cluster_secret());
+  services_.start(node_->entities(), node_->admin(), secret);
+  const auto market = market_id_of(std::string{secret.begin(), secret.end()});
   log_event(log_level::info, "market_opened",
             {{"market", market}, {"payments", payment_mode_of(options_).text()}});
   if (node_->admin().local_view()->is_money_paused())
     log_event(log_level::warning, "money_paused", {{"detail", paused_money_advice}});
   claim_picture_bucket(market);
-  start_gateway(*secret);
+  start_gateway(secret);
   if (auto opened = open_public_listener(); !opened) return opened;
   if (auto opened = open_admin_listener(); !opened) return opened;
   if (exporter_) exporter_->start(monitor_.metrics());
@@ -177,33 +176,31 @@ void server::reload() {
 
 /// Starts the stores, the partitions with their entities, and the connections to other nodes.
 result<done> server::start_node() {
-  const auto storage_keys = file_keys::make(options_, entropy_);
-  if (!storage_keys) return storage_keys.problem();
-  auto started = node::start(
-      node_options_of(options_),
-      {.clock = &clock_,
-       .entropy = &entropy_,
-       .storage_keys = *storage_keys,
-       .pushes = &pushes_,
-       .kinds = find_entity_kind,
-       .index_rules = find_index_rule,
-       .external_ports = services_.ports(),
-       .pause = [this](milliseconds time) { return signals_.pause(time); },
-       .notify_operator = [](const std::string& sentence) { print("resalehub " + sentence); },
-       .on_removed = [this](const std::string& reason) { removal_.set_reason(reason); },
-       .api_durations = &monitor_.api_durations()});
-  if (!started) return std::move(started).problem();
-  node_ = *std::move(started);
+  TRY(storage_keys, file_keys::make(options_, entropy_));
+  TRY(started,
+      node::start(
+          node_options_of(options_),
+          {.clock = &clock_,
+           .entropy = &entropy_,
+           .storage_keys = storage_keys,
+           .pushes = &pushes_,
+           .kinds = find_entity_kind,
+           .index_rules = find_index_rule,
+           .external_ports = services_.ports(),
+           .pause = [this](milliseconds time) { return signals_.pause(time); },
+           .notify_operator = [](const std::string& sentence) { print("resalehub " + sentence); },
+           .on_removed = [this](const std::string& reason) { removal_.set_reason(reason); },
+           .api_durations = &monitor_.api_durations()}));
+  node_ = std::move(started);
   monitor_.attach_node(*node_);
   return done{};
 }
 
 result<secret_key> server::load_cluster_secret() {
   // All nodes of the cluster have the same secret; the node got it when it joined.
-  const auto secret = node_->directory().load_or_create_secret("cluster", std::string(32, '\0'));
-  if (!secret) return secret.problem();
+  TRY(secret, node_->directory().load_or_create_secret("cluster", std::string(32, '\0')));
   secret_key key;
-  std::copy(secret->begin(), secret->end(), key.begin());
+  std::copy(secret.begin(), secret.end(), key.begin());
   return key;
 }
 
@@ -252,9 +249,8 @@ result<done> server::open_public_listener() {
                         .limits = public_http_limits(options_),
                         .tls = {*options_.http_certificate, *options_.http_key}});
   monitor_.add_metrics(public_server_->metrics().all);
-  const auto port = public_server_->listen(*options_.http_address, options_.http_port);
-  if (!port) return port.problem();
-  public_port_ = *port;
+  TRY(port, public_server_->listen(*options_.http_address, options_.http_port));
+  public_port_ = port;
   return done{};
 }
 
@@ -266,9 +262,8 @@ result<done> server::open_admin_listener() {
                                                       .entropy = entropy_,
                                                       .limits = admin_http_limits(options_),
                                                       .tls = admin_tls_files(options_)});
-  const auto port = admin_server_->listen(*options_.admin_address, options_.admin_port);
-  if (!port) return port.problem();
-  admin_port_ = *port;
+  TRY(port, admin_server_->listen(*options_.admin_address, options_.admin_port));
+  admin_port_ = port;
   return done{};
 }
 

@@ -187,10 +187,9 @@ start_report check_start(const options& set, clock_port& clock, entropy_port& en
 }
 
 result<done> record_payment_mode(const options& set, entropy_port& entropy) {
-  const auto stopped = stopped_node::open(*set.data_dir, set, entropy);
-  if (!stopped) return stopped.problem();
+  TRY(stopped, stopped_node::open(*set.data_dir, set, entropy));
   const auto wanted = payment_mode_of(set);
-  const auto found = find_payment_traces(*stopped);
+  const auto found = find_payment_traces(stopped);
   if (found.has_sandbox && found.has_provider)
     log_event(log_level::warning, "payment_modes_mixed",
               {{"detail",
@@ -200,7 +199,7 @@ result<done> record_payment_mode(const options& set, entropy_port& entropy) {
     return problem{code::forbidden,
                    other_payment_mode_text(found.has_sandbox ? "the sandbox" : "a provider",
                                            found.has_provider, wanted)};
-  return stopped->directory->record_payments(wanted);
+  return stopped.directory->record_payments(wanted);
 }
 
 }  // namespace resalehub

@@ -189,28 +189,25 @@ result<done> up_command::read_node_options() {
 /// Reads the folder first, because another `resalehub up` may have added nodes.
 result<done> up_command::add_node() {
   if (auto opened = open_or_create_cluster(); !opened) return opened;
-  const auto added = cluster_->add_node(ports_.clock.now(), ports_.entropy);
-  if (!added) return added.problem();
-  return start_node(*added);
+  TRY(added, cluster_->add_node(ports_.clock.now(), ports_.entropy));
+  return start_node(added);
 }
 
 result<done> up_command::open_or_create_cluster() {
-  auto existing = local_cluster::read(options_.folder);
-  if (!existing) return std::move(existing).problem();
-  cluster_ = *std::move(existing);
+  TRY(existing, local_cluster::read(options_.folder));
+  cluster_ = std::move(existing);
   if (cluster_) return done{};
   if (options_.add)
     return problem{code::not_found,
                    "There is no cluster in " + options_.folder + ". Start one without --add."};
 
   const auto now = ports_.clock.now();
-  auto created = local_cluster::create(
-      options_.folder, static_cast<std::uint16_t>(options_.http_base), now, ports_.entropy);
-  if (!created) return std::move(created).problem();
-  cluster_ = *std::move(created);
+  TRY(created,
+      local_cluster::create(options_.folder, static_cast<std::uint16_t>(options_.http_base), now,
+                            ports_.entropy));
+  cluster_ = std::move(created);
   while (cluster_->nodes().size() < static_cast<std::size_t>(options_.nodes))
-    if (auto added = cluster_->add_node(now, ports_.entropy); !added)
-      return std::move(added).problem();
+    TRY_VOID(cluster_->add_node(now, ports_.entropy));
   return done{};
 }
 
@@ -220,13 +217,11 @@ result<done> up_command::init_first_node() {
   const auto& nodes = cluster_->nodes();
   if (nodes.empty()) return done{};
   for (const auto& node : nodes) {
-    const auto is_initialised = data_directory::is_initialised(node.dir);
-    if (!is_initialised) return is_initialised.problem();
-    if (*is_initialised) return done{};
+    TRY(is_initialised, data_directory::is_initialised(node.dir));
+    if (is_initialised) return done{};
   }
-  const auto created = node::init_cluster(nodes.front().dir, partitions_, parts_,
-                                          {.first_format = data_format}, ports_.entropy);
-  if (!created) return created.problem();
+  TRY_VOID(node::init_cluster(nodes.front().dir, partitions_, parts_, {.first_format = data_format},
+                              ports_.entropy));
   return done{};
 }
 
@@ -239,9 +234,8 @@ result<done> up_command::start_node(const local_node& node) {
   }
   auto as_child = command;
   as_child.push_back("--node.up_pid=" + std::to_string(::getpid()));
-  const auto process = start_process(as_child, cluster_->log_path(node), ports_.environment);
-  if (!process) return process.problem();
-  processes_.push_back({.node = node, .command = std::move(command), .id = *process});
+  TRY(process, start_process(as_child, cluster_->log_path(node), ports_.environment));
+  processes_.push_back({.node = node, .command = std::move(command), .id = process});
   return done{};
 }
 

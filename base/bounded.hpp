@@ -8,8 +8,8 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <string_view>
 
+#include "base/described.hpp"
 #include "base/problem.hpp"
 
 namespace resalehub {
@@ -61,6 +61,7 @@ struct hundredths {
   std::int64_t value = 0;
   friend auto operator<=>(const hundredths&, const hundredths&) = default;
 };
+RESALEHUB_DESCRIBE(hundredths, value)
 
 /// An amount of money from 0 to money_amount_max, in minor units such as cents.
 struct price {

@@ -21,6 +21,8 @@ inline constexpr std::uint32_t oldest_data_format = 5;
 constexpr bool has_incremental_backups(std::uint32_t format) { return format >= 7; }
 /// Entities, events and rows may be deleted when their retention time has passed.
 constexpr bool has_retention(std::uint32_t format) { return format >= 7; }
+/// Values for clients are stored and sent as MessagePack, not as JSON (format_codec.hpp).
+constexpr bool has_typed_replies(std::uint32_t format) { return format >= 7; }
 
 /// Returns a problem if the cluster's format is older than `needed`.
 inline std::optional<problem> require_format(std::uint32_t cluster_format, std::uint32_t needed) {

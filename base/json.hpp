@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/described.hpp"
 #include "base/result.hpp"
 
 namespace resalehub {
@@ -14,8 +15,8 @@ namespace resalehub {
 /// Any JSON value, kept as text. Writing copies the text unchanged; reading removes white space.
 struct raw_json {
   std::string text = "null";
-  friend bool operator==(const raw_json&, const raw_json&) = default;
 };
+RESALEHUB_DESCRIBE(raw_json, text)
 
 /// Appends `value` as JSON.
 template <class T>
@@ -36,11 +37,6 @@ std::string to_json(const T& value) {
 /// (for an id of another kind), the problem has this code too; otherwise it is validation_failed.
 template <class T>
 result<T> from_json(std::string_view text);
-
-/// Reads JSON that this program has written, such as the view of an entity. Texts are not validated
-/// again, because normalising long texts is slow.
-template <class T>
-result<T> from_own_json(std::string_view text);
 
 }  // namespace resalehub
 

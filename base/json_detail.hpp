@@ -177,11 +177,17 @@ void read(json_reader& from, std::uint32_t at, const path& where, T& value) {
     read(from, at, where, value.unmarked());
   } else if constexpr (requires { from.read(at, where, value); }) {
     from.read(at, where, value);
+  } else if constexpr (std::is_same_v<T, code>) {
+    std::string name;
+    from.read(at, where, name);
+    value = code_from_name(name).value_or(code::internal);
   } else if constexpr (described_enum<T>) {
     if (const auto found = from.read_enum_name(at, where, enum_names<T>))
       value = enum_values<T>[*found];
   } else if constexpr (std::is_integral_v<T>) {
     read_integer(from, at, where, value);
+  } else if constexpr (std::is_same_v<T, milliseconds>) {
+    if (const auto count = from.read_number(at, where, {0, safe_integer_max})) value = T{*count};
   } else if constexpr (std::is_same_v<T, raw_json>) {
     value.text = from.minified_json(at);
   } else if constexpr (is_typed_id<T>) {
@@ -219,11 +225,12 @@ namespace json_text {
 
 template <class T>
 result<T> read_document(std::string_view text, text_source source) {
-  auto parsed = parse(text);
-  if (!parsed) return std::move(parsed).problem();
-  json_reader from{*parsed, source};
+  TRY(parsed, parse(text));
+  json_reader from{parsed, source};
   T value{};
   read(from, 0, path{}, value);
+  // Another version of the program may have written other members, and null for an empty id.
+  if (source == text_source::this_program) return value;
   if (auto refused = from.combined_problem()) return std::move(*refused);
   return value;
 }
@@ -233,11 +240,6 @@ result<T> read_document(std::string_view text, text_source source) {
 template <class T>
 result<T> from_json(std::string_view text) {
   return json_text::read_document<T>(text, json_text::text_source::client);
-}
-
-template <class T>
-result<T> from_own_json(std::string_view text) {
-  return json_text::read_document<T>(text, json_text::text_source::this_program);
 }
 
 }  // namespace resalehub

@@ -158,7 +158,7 @@ void json_reader::for_each_known_member(std::uint32_t at, const path& where,
       for (expected = 0; expected < members.size() && members[expected].place.name != name;)
         ++expected;
     if (expected < members.size()) found(expected++, key + 1);
-    else if (source_ == text_source::client)  // a node of the next version may write more fields
+    else
       add_error({&where, utf8_prefix(name, unknown_name_bytes_max)}, code::unknown_field,
                 "is not a known field");
   }

@@ -2,6 +2,7 @@
 #include <cstring>
 
 #include "base/json.hpp"
+#include "base/text.hpp"
 
 namespace resalehub::json_text {
 namespace {
@@ -19,18 +20,14 @@ bool needs_escape(const char* bytes) {
 }
 
 void write_escaped(std::string& out, char c) {
-  constexpr char digits[] = "0123456789abcdef";
   switch (c) {
     case '"': out += "\\\""; return;
     case '\\': out += "\\\\"; return;
     case '\n': out += "\\n"; return;
     case '\r': out += "\\r"; return;
     case '\t': out += "\\t"; return;
-    default: break;
+    default: out += "\\u00" + to_hex({&c, 1});
   }
-  const auto value = static_cast<unsigned char>(c);
-  const char escape[] = {'\\', 'u', '0', '0', digits[value >> 4], digits[value & 15]};
-  out.append(escape, sizeof escape);
 }
 
 template <class Number>

@@ -10,6 +10,8 @@
 #include <string>
 #include <string_view>
 
+#include "base/check.hpp"
+
 namespace resalehub {
 
 /// Appends the encoding of `value`.
@@ -34,6 +36,14 @@ std::string packed_as(const Alternative& value);
 /// bytes cannot cause a huge allocation.
 template <class T>
 [[nodiscard]] bool unpack(std::string_view bytes, T& value);
+
+/// Decodes bytes that this program has written. If it cannot, it aborts and names `invariant`.
+template <class T>
+T unpack_trusted(std::string_view bytes, std::string_view invariant = "own bytes can be decoded") {
+  T value{};
+  check(unpack(bytes, value), invariant);
+  return value;
+}
 
 }  // namespace resalehub
 

@@ -5,6 +5,7 @@
 
 #include "base/json_write.hpp"
 #include "base/message_pack_bytes.hpp"
+#include "base/text.hpp"
 
 namespace resalehub {
 namespace {
@@ -30,15 +31,6 @@ bool is_utf8_text(std::string_view bytes) {
   return true;
 }
 
-std::string bytes_as_hex(std::string_view bytes) {
-  std::string out;
-  for (const unsigned char byte : bytes) {
-    out += "0123456789abcdef"[byte >> 4];
-    out += "0123456789abcdef"[byte & 15];
-  }
-  return out;
-}
-
 std::string text_of_typed_id(slot_number slot, const ulid& unique) {
   const auto text = to_text(entity_id{kind_prefix{"id"}, slot, unique});
   return text.substr(text.find('_') + 1);
@@ -57,7 +49,7 @@ std::string id_or_hexadecimal(std::string_view packed_bytes, std::string_view by
   again = message_pack_reader{packed_bytes};
   if (bytes.size() == typed_id_bytes && packing::take_typed_id(again, slot, unique))
     return text_of_typed_id(slot, unique);
-  return bytes_as_hex(bytes);
+  return to_hex(bytes);
 }
 
 class json_printer {
@@ -70,7 +62,7 @@ class json_printer {
     switch (in.peek_kind()) {
       case message_pack_reader::kind::map: return print_map(in, depth);
       case message_pack_reader::kind::array: return print_array(in, depth);
-      case message_pack_reader::kind::text: return print_text(in);
+      case message_pack_reader::kind::text: return print_text(in, depth);
       case message_pack_reader::kind::number: return print_number(in);
       case message_pack_reader::kind::other: return print_nil_bool_or_binary(in);
     }
@@ -99,7 +91,7 @@ class json_printer {
 
   /// Writes the key of a map entry. JSON keys must be strings, so a number is put in quotes.
   bool print_map_key(message_pack_reader& in) {
-    if (in.peek_kind() == message_pack_reader::kind::text) return print_text(in);
+    if (in.peek_kind() == message_pack_reader::kind::text) return print_text(in, 1);
     std::string inner;
     json_printer bare{inner, hidden_};
     if (!bare.print_value(in, 1)) return false;
@@ -120,11 +112,17 @@ class json_printer {
     return true;
   }
 
-  bool print_text(message_pack_reader& in) {
+  /// A text may hold a packed struct, such as the data of a public event.
+  bool print_text(message_pack_reader& in, int depth) {
     std::string_view seen;
     if (!in.read_text(seen)) return false;
+    std::string nested;
+    message_pack_reader inner{seen};
     if (is_utf8_text(seen)) write_text(out_, seen);
-    else write_text(out_, bytes_as_hex(seen));
+    else if (depth > 1 && json_printer{nested, hidden_}.print_map(inner, depth - 1) &&
+             inner.at_end())
+      out_ += nested;
+    else write_text(out_, to_hex(seen));
     return true;
   }
 

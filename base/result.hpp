@@ -3,6 +3,7 @@
 /// value or a problem. Reading the value of a failed result, or the problem of a successful one,
 /// aborts the process.
 
+#include <optional>
 #include <type_traits>
 #include <utility>
 #include <variant>
@@ -54,4 +55,31 @@ class [[nodiscard]] result {
   std::variant<T, resalehub::problem> content_;
 };
 
+template <class T>
+problem* problem_in(result<T>& outcome) {
+  return outcome ? nullptr : &outcome.problem();
+}
+inline problem* problem_in(std::optional<problem>& refusal) {
+  return refusal ? &*refusal : nullptr;
+}
+
 }  // namespace resalehub
+
+// NOLINTBEGIN(bugprone-macro-parentheses): `name` is declared
+#define RESALEHUB_TRY(leave, name, ...)                       \
+  auto tried_##name = __VA_ARGS__;                            \
+  if (!tried_##name) leave std::move(tried_##name).problem(); \
+  auto& name = *tried_##name
+#define RESALEHUB_TRY_VOID(leave, ...)                                                    \
+  do {                                                                                    \
+    if (auto tried = __VA_ARGS__; problem_in(tried)) leave std::move(*problem_in(tried)); \
+  } while (false)
+// NOLINTEND(bugprone-macro-parentheses)
+
+/// `TRY(name, a_result)` returns the problem of a failed result, and else declares `name` as its
+/// value. `TRY_VOID` drops the value, and also takes an optional problem. The forms with `CO_` are
+/// for coroutines.
+#define TRY(name, ...) RESALEHUB_TRY(return, name, __VA_ARGS__)
+#define TRY_VOID(...) RESALEHUB_TRY_VOID(return, __VA_ARGS__)
+#define CO_TRY(name, ...) RESALEHUB_TRY(co_return, name, __VA_ARGS__)
+#define CO_TRY_VOID(...) RESALEHUB_TRY_VOID(co_return, __VA_ARGS__)

@@ -7,6 +7,7 @@
 #include <future>
 #include <thread>
 
+#include "base/format_codec.hpp"
 #include "base/json.hpp"
 #include "bench/benchmarks.hpp"
 #include "bench/readers.hpp"
@@ -163,7 +164,7 @@ void measure_search_queries(const settings& all, report& into) {
   std::vector<std::string> queries, requests;
   const auto made = publish_samples(
       node, std::min(all.listings, queried_listings_max), [&](std::string_view json) {
-        const auto one = search::make_document(*from_own_json<listing::view>(json));
+        const auto one = search::make_document(*decode_any_format<listing::view>(json));
         index.put(0, documents[one.card.id] = one);
         if (queries.size() < 1000) queries.push_back(samples.next_query(one.card.title));
       });

@@ -44,7 +44,7 @@ result<category_tree> load_categories(const std::string& path) {
 psp::webhook_reader make_sandbox_webhook_reader(const std::string& secret) {
   const auto read = [secret](std::string_view signature, std::string_view body,
                              instant now) -> result<psp::webhook> {
-    if (auto refusal = check_psp_signature(secret, signature, body, now)) return *refusal;
+    TRY_VOID(check_psp_signature(secret, signature, body, now));
     if (auto event = from_json<psp::webhook>(body)) return event;
     return problem{code::malformed_request, "Send `id`, `type` and `payment_reference` as JSON."};
   };
@@ -56,7 +56,7 @@ psp::webhook_reader make_sandbox_webhook_reader(const std::string& secret) {
 }  // namespace
 
 result<done> check_catalog_options(const options& set) {
-  if (const auto tree = load_categories(*set.catalog_categories); !tree) return tree.problem();
+  TRY_VOID(load_categories(*set.catalog_categories));
   if (currency::from_text(*set.catalog_currency)) return done{};
   return problem{code::validation_failed,
                  "catalog.currency: " + *set.catalog_currency + " is not a currency of ISO 4217"};

@@ -1,5 +1,7 @@
 #include "gateway/api/shared/routes.hpp"
 
+#include "gateway/routing/route_templates.hpp"
+
 namespace resalehub {
 
 // Each function is defined in the file of its resource, beside the handlers.
@@ -24,8 +26,13 @@ api_resource no_routes() { return {.name = {}, .description = {}}; }
 
 namespace {
 
-void assign_scopes(api_resource& group) {
+void complete_routes(api_resource& group) {
   for (auto& row : group.routes) {
+    const bool may_have_body =
+        row.at.method == http_method::post || row.at.method == http_method::put;
+    if (may_have_body && row.handler.body == nullptr && !row.takes_raw_body)
+      row.handler.body = &json_body<empty_body>;
+    if (row.responses.empty()) row.responses = {{.status = 204}};
     if (row.needs_fresh_proof) row.is_owner_only = true;
     if (row.caller == access::anonymous || row.is_for_staff() || row.is_owner_only) row.scope = {};
     else if (row.scope.empty()) row.scope = group.scope;
@@ -45,7 +52,7 @@ const std::vector<api_resource>& api_resources() {
           search_routes, live_channel_routes, documentation_routes, monitoring_routes,
           cluster_admin_routes, backup_routes, book_routes, sandbox_payment_routes})
       if (auto one = function(); !one.routes.empty()) out.push_back(std::move(one));
-    for (auto& group : out) assign_scopes(group);
+    for (auto& group : out) complete_routes(group);
     return out;
   }();
   return all;

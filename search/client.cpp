@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "base/check.hpp"
+#include "base/format_codec.hpp"
 
 namespace resalehub::search {
 namespace {
@@ -10,6 +10,12 @@ namespace {
 void merge_counts(counts& sum, counts& part) {
   sum.merge(part);  // leaves the names that both have in `part`
   for (const auto& [name, count] : part) sum[name] += count;
+}
+
+void read_views_of_format_6(auto& hits) {
+  for (auto& one : hits)
+    if (!one.json.empty())
+      one.view = decode_any_format<hit_view>(std::exchange(one.json, {})).value();
 }
 
 class results_sink final : public scan_sink {
@@ -32,7 +38,9 @@ scan make_scan(const request& wanted) {
   scan out;
   out.limit = slots_max;  // at most one row for each partition
   out.skips_chat = true;
-  out.search = packed(wanted);
+  auto sent = wanted;
+  sent.reads_views = true;
+  out.search = packed(sent);
   return out;
 }
 
@@ -43,6 +51,8 @@ result<results> merge_results(const result<std::vector<listed_row>>& rows, std::
     results part;
     if (!unpack(row.value, part))
       return problem{code::internal, "The search results of a node could not be read."};
+    read_views_of_format_6(part.hits);
+    read_views_of_format_6(part.bids);
     std::move(part.hits.begin(), part.hits.end(), std::back_inserter(all.hits));
     std::move(part.bids.begin(), part.bids.end(), std::back_inserter(all.bids));
     all.has_more = all.has_more || part.has_more || all.hits.size() > limit;
@@ -59,8 +69,7 @@ result<results> merge_results(const result<std::vector<listed_row>>& rows, std::
 
 void search_port::perform(const std::string&, const std::string& packed_request,
                           steady_instant deadline, callback done) {
-  request wanted;
-  check(unpack(packed_request, wanted), "a rule's search can be read");
+  auto wanted = unpack_trusted<request>(packed_request, "a rule's search can be read");
   auto rows = make_scan(wanted);
   rows.deadline = deadline;
   rows.sink = std::make_shared<results_sink>(wanted.limit, std::move(done));

@@ -5,7 +5,6 @@
 
 #include "actors/entity/row_key.hpp"
 #include "actors/runtime/host/slot_ownership.hpp"
-#include "base/check.hpp"
 #include "base/log.hpp"
 
 namespace resalehub::search {
@@ -24,15 +23,11 @@ std::string document_key(keys::partition_number partition, const listing_id& id)
 }
 
 document decode_document(std::string_view row) {
-  document listing{};
-  check(unpack(row, listing), "a stored search document can be read");
-  return listing;
+  return unpack_trusted<document>(row, "a stored search document can be read");
 }
 
 auction::bid decode_bid(std::string_view row) {
-  auction::bid offered{};
-  check(unpack(row, offered), "a stored bid can be read");
-  return offered;
+  return unpack_trusted<auction::bid>(row, "a stored bid can be read");
 }
 
 }  // namespace

@@ -166,8 +166,11 @@ class listing_index::query_run {
     std::reverse(found.hits.begin(), found.hits.end());
     if (wanted_.with_counts) add_counts(found);
     if (wanted_.auction_seed && !index_.bids_.empty())
-      for (const auto& bid : rank_bids(candidates))
-        found.bids.push_back({.bid = bid, .json = make_hit({0, bid.listing}, read).json});
+      for (const auto& bid : rank_bids(candidates)) {
+        auto hit = make_hit({0, bid.listing}, read);
+        found.bids.push_back(
+            {.bid = bid, .view = std::move(hit.view), .json = std::move(hit.json)});
+      }
     return found;
   }
 
@@ -361,8 +364,9 @@ class listing_index::query_run {
     if (!wanted_.with_json) return made;
     // The stored listing may be newer than its entry.
     const auto listing = read(partition_of_hit(id), id);
-    if (listing && matcher_.passes_filters(listing->card))
-      made.json = to_json(matcher_.make_view(*listing));
+    if (!listing || !matcher_.passes_filters(listing->card)) return made;
+    if (wanted_.reads_views) made.view = matcher_.make_view(*listing);
+    else made.json = to_json(matcher_.make_view(*listing));
     return made;
   }
 

@@ -172,12 +172,10 @@ result<std::map<std::string, std::string>> read_outdated_secrets(const std::stri
   for (files::directory_iterator entry(path + "/keys", failed), end; !failed && entry != end;
        entry.increment(failed)) {
     if (entry->path().extension() == ".unfinished") continue;
-    const auto stored = read_whole_file(entry->path());
-    if (!stored) return stored.problem();
-    if (!stored->has_value()) continue;
-    const auto cipher = keys.find_cipher(entry->path(), **stored);
-    if (!cipher) return cipher.problem();
-    if (!keys.is_current(*cipher)) outdated[entry->path().filename()] = cipher->decrypt(**stored);
+    TRY(stored, read_whole_file(entry->path()));
+    if (!stored.has_value()) continue;
+    TRY(cipher, keys.find_cipher(entry->path(), *stored));
+    if (!keys.is_current(cipher)) outdated[entry->path().filename()] = cipher.decrypt(*stored);
   }
   if (!failed || failed == std::errc::no_such_file_or_directory) return outdated;
   return internal_problem("The secrets in " + path + " cannot be read: " + failed.message() + ".");
@@ -255,15 +253,13 @@ result<std::string> locked_directory::load_or_create_secret(const std::string& n
   check(!name.empty() && name.find('/') == std::string::npos, "a secret's name is a file's name");
   const auto path = path_ + "/keys/" + name;
   ::unlink((path + ".unfinished").c_str());  // a crash may have left it, with another key or none
-  auto found = read_whole_file(path);
-  if (!found) return std::move(found).problem();
-  if (!found->has_value()) {
-    if (auto refused = write_secrets(path_, keys_, {{name, fresh}})) return *std::move(refused);
+  TRY(found, read_whole_file(path));
+  if (!found.has_value()) {
+    TRY_VOID(write_secrets(path_, keys_, {{name, fresh}}));
     return fresh;
   }
-  const auto cipher = keys_.find_cipher(path, **found);
-  if (!cipher) return cipher.problem();
-  auto secret = cipher->decrypt(**found);
+  TRY(cipher, keys_.find_cipher(path, *found));
+  auto secret = cipher.decrypt(*found);
   if (secret.size() != secret_bytes)
     return internal_problem("The secret " + path + " is damaged: it has " +
                             std::to_string(secret.size()) + " bytes, not 32.");
@@ -271,30 +267,27 @@ result<std::string> locked_directory::load_or_create_secret(const std::string& n
 }
 
 result<std::uint64_t> locked_directory::increment_start_count() {
-  auto found = read_whole_file(path_ + "/starts");
-  if (!found) return std::move(found).problem();
+  TRY(found, read_whole_file(path_ + "/starts"));
   std::uint64_t count = 0;
-  if (found->has_value()) {
-    const auto& text = **found;
+  if (found.has_value()) {
+    const auto& text = *found;
     const auto [end, wrong] = std::from_chars(text.data(), text.data() + text.size(), count);
     if (wrong != std::errc{} || count == 0 || std::string_view(end) != "\n")
       return internal_problem("The file " + path_ + "/starts is damaged.");
   }
   ++count;
-  if (auto refused = write_file_atomically(path_, "starts", std::to_string(count) + "\n"))
-    return *std::move(refused);
+  TRY_VOID(write_file_atomically(path_, "starts", std::to_string(count) + "\n"));
   return count;
 }
 
 result<done> locked_directory::save(const std::string& name, const std::string& bytes) {
-  if (auto refused = write_file_atomically(path_, name, bytes)) return *std::move(refused);
+  TRY_VOID(write_file_atomically(path_, name, bytes));
   return done{};
 }
 
 result<std::string> locked_directory::load(const std::string& name) const {
-  auto found = read_whole_file(path_ + "/" + name);
-  if (!found) return std::move(found).problem();
-  return found->value_or("");
+  TRY(found, read_whole_file(path_ + "/" + name));
+  return found.value_or("");
 }
 
 std::optional<problem> make_directory(const std::string& path, mode_t mode) {
@@ -350,14 +343,12 @@ std::optional<problem> make_subdirectories(const std::string& path) {
 result<directory_identity> read_or_write_identity(const std::string& path,
                                                   const directory_identity& fresh,
                                                   const file_keys& keys) {
-  auto stored = read_whole_file(path + "/identity");
-  if (!stored) return std::move(stored).problem();
-  if (stored->has_value()) return parse_identity(path + "/identity", **stored);
-  if (auto refused = refuse_foreign_files(path)) return *std::move(refused);
-  if (auto refused = make_keys_directory(path)) return *std::move(refused);
-  if (auto refused = write_secrets(path, keys, fresh.secrets)) return *std::move(refused);
-  if (auto refused = write_file_atomically(path, "identity", identity_to_json(fresh)))
-    return *std::move(refused);
+  TRY(stored, read_whole_file(path + "/identity"));
+  if (stored.has_value()) return parse_identity(path + "/identity", *stored);
+  TRY_VOID(refuse_foreign_files(path));
+  TRY_VOID(make_keys_directory(path));
+  TRY_VOID(write_secrets(path, keys, fresh.secrets));
+  TRY_VOID(write_file_atomically(path, "identity", identity_to_json(fresh)));
   return fresh;
 }
 
@@ -370,26 +361,23 @@ result<bool> data_directory::is_initialised(const std::string& path) {
   if (!files::is_directory(status))
     return internal_problem("The path " + path + " is not a directory.");
   if (files::exists(path + "/identity", failed)) return true;
-  if (auto refused = refuse_foreign_files(path)) return *std::move(refused);
+  TRY_VOID(refuse_foreign_files(path));
   return false;
 }
 
 result<directory_identity> data_directory::read_identity(const std::string& path) {
-  const auto stored = read_whole_file(path + "/identity");
-  if (!stored) return stored.problem();
-  if (!stored->has_value())
+  TRY(stored, read_whole_file(path + "/identity"));
+  if (!stored.has_value())
     return problem{code::not_found, "The folder " + path + " is not the data directory of a node."};
-  return parse_identity(path + "/identity", **stored);
+  return parse_identity(path + "/identity", *stored);
 }
 
 result<std::string> data_directory::read_market_id(const std::string& path, const file_keys& keys) {
   const auto file = path + "/keys/cluster";
-  const auto stored = read_whole_file(file);
-  if (!stored) return stored.problem();
-  if (!stored->has_value()) return std::string{};
-  const auto cipher = keys.find_cipher(file, **stored);
-  if (!cipher) return cipher.problem();
-  return market_id_of(cipher->decrypt(**stored));
+  TRY(stored, read_whole_file(file));
+  if (!stored.has_value()) return std::string{};
+  TRY(cipher, keys.find_cipher(file, *stored));
+  return market_id_of(cipher.decrypt(*stored));
 }
 
 result<std::unique_ptr<data_directory>> data_directory::open(const std::string& path,
@@ -400,38 +388,31 @@ result<std::unique_ptr<data_directory>> data_directory::open(const std::string& 
   if (files::exists(status) && !files::is_directory(status))
     return internal_problem("The path " + path + " is not a directory.");
   if (!files::exists(status)) {
-    if (auto refused = make_directory(path, 0700)) return *std::move(refused);
+    TRY_VOID(make_directory(path, 0700));
     const auto parent = (files::absolute(path) / "..").lexically_normal().string();
-    if (auto refused = sync_directory(parent)) return *std::move(refused);
+    TRY_VOID(sync_directory(parent));
   }
   // Check for foreign files before locking, because the lock file would be a change to a foreign
   // directory.
-  if (!files::exists(path + "/identity", failed))
-    if (auto refused = refuse_foreign_files(path)) return *std::move(refused);
-  auto lock = lock_directory(path);
-  if (!lock) return std::move(lock).problem();
-  auto identity = read_or_write_identity(path, fresh, keys);
-  if (!identity) return std::move(identity).problem();
-  if (auto refused = make_subdirectories(path)) return *std::move(refused);
+  if (!files::exists(path + "/identity", failed)) TRY_VOID(refuse_foreign_files(path));
+  TRY(lock, lock_directory(path));
+  TRY(identity, read_or_write_identity(path, fresh, keys));
+  TRY_VOID(make_subdirectories(path));
   // Without its key, recovery would take a write-ahead file for a torn one and truncate it.
-  if (const auto counted = count_outdated_files(path, keys); !counted) return counted.problem();
-  const auto secrets = read_outdated_secrets(path, keys);
-  if (!secrets) return secrets.problem();
-  if (auto refused = write_secrets(path, keys, *secrets)) return *std::move(refused);
+  TRY_VOID(count_outdated_files(path, keys));
+  TRY(secrets, read_outdated_secrets(path, keys));
+  TRY_VOID(write_secrets(path, keys, secrets));
   return std::unique_ptr<data_directory>(
-      std::make_unique<locked_directory>(path, *std::move(identity), *std::move(lock), keys));
+      std::make_unique<locked_directory>(path, std::move(identity), std::move(lock), keys));
 }
 
 result<std::size_t> data_directory::count_outdated_files(const std::string& path,
                                                          const file_keys& keys) {
-  const auto secrets = read_outdated_secrets(path, keys);
-  if (!secrets) return secrets.problem();
-  auto count = secrets->size();
+  TRY(secrets, read_outdated_secrets(path, keys));
+  auto count = secrets.size();
   for (const auto* store : {"/log", "/state"}) {
-    const auto found =
-        count_outdated_store_files(*rocksdb::FileSystem::Default(), keys, path + store);
-    if (!found) return found.problem();
-    count += *found;
+    TRY(found, count_outdated_store_files(*rocksdb::FileSystem::Default(), keys, path + store));
+    count += found;
   }
   return count;
 }

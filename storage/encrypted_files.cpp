@@ -242,9 +242,8 @@ result<std::size_t> count_outdated_store_files(rocksdb::FileSystem& disk, const 
     const auto read = read_file_start(disk, path, start);
     if (!read.ok() && !read.IsPathNotFound()) status = read;
     if (start.empty()) continue;
-    const auto cipher = keys.find_cipher(path, start);
-    if (!cipher) return cipher.problem();
-    if (!keys.is_current(*cipher)) ++count;
+    TRY(cipher, keys.find_cipher(path, start));
+    if (!keys.is_current(cipher)) ++count;
   }
   // RocksDB does not sync its deletions.
   std::unique_ptr<rocksdb::FSDirectory> opened;

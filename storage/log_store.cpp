@@ -358,8 +358,8 @@ void rocks_log_store::write(rocksdb::WriteOptions options) {
 result<std::unique_ptr<log_store>> log_store::open(const store_options& options) {
   const auto error_monitor = io_error_monitor::make();
   auto store = std::make_unique<rocks_log_store>(options, error_monitor);
-  if (auto refused = store->open_database()) return *std::move(refused);
-  if (auto refused = store->read_extents()) return *std::move(refused);
+  TRY_VOID(store->open_database());
+  TRY_VOID(store->read_extents());
   if (!error_monitor->is_healthy()) return store_read_problem("log", options.directory);
   return std::unique_ptr<log_store>(std::move(store));
 }

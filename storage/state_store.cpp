@@ -376,7 +376,7 @@ result<std::unique_ptr<state_store>> state_store::open(const store_options& opti
   if (!status.ok()) return store_open_problem("state", options.directory, status);
   auto store = std::make_unique<rocks_state_store>(std::move(database), std::move(handles),
                                                    error_monitor, options);
-  if (auto refused = store->read_positions()) return *std::move(refused);
+  TRY_VOID(store->read_positions());
   if (!error_monitor->is_healthy()) return store_read_problem("state", options.directory);
   return std::unique_ptr<state_store>(std::move(store));
 }

@@ -13,8 +13,7 @@
 
 namespace resalehub {
 
-enum class staff_role { moderator, support, administrator };
-BOOST_DESCRIBE_ENUM(staff_role, moderator, support, administrator)
+BOOST_DEFINE_ENUM_CLASS(staff_role, moderator, support, administrator)
 
 enum class account_standing {
   good,

@@ -2,7 +2,6 @@
 
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"
-#include "base/json.hpp"
 
 namespace resalehub::consents {
 namespace {
@@ -14,10 +13,7 @@ bool is_owner(const context& ctx) { return ctx.caller == user_id{ctx.self.slot, 
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<accept>(c)) return sent_by::person;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<accept>{sent_by::person})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   if (!is_owner(ctx)) return entity_not_found();
@@ -36,24 +32,18 @@ void apply(state& s, const event& e) {
   ++s.version;
 }
 
-std::string view_json(const state& s, const entity_id&) { return to_json(view{s.history}); }
+view view_of(const state& s, const entity_id&) { return {s.history}; }
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<reply_value> ask(const state& s, const query&, const context& ctx) {
   if (!is_owner(ctx)) return entity_not_found();
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  return reply_value{view_of(s, ctx.caller)};
 }
 
 std::vector<user_id> data_owners(const state& s) {
   return {s.history.empty() ? user_id{} : s.history.front().user_id};
 }
 
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = consents_id::kind,
-                                .name = "consents",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .personal_data = personal_data_use::exported_view};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("consents", .transitions = table.describe(),
+                      .personal_data = personal_data_use::exported_view)
 
 }  // namespace resalehub::consents

@@ -24,8 +24,7 @@ struct accepted {
 using event = std::variant<accepted>;
 RESALEHUB_DESCRIBE(accepted, user_id, subject, accepted_at)
 
-enum class phase { active };
-BOOST_DESCRIBE_ENUM(phase, active)
+BOOST_DEFINE_ENUM_CLASS(phase, active)
 
 struct state {
   std::vector<accepted> history;  ///< oldest first
@@ -33,20 +32,21 @@ struct state {
 };
 RESALEHUB_DESCRIBE(state, history, version)
 
-/// Sent by the person. The reply is the `view`. A repetition keeps the time of the first consent.
+/// Sent by the person. A repetition keeps the time of the first consent.
 struct accept {
   page_revision subject;
   std::int64_t latest_revision;  ///< of that page, as the gateway has read it
 };
-using command = std::variant<accept>;
 RESALEHUB_DESCRIBE(accept, subject, latest_revision)
 
-struct read {};  ///< Sent by the person. The reply is the `view`.
-using query = std::variant<read>;
+struct read {};  ///< Sent by the person.
 
 struct view {
   std::vector<accepted> data;
 };
 RESALEHUB_DESCRIBE(view, data)
+
+RESALEHUB_PROTOCOL(consents_id, view, command_list<client_reply<view, accept>>,
+                   query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::consents

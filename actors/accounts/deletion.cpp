@@ -60,7 +60,7 @@ result<decision<event>> handle(const state& s, const request& c, const context& 
   const auto person = person_of(ctx);
   if (ctx.caller != person) return entity_not_found();
   if (s.phase == phase::scheduled) return decision<event>{};
-  if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::owner));
   const auto due = ctx.now + c.grace_ms;
   return decision<event>{
       .events = {requested{.person = person, .due_at = due, .quiet_ms = c.quiet_ms}},
@@ -71,7 +71,7 @@ result<decision<event>> handle(const state& s, const request& c, const context& 
 result<decision<event>> handle(const state& s, const cancel& c, const context& ctx) {
   if (ctx.caller != person_of(ctx)) return entity_not_found();
   if (s.phase == phase::none) return decision<event>{};
-  if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::owner));
   return decision<event>{
       .events = {cancelled{}},
       .effects = {cancel_timer{timer_name}, send_to<std::variant<vacation::end>>(
@@ -137,38 +137,28 @@ void apply_event(state& s, const finished&) { s.phase = phase::erased; }
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<request, cancel>(c)) return sent_by::person;
-  if (is_one_of<erase_now>(c)) return sent_by::operator_;
-  if (is_one_of<proceed, receive_answer>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<request, cancel>{sent_by::person}, sent<erase_now>{sent_by::operator_},
+                  sent<proceed, receive_answer>{sent_by::self})
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
-}
+RESALEHUB_DECIDE_BY_HANDLE()
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- ask, show, index, feed -----------------------------------------------------------------------
 
-std::string view_json(const state& s, const entity_id& viewer) {
+view view_of(const state& s, const entity_id& viewer) {
   const bool is_owner = user_id::has_same_kind(viewer);
-  return to_json(view{
-      .user_id = is_owner ? user_id{viewer} : s.person,
-      .status = s.phase,
-      .due_at = s.due_at,
-      .version = s.version,
-      .allowed_actions = table.allowed_actions(s.phase, is_owner ? role::owner : role::staff)});
+  return {.user_id = is_owner ? user_id{viewer} : s.person,
+          .status = s.phase,
+          .due_at = s.due_at,
+          .version = s.version,
+          .allowed_actions = table.allowed_actions(s.phase, is_owner ? role::owner : role::staff)};
 }
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<reply_value> ask(const state& s, const query&, const context& ctx) {
   if (!ctx.is_from(sent_by::staff_or_operator) && ctx.caller != person_of(ctx))
     return entity_not_found();
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  return reply_value{view_of(s, ctx.caller)};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
@@ -193,15 +183,9 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
   if (std::holds_alternative<finished>(e)) feed.add(deletion_events["user.anonymized"], data, {});
 }
 
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = deletion_id::kind,
-                                .name = "deletion",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .event_types = describe_events(deletion_events),
-                                .personal_data = personal_data_use::none,
-                                .indexes = {{"erasures", row_slot::id_ends_key}}};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("deletion", .transitions = table.describe(),
+                      .event_types = describe_events(deletion_events),
+                      .personal_data = personal_data_use::none,
+                      .indexes = {{"erasures", row_slot::id_ends_key}})
 
 }  // namespace resalehub::deletion

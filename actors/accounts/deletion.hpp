@@ -22,8 +22,7 @@ inline constexpr milliseconds postponement = std::chrono::days{1};
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { none, scheduled, erasing, erased };
-BOOST_DESCRIBE_ENUM(phase, none, scheduled, erasing, erased)
+BOOST_DEFINE_ENUM_CLASS(phase, none, scheduled, erasing, erased)
 
 struct state {
   user_id person;
@@ -49,7 +48,6 @@ struct erase_now {
   milliseconds quiet_ms;
 };
 struct proceed {};  ///< Sent by the timer.
-using command = std::variant<request, cancel, erase_now, proceed, receive_answer>;
 RESALEHUB_DESCRIBE(request, grace_ms, quiet_ms)
 RESALEHUB_DESCRIBE(erase_now, quiet_ms)
 
@@ -92,8 +90,7 @@ RESALEHUB_DESCRIBE(event_data, user_id, deadline_at)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< Sent by the user or an operator. The reply is the `view`.
-using query = std::variant<read>;
+struct read {};  ///< Sent by the user or an operator.
 
 struct view {
   resalehub::user_id user_id;
@@ -103,5 +100,10 @@ struct view {
   std::vector<std::string> allowed_actions;
 };
 RESALEHUB_DESCRIBE(view, user_id, status, due_at, version, allowed_actions)
+
+RESALEHUB_PROTOCOL(
+    deletion_id, view,
+    command_list<client_reply<view, request, cancel, erase_now>, no_reply<proceed, receive_answer>>,
+    query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::deletion

@@ -48,7 +48,7 @@ bool is_valid_email_domain(std::string_view domain) {
 }
 
 /// Removes white space at both ends: keyboards and the clipboard add it.
-std::string_view trimmed(std::string_view text) {
+std::string_view without_spaces(std::string_view text) {
   constexpr std::string_view no_break_space = "\u00a0";
   constexpr std::string_view spaces = " \t\r\n";
   while (!text.empty()) {
@@ -64,7 +64,7 @@ std::string_view trimmed(std::string_view text) {
 }  // namespace
 
 result<std::string> normalize_email(std::string_view written) {
-  std::string mail{trimmed(written)};
+  std::string mail{without_spaces(written)};
   std::transform(mail.begin(), mail.end(), mail.begin(), [](char c) {
     return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
   });
@@ -96,51 +96,43 @@ using decision_result = result<decision<event>>;
 
 decision_result handle(const state& s, const claim& c, const context& ctx) {
   if (s.phase != phase::free && s.owner == ctx.caller && c.owner_version <= s.owner_version)
-    return decision<event>{.reply = empty_reply()};
+    return decision<event>{};
   if (s.phase != phase::free && s.owner != ctx.caller)
     return problem{code::already_exists, "this belongs to another account already"};
   return decision<event>{
-      .events = {claimed{.owner_version = c.owner_version, .owner = user_id{ctx.caller}}},
-      .reply = empty_reply()};
+      .events = {claimed{.owner_version = c.owner_version, .owner = user_id{ctx.caller}}}};
 }
 
 decision_result handle(const state& s, const confirm& c, const context& ctx) {
   if (s.owner != ctx.caller) return entity_not_found();
-  if (s.phase == phase::confirmed) return decision<event>{.reply = empty_reply()};
-  if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
-  return decision<event>{.events = {confirmed{}}, .reply = empty_reply()};
+  if (s.phase == phase::confirmed) return decision<event>{};
+  TRY_VOID(table.next(s.phase, c, role::owner));
+  return decision<event>{.events = {confirmed{}}};
 }
 
 decision_result handle(const state& s, const release& c, const context& ctx) {
-  if (s.phase == phase::free || c.owner_version < s.owner_version)
-    return decision<event>{.reply = empty_reply()};
+  if (s.phase == phase::free || c.owner_version < s.owner_version) return decision<event>{};
   if (s.owner != ctx.caller) return entity_not_found();
-  if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
-  return decision<event>{.events = {released{}}, .reply = empty_reply()};
+  TRY_VOID(table.next(s.phase, c, role::owner));
+  return decision<event>{.events = {released{}}};
 }
 
 decision_result handle(const state&, const propose_slot& c, const context&) {
-  return decision<event>{.reply = {.content = reply_bytes{packed(c.slot)}}};
+  return decision<event>{.reply = {.content = reply_value{c.slot}}};
 }
 
 decision_result handle(const state& s, const erase_person& c, const context&) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (s.owner == c.person) d.events = {released{}};
   return d;
 }
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<claim, confirm, release>(c)) return sent_by::person;
-  if (is_one_of<propose_slot>(c)) return sent_by::gateway;
-  if (is_one_of<erase_person>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<claim, confirm, release>{sent_by::person},
+                  sent<propose_slot>{sent_by::gateway}, sent<erase_person>{sent_by::self})
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
-}
+RESALEHUB_DECIDE_BY_HANDLE()
 
 // -- apply ----------------------------------------------------------------------------------------
 
@@ -159,16 +151,13 @@ void apply_event(state& s, const released&) {
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- ask ------------------------------------------------------------------------------------------
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<reply_value> ask(const state& s, const query&, const context& ctx) {
   if (s.phase == phase::free || !ctx.is_from(sent_by::gateway)) return entity_not_found();
-  return answer{.bytes = packed(owner{s.owner}), .version = s.version};
+  return reply_value{owner{s.owner}};
 }
 
 // -- kind -----------------------------------------------------------------------------------------
@@ -177,13 +166,7 @@ std::vector<user_id> data_owners(const state& s) { return {s.owner}; }
 /// The owner is erased, because a guessed address would otherwise reveal the pseudonym.
 user_id data_owner(const state&, const claimed& e) { return e.owner; }
 
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = email_claim_id::kind,
-                                .name = "email_claim",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .personal_data = personal_data_use::exported_fields};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("email_claim", .transitions = table.describe(),
+                      .personal_data = personal_data_use::exported_fields)
 
 }  // namespace resalehub::email_claim

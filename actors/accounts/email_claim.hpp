@@ -20,8 +20,7 @@ email_claim_id derive_id(std::string_view normalized, market_parts parts);
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { free, claimed, confirmed };
-BOOST_DESCRIBE_ENUM(phase, free, claimed, confirmed)
+BOOST_DEFINE_ENUM_CLASS(phase, free, claimed, confirmed)
 
 struct state {
   std::uint64_t owner_version = 0;  ///< of the owner's latest claim
@@ -33,8 +32,7 @@ RESALEHUB_DESCRIBE(state, owner_version, owner, phase, version)
 
 // -- commands of user entities: the reply is empty ------------------------------------------------
 
-/// Sent by a user entity. The reply is empty. Refused with already_exists if another account has
-/// the address.
+/// Sent by a user entity. Refused with already_exists if another account has the address.
 struct claim {
   std::uint64_t owner_version;
 };
@@ -43,12 +41,11 @@ struct confirm {};
 struct release {
   std::uint64_t owner_version = UINT64_MAX;
 };
-/// Sent by the gateway, with an idempotency key. It changes nothing and replies with the packed
-/// `slot`, so all attempts of a sign-up agree on the slot that the first one has proposed.
+/// Sent by the gateway, with an idempotency key. It changes nothing and replies with the `slot`, so
+/// all attempts of a sign-up agree on the slot that the first one has proposed.
 struct propose_slot {
   slot_number slot;
 };
-using command = std::variant<claim, confirm, release, propose_slot, erase_person>;
 RESALEHUB_DESCRIBE(claim, owner_version)
 RESALEHUB_DESCRIBE(release, owner_version)
 RESALEHUB_DESCRIBE(propose_slot, slot)
@@ -66,9 +63,8 @@ RESALEHUB_DESCRIBE(claimed, owner_version, owner)
 
 // -- queries --------------------------------------------------------------------------------------
 
-/// Sent by the gateway. The reply is an encoded `owner`, or not_found if the address is free.
+/// Sent by the gateway. The reply is the `owner`, or not_found if the address is free.
 struct read_owner {};
-using query = std::variant<read_owner>;
 
 // -- answers --------------------------------------------------------------------------------------
 
@@ -76,5 +72,10 @@ struct owner {
   resalehub::user_id user_id;
 };
 RESALEHUB_DESCRIBE(owner, user_id)
+
+RESALEHUB_PROTOCOL(email_claim_id, void,
+                   command_list<internal_reply<slot_number, propose_slot>,
+                                no_reply<claim, confirm, release, erase_person>>,
+                   query_list<internal_reply<owner, read_owner>>)
 
 }  // namespace resalehub::email_claim

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "actors/entity/refusals.hpp"
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/typed_entity.hpp"
 
@@ -27,12 +26,11 @@ std::optional<problem> refuse_until(instant end, problem refusal, const context&
 }
 
 result<decision<event>> handle(const state& s, const issue& c, const context& ctx) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (std::ranges::count(s.codes, c.id, &sent_code::id) > 0) return d;
   if (s.codes.size() == codes_per_h_max)
-    if (auto refusal = refuse_until(s.codes.front().issued_at + std::chrono::hours{1},
-                                    {code::rate_limited, "too many codes were requested"}, ctx))
-      return *std::move(refusal);
+    TRY_VOID(refuse_until(s.codes.front().issued_at + std::chrono::hours{1},
+                          {code::rate_limited, "too many codes were requested"}, ctx));
   d.events = {issued{.id = c.id, .hash = c.hash, .at = ctx.now}};
   if (c.message) d.effects.push_back(messaging::send_message(*c.message, {}));
   return d;
@@ -44,7 +42,7 @@ result<decision<event>> handle(const state& s, const verify& c, const context& c
   if (sent->failures >= tries_max) return problem{code::otp_locked, "this code has no tries left"};
   if (!table.next(sent->phase, c, role::anyone)) return invalid_code_problem();
   if (sent->hash == c.hash && ctx.now < sent->issued_at + lifetime) {
-    decision<event> d{.events = {verified{c.id}}, .reply = empty_reply()};
+    decision<event> d{.events = {verified{c.id}}};
     for (const auto& other : s.codes)
       if (c.burns_others && other.id != c.id && other.phase == phase::issued)
         d.events.push_back(burned{other.id});
@@ -81,25 +79,16 @@ void apply_event(state& s, const burned& e) {
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<issue, verify>(c)) return sent_by::gateway;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<issue, verify>{sent_by::gateway})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   if (s.failures.size() == failures_per_day_max)
-    if (auto refusal = refuse_until(s.failures.front() + std::chrono::days{1},
-                                    {code::otp_locked, "too many wrong codes were entered"}, ctx))
-      return *std::move(refusal);
+    TRY_VOID(refuse_until(s.failures.front() + std::chrono::days{1},
+                          {code::otp_locked, "too many wrong codes were entered"}, ctx));
   return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
 }
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
-
-result<answer> ask(const state&, const query&, const context&) { return entity_not_found(); }
+RESALEHUB_APPLY_BY_EVENT()
 
 namespace {
 
@@ -110,18 +99,10 @@ std::optional<disposable_entity> as_disposable_recipient(std::string_view, insta
 
 }  // namespace
 
-const entity_kind& kind() {
-  static const retention_rule retention{.time = &retention_times::sign_ins,
-                                        .events = event_names<issued, failed, verified, burned>(),
-                                        .as_disposable = as_disposable_recipient};
-  static const entity_kind made{.prefix = recipient_id::kind,
-                                .name = "one_time_code",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .hidden = {"hash"},
-                                .personal_data = personal_data_use::none,
-                                .retention = &retention};
-  return made;
-}
+static const retention_rule retention{.time = &retention_times::sign_ins,
+                                      .events = event_names<issued, failed, verified, burned>(),
+                                      .as_disposable = as_disposable_recipient};
+RESALEHUB_ENTITY_KIND("one_time_code", .transitions = table.describe(), .hidden = {"hash"},
+                      .personal_data = personal_data_use::none, .retention = &retention)
 
 }  // namespace resalehub::one_time_code

@@ -55,7 +55,6 @@ struct verify {
   std::uint64_t hash;
   bool burns_others = false;  ///< a success makes the other codes invalid
 };
-using command = std::variant<issue, verify>;
 RESALEHUB_DESCRIBE(issue, id, hash, message)
 RESALEHUB_DESCRIBE(verify, id, hash, burns_others)
 
@@ -82,7 +81,6 @@ RESALEHUB_DESCRIBE(failed, id, at)
 RESALEHUB_DESCRIBE(verified, id)
 RESALEHUB_DESCRIBE(burned, id)
 
-struct read {};  ///< Always refused.
-using query = std::variant<read>;
+RESALEHUB_PROTOCOL(recipient_id, void, command_list<no_reply<issue, verify>>)
 
 }  // namespace resalehub::one_time_code

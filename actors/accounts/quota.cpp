@@ -1,6 +1,5 @@
 #include "actors/accounts/quota.hpp"
 
-#include "actors/entity/refusals.hpp"
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/typed_entity.hpp"
 
@@ -10,17 +9,14 @@ constexpr auto table = make_state_machine<phase>({
     {phase::active, action<take>, role::anyone, phase::active},
 });
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<take>(c)) return sent_by::gateway;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<take>{sent_by::gateway})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   const auto& rule = std::get<take>(c);
   const auto next = ctx.now < s.window_end
                         ? taken{.window_end = s.window_end, .used = s.used + 1}
                         : taken{.window_end = ctx.now + rule.window_ms, .used = 1};
-  if (next.used <= rule.permits) return decision<event>{.events = {next}, .reply = empty_reply()};
+  if (next.used <= rule.permits) return decision<event>{.events = {next}};
   problem refusal{code::rate_limited, "the limit for this kind of request is reached"};
   refusal.retry_after_ms = (next.window_end - ctx.now).count();
   return refusal;
@@ -32,27 +28,18 @@ void apply(state& s, const event& e) {
   ++s.version;
 }
 
-result<answer> ask(const state&, const query&, const context&) { return entity_not_found(); }
-
 namespace {
 
 std::optional<disposable_entity> as_disposable_quota(std::string_view bytes, instant) {
-  return disposable_entity{.not_before = decode_retained<state>(bytes).window_end};
+  return disposable_entity{.not_before = unpack_trusted<state>(bytes).window_end};
 }
 
 }  // namespace
 
-const entity_kind& kind() {
-  static const retention_rule retention{.time = &retention_times::sign_ins,
-                                        .events = event_names<taken>(),
-                                        .as_disposable = as_disposable_quota};
-  static const entity_kind made{.prefix = quota_id::kind,
-                                .name = "quota",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .personal_data = personal_data_use::none,
-                                .retention = &retention};
-  return made;
-}
+static const retention_rule retention{.time = &retention_times::sign_ins,
+                                      .events = event_names<taken>(),
+                                      .as_disposable = as_disposable_quota};
+RESALEHUB_ENTITY_KIND("quota", .transitions = table.describe(),
+                      .personal_data = personal_data_use::none, .retention = &retention)
 
 }  // namespace resalehub::quota

@@ -12,8 +12,7 @@ inline quota_id derive_id(std::string_view name, market_parts parts) {
   return {parts.trade_slot(derive_slot("quota", name)), derive_ulid("quota", name)};
 }
 
-enum class phase { active };
-BOOST_DESCRIBE_ENUM(phase, active)
+BOOST_DEFINE_ENUM_CLASS(phase, active)
 
 struct state {
   instant window_end;
@@ -22,12 +21,11 @@ struct state {
 };
 RESALEHUB_DESCRIBE(state, window_end, used, version)
 
-/// Sent by the gateway to take one permit. The reply is empty. Refused with rate_limited.
+/// Sent by the gateway to take one permit. Refused with rate_limited.
 struct take {
   std::int64_t permits;
   milliseconds window_ms;
 };
-using command = std::variant<take>;
 RESALEHUB_DESCRIBE(take, permits, window_ms)
 
 struct taken {
@@ -37,7 +35,6 @@ struct taken {
 using event = std::variant<taken>;
 RESALEHUB_DESCRIBE(taken, window_end, used)
 
-struct read {};  ///< Always refused.
-using query = std::variant<read>;
+RESALEHUB_PROTOCOL(quota_id, void, command_list<no_reply<take>>)
 
 }  // namespace resalehub::quota

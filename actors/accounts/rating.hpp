@@ -11,8 +11,7 @@ namespace resalehub {
 
 using review_id = id<kind_prefix{"rev"}.packed>;
 
-enum class trade_side { seller, buyer };
-BOOST_DESCRIBE_ENUM(trade_side, seller, buyer)
+BOOST_DEFINE_ENUM_CLASS(trade_side, seller, buyer)
 
 /// Sent to the account by a review that has become public (+1) or hidden again (-1). These commands
 /// commute, so their order does not matter. The reply is empty.

@@ -26,10 +26,6 @@ std::optional<problem> check_address(const address& checked, const std::string& 
                        "must be the two capital letters of a country, such as DE");
 }
 
-void apply(state& s, const event& e);
-result<answer> ask(const state& s, const query& q, const context& ctx);
-std::string view_json(const state& s, const entity_id& viewer);
-
 namespace {
 
 constexpr auto table = make_state_machine<phase>({
@@ -47,14 +43,17 @@ using decision_result = result<decision<event>>;
 /// Returns the data for the tokens of session `number`, with the state that the account has after
 /// `events`.
 session_grant session_grant_after_events(state s, const std::vector<event>& events,
-                                         std::uint64_t number) {
+                                         std::uint64_t number, const context& ctx) {
   for (const auto& e : events) apply(s, e);
   const auto& opened = s.sessions.at(number);
-  return {.user_json = view_json(s, s.id),
-          .user_id = s.id,
-          .session = number,
-          .generation = opened.generation,
-          .issued_at = opened.refreshed_at};
+  session_grant grant{.user_json = {},
+                      .user_id = s.id,
+                      .session = number,
+                      .generation = opened.generation,
+                      .issued_at = opened.refreshed_at};
+  if (has_typed_replies(ctx.format)) grant.user = view_of(s, s.id);
+  else grant.user_json = to_json(view_of(s, s.id));
+  return grant;
 }
 
 /// Has the open cart, or a new one, take a guest's items. Nobody waits for that.
@@ -82,14 +81,14 @@ std::optional<problem> check_locale(const std::optional<language_tag>& locale) {
 }
 
 decision_result handle(const state& s, const sign_up& c, const context& ctx) {
-  if (auto refusal = check_locale(c.profile.locale)) return *std::move(refusal);
+  TRY_VOID(check_locale(c.profile.locale));
   if (s.phase == phase::active) return problem{code::already_exists, "this account exists already"};
   if (s.phase == phase::registering) {
     if (s.waiting.request == ctx.request)
       return decision<event>{.reply = {.content = reply_deferred{}}};
     return problem{code::idempotency_in_progress, "this account is being created"};
   }
-  if (auto to = table.next(s.phase, c, role::anyone); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::anyone));
   const auto tag = "claim/" + std::to_string(s.version);
   const auto& email = c.profile.email.value;
   return decision<event>{
@@ -113,23 +112,21 @@ decision_result handle(const state& s, const receive_answer& c, const context& c
   if (s.sign_in.pending && c.tag == to_text(s.sign_in.pending->claim))
     return finish_claim(s, c, ctx);
   if (s.phase != phase::registering || c.tag != s.waiting.tag)  // a repeated or outdated answer
-    return decision<event>{.reply = empty_reply()};
+    return decision<event>{};
   if (c.refused) {
     const registration_refused e;
-    if (auto to = table.next(s.phase, e, role::system); !to) return to.problem();
+    TRY_VOID(table.next(s.phase, e, role::system));
     return decision<event>{
         .events = {e},
-        .reply = empty_reply(),
         .deferred_replies = {
             {.request = s.waiting.request, .by = s.waiting.by, .content = *c.refused}}};
   }
   const registered e{ctx.now};
-  if (auto to = table.next(s.phase, e, role::system); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, e, role::system));
   const auto number = s.sessions_started + 1;
   const auto claim = email_claim::derive_id(s.profile.email.value, ctx.parts);
   decision<event> d{
       .events = {e, session_opened{.session = number, .at = ctx.now, .client = s.waiting.client}},
-      .reply = empty_reply(),
       .effects = {send_to<email_claim::command>(claim, email_claim::confirm{}),
                   report_contact(s, {})}};
   // If another account has claimed this identity meanwhile, sign-ins reach that account.
@@ -141,18 +138,18 @@ decision_result handle(const state& s, const receive_answer& c, const context& c
   d.deferred_replies.push_back(
       {.request = s.waiting.request,
        .by = s.waiting.by,
-       .content = reply_bytes{packed(session_grant_after_events(s, d.events, number))},
+       .content = reply_value{session_grant_after_events(s, d.events, number, ctx)},
        .created = true});
   return d;
 }
 
 // -- decide: sessions -----------------------------------------------------------------------------
 
-decision_result reply_with_session_grant(const state& s, std::vector<event> events,
-                                         std::uint64_t number) {
-  auto bytes = packed(session_grant_after_events(s, events, number));
-  return decision<event>{.events = std::move(events),
-                         .reply = {.content = reply_bytes{std::move(bytes)}}};
+decision_result reply_with_session_grant(const state& s, const std::vector<event>& events,
+                                         std::uint64_t number, const context& ctx) {
+  return decision<event>{
+      .events = events,
+      .reply = {reply_value{session_grant_after_events(s, events, number, ctx)}}};
 }
 
 decision_result handle(const state& s, const open_session& c, const context& ctx) {
@@ -160,7 +157,7 @@ decision_result handle(const state& s, const open_session& c, const context& ctx
   auto d = admit_session(s, c, ctx);
   if (!d) return d;
   if (c.merge) start_merge(s, *c.merge, ctx, *d);
-  d->reply.content = reply_bytes{packed(session_grant_after_events(s, d->events, number))};
+  d->reply.content = reply_value{session_grant_after_events(s, d->events, number, ctx)};
   return d;
 }
 
@@ -171,10 +168,11 @@ decision_result handle(const state& s, const refresh& c, const context& ctx) {
   const auto& current = found->second;
   if (c.generation == current.generation)
     return reply_with_session_grant(
-        s, {session_refreshed{.session = c.session, .at = ctx.now, .device = c.device}}, c.session);
+        s, {session_refreshed{.session = c.session, .at = ctx.now, .device = c.device}}, c.session,
+        ctx);
   if (c.generation + 1 == current.generation &&
       ctx.now < current.refreshed_at + refresh_repeat_time)
-    return reply_with_session_grant(s, {}, c.session);
+    return reply_with_session_grant(s, {}, c.session, ctx);
   // Later reuse of an old refresh token means that it was stolen, so the session is revoked.
   // Returning a problem here would not store that event. So the request is refused by a deferred
   // reply, which is stored together with the event.
@@ -187,7 +185,7 @@ decision_result handle(const state& s, const refresh& c, const context& ctx) {
 
 decision_result handle(const state& s, const end_session& c, const context& ctx) {
   if (!ctx.is_from(sent_by::gateway) && ctx.caller != s.id) return entity_not_found();
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (s.sessions.contains(c.session)) d.events.push_back(session_ended{c.session});
   return d;
 }
@@ -196,14 +194,14 @@ decision_result handle(const state& s, const end_session& c, const context& ctx)
 /// sure that the ticket is used only once.
 decision_result handle(const state& s, const use_ticket& c, const context&) {
   if (!s.sessions.contains(c.session)) return session_ended_problem();
-  return decision<event>{.reply = empty_reply()};
+  return decision<event>{};
 }
 
 // -- decide: profile, password, addresses ---------------------------------------------------------
 
 decision_result handle(const state& s, const edit& c, const context& ctx) {
   if (ctx.caller != s.id) return entity_not_found();
-  if (auto refusal = check_locale(c.body.locale)) return *std::move(refusal);
+  TRY_VOID(check_locale(c.body.locale));
   edited e{c.body};
   if (e.changes.display_name == s.profile.display_name) e.changes.display_name.reset();
   if (e.changes.locale == s.profile.locale) e.changes.locale.reset();
@@ -232,7 +230,7 @@ decision_result handle(const state& s, const change_password& c, const context& 
     if (number != c.session) ended.sessions.push_back(number);
   decision<event> d{
       .events = {password_changed{.password_hash = c.password_hash, .session = c.session}},
-      .reply = {.content = reply_bytes{packed(ended)}}};
+      .reply = {.content = reply_value{ended}}};
   // An intruder who knew the old password may have added one of them.
   for (const auto& one : s.sign_in.passkeys) d.events.push_back(passkey_removed{one.shown.id});
   return d;
@@ -240,34 +238,34 @@ decision_result handle(const state& s, const change_password& c, const context& 
 
 decision_result handle(const state& s, const erase_person& c, const context&) {
   if (c.person != s.id) return entity_not_found();
-  return decision<event>{.events = {anonymized{}}, .reply = empty_reply()};
+  return decision<event>{.events = {anonymized{}}};
 }
 
 decision_result handle(const state& s, const save_address& c, const context& ctx) {
   if (ctx.caller != s.id) return entity_not_found();
-  if (auto refusal = check_address(c.address, "")) return *std::move(refusal);
+  TRY_VOID(check_address(c.address, ""));
   const auto found = s.addresses.find(c.id);
   const bool is_new = found == s.addresses.end();
   if (is_new && s.addresses.size() >= addresses_max)
     return problem{code::limit_exceeded, "you have as many addresses as you may have"}.with(
         "max", static_cast<std::int64_t>(addresses_max));
   decision<event> d{
-      .reply = {.content = reply_bytes{to_json(address_view{c.id, c.address})}, .created = is_new}};
+      .reply = {.content = reply_value{address_view{c.id, c.address}}, .created = is_new}};
   if (is_new || !(found->second == c.address)) d.events.push_back(address_saved{c.id, c.address});
   return d;
 }
 
 decision_result handle(const state& s, const remove_address& c, const context& ctx) {
   if (ctx.caller != s.id || !s.addresses.contains(c.id)) return entity_not_found();
-  return decision<event>{.events = {address_removed{c.id}}, .reply = empty_reply()};
+  return decision<event>{.events = {address_removed{c.id}}};
 }
 
 // -- decide: seller, cart -------------------------------------------------------------------------
 
 decision_result handle(const state& s, const open_seller& c, const context& ctx) {
   if (ctx.caller != s.id) return entity_not_found();
-  if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
-  decision<event> d{.reply = {.content = reply_bytes{to_json(seller_view{"open", s.id})}}};
+  TRY_VOID(table.next(s.phase, c, role::owner));
+  decision<event> d{.reply = {.content = reply_value{seller_view{"open", s.id}}}};
   if (!s.is_seller) d.events.push_back(seller_opened{});
   return d;
 }
@@ -276,50 +274,45 @@ decision_result handle(const state& s, const open_cart&, const context& ctx) {
   if (ctx.caller != s.id) return entity_not_found();
   const open_cart_response pointer{.cart_id = s.cart ? *s.cart : ctx.make_id<cart_id>(s.id.slot),
                                    .created = !s.cart};
-  decision<event> d{.reply = {.content = reply_bytes{packed(pointer)}}};
+  decision<event> d{.reply = {.content = reply_value{pointer}}};
   if (pointer.created) d.events.push_back(cart_opened{pointer.cart_id});
   return d;
 }
 
 decision_result handle(const state& s, const merge_guest_cart& c, const context& ctx) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   start_merge(s, c, ctx, d);
   return d;
 }
 
 decision_result handle(const state&, const count_review& c, const context&) {
-  return decision<event>{.events = {review_counted{c}}, .reply = empty_reply()};
+  return decision<event>{.events = {review_counted{c}}};
 }
 
 decision_result handle(const state& s, const close_cart& c, const context&) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (s.cart == c.cart_id) d.events.push_back(cart_closed{});
   return d;
 }
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<open_seller, open_cart, edit, change_password, save_address, remove_address,
-                set_avatar, create_key, edit_key, rotate_key, revoke_key, set_identifier,
-                remove_identifier, prove_identity, set_two_steps, add_passkey, remove_passkey>(c))
-    return sent_by::person;
-  if (is_one_of<sign_up, open_session, refresh, use_ticket, note_key_use, reset_password,
-                rehash_password>(c))
-    return sent_by::gateway;
-  if (is_one_of<end_session>(c)) return sent_by::person | sent_by::gateway;
-  if (is_one_of<set_roles>(c)) return sent_by::staff_or_operator;
-  if (is_one_of<set_standing>(c))
-    return sent_by::staff_or_operator | sent_by::entity<moderation::case_id>;
-  if (is_one_of<open_support_access>(c)) return sent_by::staff;
-  if (is_one_of<close_cart, check_standing>(c)) return sent_by::entity<checkout_id>;
-  if (is_one_of<merge_guest_cart>(c)) return sent_by::entity<cart_id>;
-  if (is_one_of<count_review>(c)) return sent_by::entity<review_id>;
-  if (is_one_of<moderation::verdict>(c)) return sent_by::entity<moderation::case_id>;
-  if (is_one_of<erase_person>(c)) return sent_by::self | sent_by::entity<deletion_id>;
-  if (is_one_of<receive_answer>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(
+    sent<open_seller, open_cart, edit, change_password, save_address, remove_address, set_avatar,
+         create_key, edit_key, rotate_key, revoke_key, set_identifier, remove_identifier,
+         prove_identity, set_two_steps, add_passkey, remove_passkey>{sent_by::person},
+    sent<sign_up, open_session, refresh, use_ticket, note_key_use, reset_password, rehash_password>{
+        sent_by::gateway},
+    sent<end_session>{sent_by::person | sent_by::gateway},
+    sent<set_roles>{sent_by::staff_or_operator},
+    sent<set_standing>{sent_by::staff_or_operator | sent_by::entity<moderation::case_id>},
+    sent<open_support_access>{sent_by::staff},
+    sent<close_cart, check_standing>{sent_by::entity<checkout_id>},
+    sent<merge_guest_cart>{sent_by::entity<cart_id>},
+    sent<count_review>{sent_by::entity<review_id>},
+    sent<moderation::verdict>{sent_by::entity<moderation::case_id>},
+    sent<erase_person>{sent_by::self | sent_by::entity<deletion_id>},
+    sent<receive_answer>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   return std::visit(
@@ -406,14 +399,11 @@ void apply_event(state& s, const cart_closed&) { s.cart.reset(); }
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- show -----------------------------------------------------------------------------------------
 
-std::string view_json(const state& s, const entity_id& viewer) {
+view view_of(const state& s, const entity_id& viewer) {
   view v{.id = s.id,
          .profile = s.profile,
          .capabilities = {"buyer"},
@@ -428,7 +418,7 @@ std::string view_json(const state& s, const entity_id& viewer) {
   if (s.is_seller) v.capabilities.push_back("seller");
   if (viewer == s.id && !s.is_seller)
     v.allowed_actions = table.allowed_actions(s.phase, role::owner);
-  return to_json(v);
+  return v;
 }
 
 // -- public events --------------------------------------------------------------------------------
@@ -475,22 +465,14 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
 
 std::vector<user_id> data_owners(const state&) { return {}; }
 
-const entity_kind& kind() {
-  static const retention_rule retention{
-      .time = &retention_times::sign_ins,
-      .events = event_names<session_opened, session_refreshed, session_ended, session_revoked,
-                            identity_proved, passkey_used, key_used, cart_opened>()};
-  static const entity_kind made{
-      .prefix = user_id::kind,
-      .name = "user",
-      .make_entity = make_entity<state, command, event, query>,
-      .transitions = table.describe(),
-      .event_types = describe_events(user_events),
-      .hidden = {"password_hash"},
-      .personal_data = personal_data_use::exported_view,
-      .retention = &retention,
-      .indexes = {{"restricted", row_slot::id_ends_key}, {"staff", row_slot::id_ends_key}}};
-  return made;
-}
+static const retention_rule retention{
+    .time = &retention_times::sign_ins,
+    .events = event_names<session_opened, session_refreshed, session_ended, session_revoked,
+                          identity_proved, passkey_used, key_used, cart_opened>()};
+RESALEHUB_ENTITY_KIND("user", .transitions = table.describe(),
+                      .event_types = describe_events(user_events), .hidden = {"password_hash"},
+                      .personal_data = personal_data_use::exported_view, .retention = &retention,
+                      .indexes = {{"restricted", row_slot::id_ends_key},
+                                  {"staff", row_slot::id_ends_key}})
 
 }  // namespace resalehub::user

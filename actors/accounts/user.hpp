@@ -9,7 +9,6 @@
 #include <map>
 #include <optional>
 #include <string>
-#include <variant>
 #include <vector>
 
 #include "actors/accounts/rating.hpp"
@@ -69,7 +68,7 @@ struct client {
 RESALEHUB_DESCRIBE_GROUP(client, user_agent, device)
 
 /// Sent by the account to its open cart when a guest signs in, so that the cart takes the guest's
-/// items. A cart that is completed by then sends the command back. The reply is empty.
+/// items. A cart that is completed by then sends the command back.
 struct merge_guest_cart {
   cart_id guest_cart;
   currency main_currency;  ///< see `cart::open`
@@ -103,8 +102,7 @@ RESALEHUB_DESCRIBE(address_body, address)
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { absent, registering, active, anonymized };
-BOOST_DESCRIBE_ENUM(phase, absent, registering, active, anonymized)
+BOOST_DEFINE_ENUM_CLASS(phase, absent, registering, active, anonymized)
 
 struct session {
   std::uint64_t generation;  ///< increased by every refresh: older refresh tokens are invalid
@@ -155,7 +153,7 @@ RESALEHUB_DESCRIBE(state, id, phase, profile, password_hash, is_seller, created_
 
 // -- commands of the gateway ----------------------------------------------------------------------
 
-/// Sent by the gateway with a normalised `email`. The reply is an encoded `session_grant`, or
+/// Sent by the gateway with a normalised `email`. The reply is the `session_grant`, or
 /// already_exists. It is deferred until the e-mail address is claimed.
 struct sign_up {
   user::profile profile;
@@ -165,16 +163,16 @@ struct sign_up {
   sign_in_state sign_in = {};
   moderation::screening name_screening = {};
 };
-/// Sent by the gateway for a sign-in. The reply is an encoded `session_grant`.
+/// Sent by the gateway for a sign-in.
 struct open_session {
   user::client client = {};
   std::optional<merge_guest_cart> merge = {};
   sign_in_evidence evidence = {};
 };
-/// Sent by the gateway to exchange a refresh token. The reply is an encoded `session_grant` with
-/// the next generation. If the token is used again within `refresh_repeat_time`, the reply is the
-/// same grant. Later it means that the token was stolen: the session is ended, and the request
-/// refused with session_revoked.
+/// Sent by the gateway to exchange a refresh token. The reply is the `session_grant` with the next
+/// generation. If the token is used again within `refresh_repeat_time`, the reply is the same
+/// grant. Later it means that the token was stolen: the session is ended, and the request refused
+/// with session_revoked.
 struct refresh {
   std::uint64_t session;
   std::uint64_t generation;
@@ -186,61 +184,53 @@ struct end_session {
   std::uint64_t session;
 };
 /// Sent by the gateway when a client connects with a WebSocket ticket. The ticket is the
-/// idempotency key, so it is accepted only once. The reply is empty. Refused with session_revoked
-/// if the session has ended.
+/// idempotency key, so it is accepted only once. Refused with session_revoked if the session has
+/// ended.
 struct use_ticket {
   std::uint64_t session;  ///< the session in which the ticket was issued
 };
 
 // -- commands of the user -------------------------------------------------------------------------
 
-/// Sent by the user to change the profile. The reply is the `view` of the account.
+/// Sent by the user to change the profile.
 struct edit {
   edit_body body;
   moderation::screening name_screening = {};
 };
 /// Sent by the gateway for the user, after it has checked the current password and hashed the new
-/// one. Ends all sessions but `session`, and removes the passkeys. The reply is an encoded
+/// one. Ends all sessions but `session`, and removes the passkeys. The reply is the
 /// `ended_sessions`. Refused with validation_failed if the password no longer has `checked_hash`.
 struct change_password {
   std::string checked_hash;
   std::string password_hash;
   std::uint64_t session;
 };
-/// Sent by the user to choose or remove the profile picture. The reply is the `view`.
+/// Sent by the user to choose or remove the profile picture.
 struct set_avatar {
   std::optional<picture_id> image = {};
 };
-/// Sent by the user to add or replace a postal address. The reply is the `address_view` as JSON.
-/// Refused with limit_exceeded if the account has `addresses_max` other addresses.
+/// Sent by the user to add or replace a postal address. Refused with limit_exceeded if the account
+/// has `addresses_max` other addresses.
 struct save_address {
   std::string id;
   user::address address;
 };
-/// Sent by the user to delete a postal address. The reply is empty. Refused with not_found if there
-/// is no such address.
+/// Sent by the user to delete a postal address. Refused with not_found if there is no such address.
 struct remove_address {
   std::string id;
 };
-/// Sent by the user to become a seller. The reply is the `seller_view` as JSON.
+/// Sent by the user to become a seller.
 struct open_seller {};
-/// Sent by the user to get the id of the open cart, or of a new one. The reply is an encoded
+/// Sent by the user to get the id of the open cart, or of a new one. The reply is the
 /// `open_cart_response`; the gateway then sends `cart::open`.
 struct open_cart {};
 
 // -- commands of other entities: the reply is empty -----------------------------------------------
 
-/// Sent by the checkout that has bought everything in the cart. The reply is empty.
+/// Sent by the checkout that has bought everything in the cart.
 struct close_cart {
   resalehub::cart_id cart_id;
 };
-using command =
-    boost::mp11::mp_push_front<sign_in_command, sign_up, open_session, refresh, end_session,
-                               open_seller, open_cart, close_cart, receive_answer, use_ticket, edit,
-                               change_password, save_address, remove_address, merge_guest_cart,
-                               set_avatar, set_roles, set_standing, open_support_access, create_key,
-                               edit_key, rotate_key, revoke_key, note_key_use, count_review,
-                               erase_person, moderation::verdict, check_standing>;
 RESALEHUB_DESCRIBE(sign_up, profile, password_hash, client, merge, sign_in, name_screening)
 RESALEHUB_DESCRIBE(open_session, client, merge, evidence)
 RESALEHUB_DESCRIBE(refresh, session, generation, device)
@@ -350,28 +340,25 @@ RESALEHUB_DESCRIBE(event_data, is_seller)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< Sent by the user. The reply is the `view` of the account.
-/// Sent by the gateway. The reply is an encoded `credentials`.
+struct read {};  ///< Sent by the user.
+/// Sent by the gateway.
 struct read_credentials {
   std::uint64_t device = 0;  ///< hash of the network address of the client that signs in
   std::uint64_t session = 0;
 };
-/// Sent by the gateway or the user. The reply is an encoded `session_validity`.
+/// Sent by the gateway or the user.
 struct read_session {
   std::uint64_t session;         ///< or the number of an API key
   std::uint64_t generation = 0;  ///< matters only for an API key
 };
-/// Sent by the gateway or the user. The reply is an encoded `seller_status`.
+/// Sent by the gateway or the user.
 struct read_seller_status {};
-struct read_public_profile {};  ///< Sent by anybody. The reply is the `public_profile` as JSON.
-/// Sent by the user. The reply is the `session_list` as JSON, newest first.
+struct read_public_profile {};  ///< Sent by anybody.
+/// Sent by the user. The reply is the `session_list`, newest first.
 struct list_sessions {
   std::uint64_t current;  ///< number of the session that sends this query
 };
-struct list_addresses {};  ///< Sent by the user. The reply is the `address_list` as JSON.
-using query = std::variant<read, read_credentials, read_session, read_seller_status,
-                           read_public_profile, list_sessions, list_addresses, read_as_staff,
-                           list_keys, moderation::read_reported>;
+struct list_addresses {};  ///< Sent by the user.
 RESALEHUB_DESCRIBE(read_credentials, device, session)
 RESALEHUB_DESCRIBE(list_sessions, current)
 RESALEHUB_DESCRIBE(read_session, session, generation)
@@ -424,11 +411,12 @@ struct seller_view {
   resalehub::user_id user_id;
 };
 struct session_grant {
-  std::string user_json;  ///< the `view` of the account as JSON
+  std::string user_json;  ///< replaces `user` in data format 6
   resalehub::user_id user_id;
   std::uint64_t session;
   std::uint64_t generation;
   instant issued_at;
+  std::optional<view> user = {};
 };
 struct credentials {
   resalehub::user_id user_id;
@@ -469,11 +457,34 @@ RESALEHUB_DESCRIBE(address_view, id, address)
 RESALEHUB_DESCRIBE(address_list, data)
 RESALEHUB_DESCRIBE(seller_view, status, user_id)
 RESALEHUB_DESCRIBE(ended_sessions, sessions)
-RESALEHUB_DESCRIBE(session_grant, user_json, user_id, session, generation, issued_at)
+RESALEHUB_DESCRIBE(session_grant, user_json, user_id, session, generation, issued_at, user)
 RESALEHUB_DESCRIBE(credentials, user_id, email, password_hash, is_known_device, sign_in, locale,
                    proved_at)
 RESALEHUB_DESCRIBE(session_validity, alive, generation, rights, expires_at, is_last_use_outdated)
 RESALEHUB_DESCRIBE(seller_status, user_id, is_seller)
 RESALEHUB_DESCRIBE(open_cart_response, cart_id, created)
+
+RESALEHUB_PROTOCOL(
+    user_id, view,
+    command_list<client_reply<view, edit, set_avatar, set_roles, set_standing, set_identifier,
+                              prove_identity>,
+                 client_reply<seller_view, open_seller>, client_reply<address_view, save_address>,
+                 client_reply<passkey_view, add_passkey>, client_reply<key_summary, edit_key>,
+                 internal_reply<session_grant, sign_up, open_session, refresh>,
+                 internal_reply<key_grant, create_key, rotate_key, open_support_access>,
+                 internal_reply<open_cart_response, open_cart>,
+                 internal_reply<ended_sessions, change_password>,
+                 no_reply<end_session, close_cart, receive_answer, use_ticket, remove_address,
+                          merge_guest_cart, revoke_key, note_key_use, count_review, erase_person,
+                          moderation::verdict, check_standing, remove_identifier, set_two_steps,
+                          remove_passkey, reset_password, rehash_password>>,
+    query_list<
+        client_reply<view, read, read_as_staff>, client_reply<public_profile, read_public_profile>,
+        client_reply<session_list, list_sessions>, client_reply<address_list, list_addresses>,
+        internal_reply<credentials, read_credentials>,
+        internal_reply<session_validity, read_session>,
+        internal_reply<seller_status, read_seller_status>,
+        internal_reply<std::vector<key_summary>, list_keys>,
+        internal_reply<moderation::submission, moderation::read_reported>>)
 
 }  // namespace resalehub::user

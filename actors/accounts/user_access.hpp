@@ -22,8 +22,7 @@ inline constexpr milliseconds support_access_lifetime = std::chrono::minutes{30}
 inline constexpr std::string_view staff_index = "staff";
 inline constexpr std::string_view restricted_index = "restricted";
 
-enum class restriction_reason { fraud, abuse, spam, prohibited_items, other };
-BOOST_DESCRIBE_ENUM(restriction_reason, fraud, abuse, spam, prohibited_items, other)
+BOOST_DEFINE_ENUM_CLASS(restriction_reason, fraud, abuse, spam, prohibited_items, other)
 
 // -- state ----------------------------------------------------------------------------------------
 

@@ -3,7 +3,6 @@
 #include "actors/accounts/owned_ids.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
-#include "base/json.hpp"
 
 namespace resalehub::user {
 namespace {
@@ -54,7 +53,7 @@ decision<event> grant_key(const key_saved& e) {
   const key_grant grant{.summary = summary_of(e.number, e.key),
                         .number = e.number,
                         .generation = e.key.generation};
-  return {.events = {e}, .reply = {.content = reply_bytes{packed(grant)}, .created = e.is_new}};
+  return {.events = {e}, .reply = {.content = reply_value{grant}, .created = e.is_new}};
 }
 
 bool is_change_of_access(const event& e) {
@@ -129,7 +128,7 @@ result<decision<event>> handle(const state& s, const edit_key& c, const context&
   key_saved e{.number = c.key, .key = *found};
   if (c.name) e.key.name = *c.name;
   if (c.scopes) e.key.scopes = *c.scopes;
-  decision<event> d{.reply = {.content = reply_bytes{to_json(summary_of(c.key, e.key))}}};
+  decision<event> d{.reply = {.content = reply_value{summary_of(c.key, e.key)}}};
   if (!(e.key == *found)) d.events.emplace_back(std::move(e));
   return d;
 }
@@ -145,13 +144,13 @@ result<decision<event>> handle(const state& s, const rotate_key& c, const contex
 
 result<decision<event>> handle(const state& s, const revoke_key& c, const context& ctx) {
   if (ctx.caller != s.id || !s.access.api_keys.contains(c.key)) return entity_not_found();
-  return decision<event>{.events = {key_revoked{c.key}}, .reply = empty_reply()};
+  return decision<event>{.events = {key_revoked{c.key}}};
 }
 
 result<decision<event>> handle(const state& s, const note_key_use& c, const context& ctx) {
   const auto found = s.access.api_keys.find(c.key);
   if (found == s.access.api_keys.end()) return entity_not_found();
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (is_last_use_outdated(found->second, ctx.now))
     d.events.emplace_back(key_used{.number = c.key, .at = ctx.now});
   return d;
@@ -161,7 +160,7 @@ result<decision<event>> handle(const state& s, const note_key_use& c, const cont
 
 result<decision<event>> handle(const state& s, const check_standing&, const context&) {
   if (is_restricted(s)) return account_suspended_problem();
-  return decision<event>{.reply = empty_reply()};
+  return decision<event>{};
 }
 
 result<decision<event>> enforce_access(const state& s, result<decision<event>> made) {
@@ -200,7 +199,7 @@ void apply_event(state& s, const key_used& e) {
 
 // -- ask, index -----------------------------------------------------------------------------------
 
-result<answer> answer_query(const state& s, const read_session& q, const context& ctx) {
+result<reply_value> answer_query(const state& s, const read_session& q, const context& ctx) {
   if (!ctx.is_from(sent_by::gateway | sent_by::self)) return entity_not_found();
   session_validity out{.alive = false,
                        .generation = 0,
@@ -218,14 +217,14 @@ result<answer> answer_query(const state& s, const read_session& q, const context
     out.rights.support = key.support;
     out.is_last_use_outdated = is_last_use_outdated(key, ctx.now);
   }
-  return answer{.bytes = packed(out), .version = s.version};
+  return reply_value{out};
 }
 
-result<answer> answer_query(const state& s, const list_keys&, const context& ctx) {
+result<reply_value> answer_query(const state& s, const list_keys&, const context& ctx) {
   if (ctx.caller != s.id) return entity_not_found();
   std::vector<key_summary> summaries;
   for (const auto& [number, key] : s.access.api_keys) summaries.push_back(summary_of(number, key));
-  return answer{.bytes = packed(summaries), .version = s.version};
+  return reply_value{summaries};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {

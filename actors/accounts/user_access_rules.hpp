@@ -25,8 +25,8 @@ void apply_event(state& s, const key_saved& e);
 void apply_event(state& s, const key_revoked& e);
 void apply_event(state& s, const key_used& e);
 
-result<answer> answer_query(const state& s, const read_session& q, const context& ctx);
-result<answer> answer_query(const state& s, const list_keys& q, const context& ctx);
+result<reply_value> answer_query(const state& s, const read_session& q, const context& ctx);
+result<reply_value> answer_query(const state& s, const list_keys& q, const context& ctx);
 
 void add_index_rows(const state& s, std::vector<index_row>& rows);
 

@@ -27,13 +27,13 @@ void submit_name(const state& s, const std::string& name, const moderation::scre
 }
 
 result<decision<event>> handle(const state& s, const moderation::verdict& c, const context& ctx) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (moderation::is_current(c, s.name_standing, ctx))
     d.events.push_back(name_moderated{c.standing});
   return d;
 }
 
-result<answer> answer_query(const state& s, const moderation::read_reported&, const context&) {
+result<reply_value> answer_query(const state& s, const moderation::read_reported&, const context&) {
   return moderation::answer_reporter(name_content(s, s.profile.display_name.value),
                                      s.name_standing);
 }

@@ -11,6 +11,6 @@ std::string public_name(const state& s);
 void submit_name(const state& s, const std::string& name, const moderation::screening& screened,
                  decision<event>& d);
 result<decision<event>> handle(const state& s, const moderation::verdict& c, const context& ctx);
-result<answer> answer_query(const state& s, const moderation::read_reported&, const context&);
+result<reply_value> answer_query(const state& s, const moderation::read_reported&, const context&);
 
 }  // namespace resalehub::user

@@ -6,19 +6,16 @@
 #include "actors/accounts/user_name.hpp"
 #include "actors/accounts/user_sign_in_rules.hpp"
 #include "actors/entity/refusals.hpp"
-#include "base/json.hpp"
 
 namespace resalehub::user {
 
-std::string view_json(const state& s, const entity_id& viewer);
-
 namespace {
 
-result<answer> answer_query(const state& s, const read&, const context& ctx) {
+result<reply_value> answer_query(const state& s, const read&, const context& ctx) {
   if (ctx.caller != s.id) return entity_not_found();
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  return reply_value{view_of(s, ctx.caller)};
 }
-result<answer> answer_query(const state& s, const read_credentials& q, const context& ctx) {
+result<reply_value> answer_query(const state& s, const read_credentials& q, const context& ctx) {
   if (!ctx.is_from(sent_by::gateway)) return entity_not_found();
   const bool is_known = std::find(s.devices.begin(), s.devices.end(), q.device) != s.devices.end();
   const auto own = s.sessions.find(q.session);
@@ -29,17 +26,17 @@ result<answer> answer_query(const state& s, const read_credentials& q, const con
                           .sign_in = s.sign_in,
                           .locale = s.profile.locale.value_or("").value,
                           .proved_at = own != s.sessions.end() ? own->second.proved_at : instant{}};
-  return answer{.bytes = packed(found), .version = s.version};
+  return reply_value{found};
 }
-result<answer> answer_query(const state& s, const read_as_staff&, const context& ctx) {
+result<reply_value> answer_query(const state& s, const read_as_staff&, const context& ctx) {
   if (!ctx.is_from(sent_by::staff_or_operator)) return entity_not_found();
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  return reply_value{view_of(s, ctx.caller)};
 }
-result<answer> answer_query(const state& s, const read_seller_status&, const context& ctx) {
+result<reply_value> answer_query(const state& s, const read_seller_status&, const context& ctx) {
   if (!ctx.is_from(sent_by::gateway | sent_by::self)) return entity_not_found();
-  return answer{.bytes = packed(seller_status{s.id, s.is_seller}), .version = s.version};
+  return reply_value{seller_status{s.id, s.is_seller}};
 }
-result<answer> answer_query(const state& s, const read_public_profile&, const context&) {
+result<reply_value> answer_query(const state& s, const read_public_profile&, const context&) {
   const public_profile known{.id = s.id,
                              .display_name = public_name(s),
                              .created_at = s.created_at,
@@ -48,9 +45,9 @@ result<answer> answer_query(const state& s, const read_public_profile&, const co
                              .buyer_rating = rating_of(s.reviews.as_buyer),
                              .avatar = s.avatar,
                              .verification = verification_of(s.sign_in)};
-  return answer{.bytes = to_json(known), .version = s.version};
+  return reply_value{known};
 }
-result<answer> answer_query(const state& s, const list_sessions& q, const context& ctx) {
+result<reply_value> answer_query(const state& s, const list_sessions& q, const context& ctx) {
   if (ctx.caller != s.id) return entity_not_found();
   session_list list;
   for (auto one = s.sessions.rbegin(); one != s.sessions.rend(); ++one)
@@ -59,18 +56,18 @@ result<answer> answer_query(const state& s, const list_sessions& q, const contex
                          .last_used_at = one->second.refreshed_at,
                          .user_agent = one->second.user_agent,
                          .current = one->first == q.current});
-  return answer{.bytes = to_json(list), .version = s.version};
+  return reply_value{list};
 }
-result<answer> answer_query(const state& s, const list_addresses&, const context& ctx) {
+result<reply_value> answer_query(const state& s, const list_addresses&, const context& ctx) {
   if (ctx.caller != s.id) return entity_not_found();
   address_list list;
   for (const auto& [id, one] : s.addresses) list.data.push_back({id, one});
-  return answer{.bytes = to_json(list), .version = s.version};
+  return reply_value{list};
 }
 
 }  // namespace
 
-result<answer> ask(const state& s, const query& q, const context& ctx) {
+result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   // The account was closed after the gateway had checked the session.
   if (s.phase == phase::anonymized && ctx.caller == ctx.self && std::holds_alternative<read>(q))
     return session_ended_problem();

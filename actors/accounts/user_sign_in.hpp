@@ -12,8 +12,7 @@ namespace resalehub::user {
 inline constexpr std::size_t passkeys_max = 10;
 
 /// The values that belong to only one account, which has claimed them.
-enum class identifier { email, phone, provider };
-BOOST_DESCRIBE_ENUM(identifier, email, phone, provider)
+BOOST_DEFINE_ENUM_CLASS(identifier, email, phone, provider)
 
 // -- state ----------------------------------------------------------------------------------------
 

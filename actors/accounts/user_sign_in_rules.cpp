@@ -1,16 +1,11 @@
 #include "actors/accounts/user_sign_in_rules.hpp"
 
-#include <algorithm>
-
 #include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/one_time_code.hpp"
 #include "actors/accounts/payout_hold.hpp"
 #include "actors/entity/refusals.hpp"
-#include "base/json.hpp"
 
 namespace resalehub::user {
-
-void apply(state& s, const event& e);
 
 namespace {
 
@@ -91,9 +86,8 @@ result<decision<event>> decide_sign_in(const state& s, const add_passkey& c, con
     return problem{code::already_exists, "you have this passkey already"};
   if (s.sign_in.passkeys.size() >= passkeys_max)
     return problem{code::limit_exceeded, "you have as many passkeys as you may have"};
-  return decision<event>{
-      .events = {passkey_added{c.passkey}},
-      .reply = {.content = reply_bytes{to_json(c.passkey.shown)}, .created = true}};
+  return decision<event>{.events = {passkey_added{c.passkey}},
+                         .reply = {.content = reply_value{c.passkey.shown}, .created = true}};
 }
 
 result<decision<event>> decide_sign_in(const state& s, const remove_passkey& c, const context&) {
@@ -104,7 +98,7 @@ result<decision<event>> decide_sign_in(const state& s, const remove_passkey& c, 
 result<decision<event>> decide_sign_in(const state& s, const reset_password& c,
                                        const context& ctx) {
   if (c.email != s.profile.email.value) return one_time_code::invalid_code_problem();
-  decision<event> d{.events = {password_reset{c.password_hash}}, .reply = empty_reply()};
+  decision<event> d{.events = {password_reset{c.password_hash}}};
   if (!s.sign_in.is_email_verified) d.events.push_back(email_verified{});
   release_identifier(s, identifier::phone, ctx, d);
   release_identifier(s, identifier::provider, ctx, d);
@@ -114,7 +108,7 @@ result<decision<event>> decide_sign_in(const state& s, const reset_password& c,
 }
 
 result<decision<event>> decide_sign_in(const state& s, const rehash_password& c, const context&) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (c.epoch == s.sign_in.epoch) d.events = {password_rehashed{c.password_hash}};
   return d;
 }

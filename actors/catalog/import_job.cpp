@@ -6,7 +6,6 @@
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/ports/index_rows.hpp"
-#include "base/json.hpp"
 #include "base/utf8.hpp"
 
 namespace resalehub::import_job {
@@ -52,7 +51,7 @@ call_port read_next_batch(const state& s, const context& ctx) {
 store_row error_row(const line_error& error, const context& ctx) {
   return {.index = errors_index(ctx.self),
           .key = row_key::ascending(error.line),
-          .value = to_json(error)};
+          .value = encode_in_format(error, ctx.format)};
 }
 
 decision<event> handle(const state& s, const start& c, const context& ctx) {
@@ -80,8 +79,8 @@ decision<event> send_batch(const state& s, const receive_answer& c, const contex
   index_rows_page page;
   if (!unpack(c.value, page)) return {.reply = empty_reply(), .effects = {read_next_batch(s, ctx)}};
   if (page.empty()) return {.events = {completed{}}, .reply = empty_reply()};
-  std::vector<valid_line> lines;
-  check(unpack(page.front().second, lines), "a stored batch of an import can be read");
+  auto lines = unpack_trusted<std::vector<valid_line>>(page.front().second,
+                                                       "a stored batch of an import can be read");
   decision<event> d{.events = {batch_sent{lines.size()}},
                     .reply = empty_reply(),
                     .effects = {erase_row{batches_index(ctx.self), page.front().first}}};
@@ -92,7 +91,7 @@ decision<event> send_batch(const state& s, const receive_answer& c, const contex
 }
 
 decision<event> handle(const state& s, const receive_answer& c, const context& ctx) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (s.phase != phase::running) return d;
   if (c.tag == batch_tag) return send_batch(s, c, ctx);
   auto outcome = c.value == packed(true) ? line_outcome::created : line_outcome::updated;
@@ -107,17 +106,13 @@ decision<event> handle(const state& s, const receive_answer& c, const context& c
 }
 
 decision<event> handle(const state& s, const erase_person&, const context&) {
-  if (s.phase != phase::running) return {.reply = empty_reply()};
-  return {.events = {completed{}}, .reply = empty_reply()};
+  if (s.phase != phase::running) return {};
+  return {.events = {completed{}}};
 }
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<start>(c)) return sent_by::person;
-  if (is_one_of<receive_answer, erase_person>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<start>{sent_by::person}, sent<receive_answer, erase_person>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   if (is_one_of<start>(c) && s.phase != phase::absent && ctx.caller != s.details.seller_id)
@@ -148,24 +143,21 @@ void apply_event(state& s, const completed&) { s.phase = phase::completed; }
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- ask, show, index -----------------------------------------------------------------------------
 
-std::string view_json(const state& s, const entity_id&) {
-  return to_json(view{.details = s.details,
-                      .status = s.phase,
-                      .progress = s.progress,
-                      .errors_url = "/v1/jobs/" + to_text(s.details.id) + "/errors",
-                      .version = s.version});
+view view_of(const state& s, const entity_id&) {
+  return {.details = s.details,
+          .status = s.phase,
+          .progress = s.progress,
+          .errors_url = "/v1/jobs/" + to_text(s.details.id) + "/errors",
+          .version = s.version};
 }
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<reply_value> ask(const state& s, const query&, const context& ctx) {
   if (s.phase == phase::absent || ctx.caller != s.details.seller_id) return entity_not_found();
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  return reply_value{view_of(s, ctx.caller)};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
@@ -187,20 +179,14 @@ std::vector<user_id> data_owners(const state& s) { return {s.details.seller_id};
 
 std::vector<personal_rows> personal_rows_of(const state& s) {
   return {owned_rows(s.details.seller_id, batches_index(s.details.id)),
-          owned_rows(s.details.seller_id, errors_index(s.details.id))};
+          owned_rows<line_error>(s.details.seller_id, errors_index(s.details.id))};
 }
 
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = job_id::kind,
-                                .name = "import_job",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .event_types = describe_events(job_events),
-                                .personal_data = personal_data_use::exported_view,
-                                .indexes = {{"jobs", row_slot::id_ends_key},
-                                            {"import_batches", row_slot::id_in_index_name},
-                                            {"line_errors", row_slot::id_in_index_name}}};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("import_job", .transitions = table.describe(),
+                      .event_types = describe_events(job_events),
+                      .personal_data = personal_data_use::exported_view,
+                      .indexes = {{"jobs", row_slot::id_ends_key},
+                                  {"import_batches", row_slot::id_in_index_name},
+                                  {"line_errors", row_slot::id_in_index_name}})
 
 }  // namespace resalehub::import_job

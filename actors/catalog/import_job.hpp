@@ -48,8 +48,7 @@ struct line_counts {
 };
 RESALEHUB_DESCRIBE(line_counts, total, created, updated, failed)
 
-enum class phase { absent, running, completed };
-BOOST_DESCRIBE_ENUM(phase, absent, running, completed)
+BOOST_DEFINE_ENUM_CLASS(phase, absent, running, completed)
 
 struct state {
   import_job::details details;
@@ -63,12 +62,11 @@ RESALEHUB_DESCRIBE(state, details, phase, progress, batches_sent, unanswered, ve
 
 // -- commands -------------------------------------------------------------------------------------
 
-struct start {  ///< Sent by the seller. The reply is the `view`.
+struct start {  ///< Sent by the seller.
   std::vector<valid_line> lines = {};
   std::vector<line_error> errors = {};
   std::vector<std::string> ignored_columns = {};
 };
-using command = std::variant<start, receive_answer, erase_person>;
 RESALEHUB_DESCRIBE(start, lines, errors, ignored_columns)
 
 // -- events ---------------------------------------------------------------------------------------
@@ -80,8 +78,7 @@ struct started {
 struct batch_sent {
   std::uint64_t lines;
 };
-enum class line_outcome { created, updated, failed };
-BOOST_DESCRIBE_ENUM(line_outcome, created, updated, failed)
+BOOST_DEFINE_ENUM_CLASS(line_outcome, created, updated, failed)
 struct line_finished {
   line_outcome outcome;
 };
@@ -93,8 +90,7 @@ RESALEHUB_DESCRIBE(line_finished, outcome)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< Sent by the seller. The reply is the `view`.
-using query = std::variant<read>;
+struct read {};  ///< Sent by the seller.
 
 struct view {
   import_job::details details;
@@ -104,5 +100,9 @@ struct view {
   std::uint64_t version;
 };
 RESALEHUB_DESCRIBE(view, details, status, progress, errors_url, version)
+
+RESALEHUB_PROTOCOL(job_id, view,
+                   command_list<client_reply<view, start>, no_reply<receive_answer, erase_person>>,
+                   query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::import_job

@@ -150,7 +150,7 @@ decision_result handle(const state& s, const create& c, const context& ctx) {
   if (c.seller.user_id != ctx.caller) return entity_not_found();
   if (!c.seller.is_seller)
     return problem{code::seller_not_ready, "open your seller account before you list something"};
-  if (auto refusal = check_details(c.body.details)) return *refusal;
+  TRY_VOID(check_details(c.body.details));
   return decision<event>{.events = {created{.id = listing_id{ctx.self},
                                             .seller = c.seller.user_id,
                                             .creation_request = ctx.request,
@@ -161,12 +161,12 @@ decision_result handle(const state& s, const create& c, const context& ctx) {
 }
 
 decision_result handle(const state& s, const edit& c, const context& ctx) {
-  if (auto to = table.next(s.phase, c, role::seller); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::seller));
   edited e{.changes = c.body, .at = ctx.now};
   e.changes.remove_unchanged(s.details);
   auto after = s.details;
   e.changes.apply_to(after);
-  if (auto refusal = check_details(after)) return *refusal;
+  TRY_VOID(check_details(after));
   if (!is_private(s.phase)) return review_edit(s, c, std::move(e));
   if (e.changes.is_empty()) return decision<event>{};
   return decision<event>{.events = {std::move(e)}};
@@ -179,7 +179,7 @@ decision_result decide_phase_change(const state& s, const Command& c, phase targ
   const bool is_there =
       s.phase == target || (target == phase::published && s.phase == phase::sold_out);
   if (is_there) return decision<event>{};
-  if (auto to = table.next(s.phase, c, role::seller); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::seller));
   decision<event> d{.events = {std::move(e)}};
   add_sold_out_or_restocked_event(target, s.stock(), d.events);
   return d;
@@ -220,8 +220,7 @@ decision_result handle(const state& s, const erase_person&, const context& ctx) 
 decision_result handle(const state& s, const adjust_stock& c, const context& ctx) {
   const auto delta = c.body.delta.value;
   if (delta == 0) return invalid_field("/delta", code::out_of_range, "zero changes nothing");
-  const auto to = table.next(s.phase, c, role::seller);
-  if (!to) return to.problem();
+  TRY(to, table.next(s.phase, c, role::seller));
   if (c.body.expected_quantity && c.body.expected_quantity->value != s.quantity)
     return problem{code::version_conflict, "the quantity is not the expected one"}.with("quantity",
                                                                                         s.quantity);
@@ -232,7 +231,7 @@ decision_result handle(const state& s, const adjust_stock& c, const context& ctx
   decision<event> d{.events = {stock_adjusted{.delta = delta,
                                               .reason = c.body.reason ? c.body.reason->value : "",
                                               .at = ctx.now}}};
-  add_sold_out_or_restocked_event(*to, s.stock() + delta, d.events);
+  add_sold_out_or_restocked_event(to, s.stock() + delta, d.events);
   return d;
 }
 
@@ -240,7 +239,7 @@ decision_result handle(const state& s, const adjust_stock& c, const context& ctx
 
 decision_result reply_with_availability(std::int64_t available, std::vector<event> events = {}) {
   return decision<event>{.events = std::move(events),
-                         .reply = {.content = reply_bytes{packed(availability{available})}}};
+                         .reply = {.content = reply_value{availability{available}}}};
 }
 
 /// Returns the reservation of this holder and round, or the end iterator if there is none.
@@ -305,7 +304,7 @@ decision_result handle(const state& s, const hold& c, const context& ctx) {
 decision_result handle(const state& s, const release& c, const context& ctx) {
   const auto found = find_reservation(s, ctx.caller, c.round);
   if (found == s.holds.end()) return reply_with_availability(s.available());
-  if (auto to = table.next(s.phase, c, role::saga); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::saga));
   return reply_with_availability(s.available() + found->second.quantity,
                                  {reservation_released{found->first}});
 }
@@ -314,10 +313,9 @@ decision_result handle(const state& s, const convert& c, const context& ctx) {
   const auto found = find_reservation(s, ctx.caller, c.round);
   if (found == s.holds.end())
     return problem{code::invalid_transition, "this checkout has no reservation"};
-  const auto to = table.next(s.phase, c, role::saga);
-  if (!to) return to.problem();
+  TRY(to, table.next(s.phase, c, role::saga));
   std::vector<event> events{reservation_converted{found->first}};
-  add_sold_out_or_restocked_event(*to, s.stock() - found->second.quantity, events);
+  add_sold_out_or_restocked_event(to, s.stock() - found->second.quantity, events);
   return reply_with_availability(s.available(), std::move(events));
 }
 
@@ -333,17 +331,17 @@ decision_result handle(const state& s, const add_offer& c, const context& ctx) {
                                 [&](const known_offer& one) { return one.buyer == c.buyer; });
   const bool is_outdated = own != s.offers.end() && own->made_at > c.made_at;
   if (is_outdated || (s.phase != phase::published && s.phase != phase::paused))
-    return decision<event>{.reply = empty_reply(), .effects = {supersede_offer(id)}};
+    return decision<event>{.effects = {supersede_offer(id)}};
   offer_added e{.offer = {.id = id, .buyer = c.buyer, .made_at = c.made_at}, .replaced = {}};
   if (own != s.offers.end()) e.replaced = own->id;
   else if (s.offers.size() >= offers_max) e.replaced = s.offers.front().id;
-  decision<event> d{.events = {e}, .reply = empty_reply()};
+  decision<event> d{.events = {e}};
   if (e.replaced) d.effects.push_back(supersede_offer(*e.replaced));
   return d;
 }
 
 decision_result handle(const state& s, const vacation::notice& c, const context& ctx) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (c.number <= s.vacation_notice || s.phase == phase::closed || s.phase == phase::removed)
     return d;
   d.events.push_back(vacation_noted{c.number, c.is_restricted, c.is_away});
@@ -382,19 +380,15 @@ bool changes_view(const event& e) {
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<create, edit, publish, pause, resume, close, remove, adjust_stock>(c))
-    return sent_by::person;
-  if (is_one_of<hold, release, convert>(c)) return sent_by::entity<checkout_id, offer_id>;
-  if (is_one_of<add_offer>(c)) return sent_by::entity<offer_id>;
-  if (is_one_of<restock>(c)) return sent_by::entity<order_id>;
-  if (is_one_of<import_line>(c)) return sent_by::entity<job_id>;
-  if (is_one_of<vacation::notice>(c)) return sent_by::entity<listing_batch::listing_batch_id>;
-  if (is_one_of<set_watched>(c)) return sent_by::entity<watchers_id>;
-  if (is_one_of<moderation::verdict>(c)) return sent_by::entity<moderation::case_id>;
-  if (is_one_of<erase_person>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(
+    sent<create, edit, publish, pause, resume, close, remove, adjust_stock>{sent_by::person},
+    sent<hold, release, convert>{sent_by::entity<checkout_id, offer_id>},
+    sent<add_offer>{sent_by::entity<offer_id>}, sent<restock>{sent_by::entity<order_id>},
+    sent<import_line>{sent_by::entity<job_id>},
+    sent<vacation::notice>{sent_by::entity<listing_batch::listing_batch_id>},
+    sent<set_watched>{sent_by::entity<watchers_id>},
+    sent<moderation::verdict>{sent_by::entity<moderation::case_id>},
+    sent<erase_person>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   auto made = std::visit(
@@ -428,9 +422,9 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
 
 // -- ask, show ------------------------------------------------------------------------------------
 
-std::string view_json(const state& s, const entity_id& viewer) {
+view view_of(const state& s, const entity_id& viewer) {
   const bool is_seller = s.seller == viewer;
-  return to_json(view{
+  return {
       .id = s.id,
       .seller_id = s.seller,
       .seller = {.id = s.seller},
@@ -445,17 +439,19 @@ std::string view_json(const state& s, const entity_id& viewer) {
       .allowed_actions =
           is_seller ? table.allowed_actions(s.phase, role::seller) : std::vector<std::string>{},
       .case_id = is_seller ? hiding_case(s) : std::nullopt,
-  });
+  };
 }
 
-std::string push_body_json(const state& s) {
-  return to_json(live_view{.id = s.id,
-                           .price = s.details.price.value,
-                           .quantity = s.quantity,
-                           .available = s.available(),
-                           .status = s.phase,
-                           .version = s.version_for_clients});
+static live_view live_view_of(const state& s) {
+  return {.id = s.id,
+          .price = s.details.price.value,
+          .quantity = s.quantity,
+          .available = s.available(),
+          .status = s.phase,
+          .version = s.version_for_clients};
 }
+
+std::string push_body_json(const state& s) { return to_json(live_view_of(s)); }
 
 namespace {
 
@@ -469,19 +465,19 @@ sale_status sale_status_of(phase now) {
   return now == phase::sold_out ? sale_status::sold_out : sale_status::off_sale;
 }
 
-result<answer> answer_query(const state& s, const read&, const context& ctx) {
+result<reply_value> answer_query(const state& s, const read&, const context& ctx) {
   if (!may_see(s, ctx.caller)) return entity_not_found();
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  return reply_value{view_of(s, ctx.caller)};
 }
-result<answer> answer_query(const state& s, const read_live_view&, const context& ctx) {
+result<reply_value> answer_query(const state& s, const read_live_view&, const context& ctx) {
   if (!may_see(s, ctx.caller)) return entity_not_found();
-  return answer{.bytes = push_body_json(s), .version = s.version};
+  return reply_value{live_view_of(s)};
 }
-result<answer> answer_query(const state& s, const moderation::read_reported&, const context&) {
+result<reply_value> answer_query(const state& s, const moderation::read_reported&, const context&) {
   if (!may_see(s, {})) return entity_not_found();
   return moderation::answer_reporter(content_of(s), s.review.standing);
 }
-result<answer> answer_query(const state& s, const read_quote&, const context& ctx) {
+result<reply_value> answer_query(const state& s, const read_quote&, const context& ctx) {
   if (!may_see(s, {})) return entity_not_found();
   const quote q{.listing_id = s.id,
                 .seller_id = s.seller,
@@ -492,12 +488,12 @@ result<answer> answer_query(const state& s, const read_quote&, const context& ct
                 .version = s.version,
                 .shipping_options = shipping_options_of(s.details),
                 .allows_offers = s.details.allow_offers.value_or(true)};
-  return answer{.bytes = packed(q), .version = s.version};
+  return reply_value{q};
 }
 
 }  // namespace
 
-result<answer> ask(const state& s, const query& q, const context& ctx) {
+result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   return std::visit([&](const auto& one) { return answer_query(s, one, ctx); }, q);
 }
 
@@ -506,21 +502,13 @@ result<answer> ask(const state& s, const query& q, const context& ctx) {
 std::vector<user_id> data_owners(const state& s) { return {s.seller}; }
 bool has_open_money(const state& s) { return s.held > 0; }
 
-const entity_kind& kind() {
-  static const retention_rule retention{
-      .time = &retention_times::checkouts,
-      .events = event_names<stock_reserved, reservation_released>(),
-      .first_decisions_min = decisions_worth_a_snapshot};
-  static const entity_kind made{
-      .prefix = listing_id::kind,
-      .name = "listing",
-      .make_entity = make_entity<state, command, event, query>,
-      .transitions = table.describe(),
-      .event_types = public_event_types(),
-      .personal_data = personal_data_use::exported_view,
-      .retention = &retention,
-      .indexes = {{"search", row_slot::id_ends_key}, {"seller", row_slot::id_ends_key}}};
-  return made;
-}
+static const retention_rule retention{.time = &retention_times::checkouts,
+                                      .events = event_names<stock_reserved, reservation_released>(),
+                                      .first_decisions_min = decisions_worth_a_snapshot};
+RESALEHUB_ENTITY_KIND("listing", .transitions = table.describe(),
+                      .event_types = public_event_types(),
+                      .personal_data = personal_data_use::exported_view, .retention = &retention,
+                      .indexes = {{"search", row_slot::id_ends_key},
+                                  {"seller", row_slot::id_ends_key}})
 
 }  // namespace resalehub::listing

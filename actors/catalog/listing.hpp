@@ -34,26 +34,12 @@ inline constexpr std::int64_t quantity_max = 1'000'000'000;
 inline constexpr std::size_t offers_max = 100;
 inline constexpr std::size_t images_max = 12;
 
-enum class condition { new_, like_new, good, fair, poor };
-BOOST_DESCRIBE_ENUM(condition, new_, like_new, good, fair, poor)
+BOOST_DEFINE_ENUM_CLASS(condition, new_, like_new, good, fair, poor)
 
-enum class language { en, de, fr, es };
-BOOST_DESCRIBE_ENUM(language, en, de, fr, es)
+BOOST_DEFINE_ENUM_CLASS(language, en, de, fr, es)
 
-enum class phase {
-  absent,
-  draft,
-  published,
-  paused,
-  sold_out,
-  closed,
-  removed,
-  pending_review,
-  changes_requested,
-  rejected
-};
-BOOST_DESCRIBE_ENUM(phase, absent, draft, published, paused, sold_out, closed, removed,
-                    pending_review, changes_requested, rejected)
+BOOST_DEFINE_ENUM_CLASS(phase, absent, draft, published, paused, sold_out, closed, removed,
+                        pending_review, changes_requested, rejected)
 
 /// The fields that the seller can edit. Add new fields of a listing here.
 struct details {
@@ -183,8 +169,7 @@ struct adjust_stock {
 };
 
 /// A line changes an existing listing, or creates one with this status.
-enum class import_mode { draft, published, update };
-BOOST_DESCRIBE_ENUM(import_mode, draft, published, update)
+BOOST_DEFINE_ENUM_CLASS(import_mode, draft, published, update)
 /// Sent by an import job for its seller. The reply is packed: true if the listing is new.
 struct import_line {
   user_id seller;
@@ -195,7 +180,7 @@ struct import_line {
 };
 RESALEHUB_DESCRIBE(import_line, seller, mode, fields, quantity, screening)
 
-// -- commands of a checkout: the reply is a packed `availability` ---------------------------------
+// -- commands of a checkout: the reply is the `availability` ---------------------------------
 
 /// Sent by a checkout to reserve stock. The reply is an `availability`. Refused with
 /// insufficient_stock (meta: available; your_checkout_id, if another checkout of the same buyer has
@@ -237,9 +222,6 @@ RESALEHUB_DESCRIBE(add_offer, buyer, made_at)
 struct restock {
   std::int64_t quantity;
 };
-using command = std::variant<create, edit, publish, pause, resume, close, remove, adjust_stock,
-                             import_line, hold, release, convert, add_offer, vacation::notice,
-                             restock, set_watched, moderation::verdict, erase_person>;
 RESALEHUB_DESCRIBE(create, body, seller)
 RESALEHUB_DESCRIBE(edit, body, screening)
 RESALEHUB_DESCRIBE(publish, screening, screened_text)
@@ -391,11 +373,10 @@ RESALEHUB_DESCRIBE(stock_event_data, available, reserved, sold)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< The reply is the `view`. Only the seller can read a draft or removed listing.
-/// The reply is an encoded `quote`, or not_found for a draft or removed listing.
+struct read {};  ///< Only the seller can read a draft or removed listing.
+/// The reply is the `quote`, or not_found for a draft or removed listing.
 struct read_quote {};
 struct read_live_view {};  ///< Like `read`, but the reply is the `live_view`.
-using query = std::variant<read, read_quote, read_live_view, moderation::read_reported>;
 
 // -- answers --------------------------------------------------------------------------------------
 
@@ -429,8 +410,7 @@ struct live_view {
 };
 RESALEHUB_DESCRIBE(live_view, id, price, quantity, available, status, version)
 
-enum class sale_status { off_sale, on_sale, sold_out };
-BOOST_DESCRIBE_ENUM(sale_status, off_sale, on_sale, sold_out)
+BOOST_DEFINE_ENUM_CLASS(sale_status, off_sale, on_sale, sold_out)
 
 /// The facts about a listing that carts and checkouts need.
 struct quote {
@@ -475,5 +455,16 @@ struct filter_fields {
   phase status;
 };
 RESALEHUB_DESCRIBE(filter_fields, category, condition, price, status)
+
+RESALEHUB_PROTOCOL(
+    listing_id, view,
+    command_list<
+        client_reply<view, create, edit, publish, pause, resume, close, remove, adjust_stock>,
+        internal_reply<availability, hold, release, convert, restock>,
+        internal_reply<bool, import_line>,
+        no_reply<add_offer, vacation::notice, set_watched, moderation::verdict, erase_person>>,
+    query_list<client_reply<view, read>, client_reply<live_view, read_live_view>,
+               internal_reply<quote, read_quote>,
+               internal_reply<moderation::submission, moderation::read_reported>>)
 
 }  // namespace resalehub::listing

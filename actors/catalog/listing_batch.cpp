@@ -1,6 +1,5 @@
 #include "actors/catalog/listing_batch.hpp"
 
-#include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"
 
 namespace resalehub::listing_batch {
@@ -8,17 +7,13 @@ namespace resalehub::listing_batch {
 constexpr auto table =
     make_state_machine<phase>({{phase::active, action<update>, role::saga, phase::active}});
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<update>(c)) return sent_by::entity<vacation::vacation_id>;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<update>{sent_by::entity<vacation::vacation_id>})
 
 result<decision<event>> decide(const state& s, const command& c, const context&) {
   const auto& [received, new_listing] = std::get<update>(c);
   const bool is_newer = received.number > s.notice.number;
   const auto latest = is_newer ? received : s.notice;
-  decision<event> d{.events = {updated{.notice = latest, .new_listing = new_listing}},
-                    .reply = empty_reply()};
+  decision<event> d{.events = {updated{.notice = latest, .new_listing = new_listing}}};
   const auto notify = [&](const listing_id& listing) {
     d.effects.push_back(send_to<std::variant<vacation::notice>>(listing, latest));
   };
@@ -34,15 +29,7 @@ void apply(state& s, const event& e) {
   ++s.version;
 }
 
-result<answer> ask(const state&, const query&, const context&) { return entity_not_found(); }
-
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = listing_batch_id::kind,
-                                .name = "listing_batch",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .personal_data = personal_data_use::none};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("listing_batch", .transitions = table.describe(),
+                      .personal_data = personal_data_use::none)
 
 }  // namespace resalehub::listing_batch

@@ -13,8 +13,7 @@ namespace resalehub::listing_batch {
 
 using listing_batch_id = id<kind_prefix{"lbt"}.packed>;
 
-enum class phase { active };
-BOOST_DESCRIBE_ENUM(phase, active)
+BOOST_DEFINE_ENUM_CLASS(phase, active)
 
 struct state {
   vacation::notice notice;
@@ -23,11 +22,10 @@ struct state {
 };
 RESALEHUB_DESCRIBE(state, notice, listings, version)
 
-struct update {  ///< Sent by the vacation switch. The reply is empty.
+struct update {  ///< Sent by the vacation switch.
   vacation::notice notice;
   std::optional<listing_id> new_listing = {};
 };
-using command = std::variant<update>;
 RESALEHUB_DESCRIBE(update, notice, new_listing)
 
 struct updated {
@@ -37,7 +35,6 @@ struct updated {
 using event = std::variant<updated>;
 RESALEHUB_DESCRIBE(updated, notice, new_listing)
 
-struct read {};  ///< Always refused with not_found. Operators inspect the state instead.
-using query = std::variant<read>;
+RESALEHUB_PROTOCOL(listing_batch_id, void, command_list<no_reply<update>>)
 
 }  // namespace resalehub::listing_batch

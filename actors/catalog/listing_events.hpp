@@ -11,7 +11,6 @@ bool ends_offers(const event& e);
 /// Returns true for events that change nothing that clients see.
 bool is_internal(const event& e);
 
-void apply(state& s, const event& e);
 void rebuild_lookups(state& s);
 void add_index_rows(const state& s, std::vector<index_row>& rows);
 void add_feed_events(const state& s, const event& e, feed_writer& feed);

@@ -1,7 +1,6 @@
 #include "actors/catalog/listing_import.hpp"
 
 #include "actors/entity/decision_draft.hpp"
-#include "actors/entity/refusals.hpp"
 
 namespace resalehub::listing {
 namespace {
@@ -26,7 +25,7 @@ std::vector<command> commands_of_line(const state& s, const import_line& line) {
 result<decision<event>> handle(const state& s, const import_line& line, const context& ctx) {
   decision_draft<state, event, apply> d{.s = s, .ctx = ctx};
   d.ctx.caller = line.seller;
-  d.made.reply.content = reply_bytes{packed(line.mode != import_mode::update)};
+  d.made.reply.content = reply_value{line.mode != import_mode::update};
   for (const auto& step : commands_of_line(s, line)) {
     auto made = decide(d.s, step, d.ctx);
     if (!made) return made;

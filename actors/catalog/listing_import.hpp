@@ -5,10 +5,6 @@
 
 namespace resalehub::listing {
 
-// Defined in listing.cpp.
-result<decision<event>> decide(const state& s, const command& c, const context& ctx);
-void apply(state& s, const event& e);
-
 /// Decides the seller's commands that the line stands for, all or none of them.
 result<decision<event>> handle(const state& s, const import_line& line, const context& ctx);
 

@@ -4,8 +4,6 @@
 
 namespace resalehub::listing {
 
-void apply(state& s, const event& e);
-
 sale_terms sale_terms_of(const state& s) {
   return {.price = s.details.price.value.amount,
           .stock = s.stock(),
@@ -42,7 +40,7 @@ bool may_be_news(const state& s, const event& e) {
 }  // namespace
 
 result<decision<event>> handle(const state& s, const set_watched& c, const context&) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (c.number <= s.watching.number) return d;
   d.events.push_back(watching_noted{c});
   // The listing may have changed since the first person has seen it.

@@ -4,7 +4,6 @@
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/ports/bucket.hpp"
-#include "base/json.hpp"
 
 namespace resalehub::picture {
 
@@ -101,7 +100,7 @@ decision_result handle(const state& s, const announce& c, const context& ctx) {
                     .at = ctx.now,
                     .is_direct = e.terms.store == store_kind::s3_direct && s.phase != phase::ready};
   return decision<event>{.events = {e},
-                         .reply = {.content = reply_bytes{packed(given)}, .created = true},
+                         .reply = {.content = reply_value{given}, .created = true},
                          .effects = {sweep_after(ctx.now, e.terms, e.upload),
                                      collect_at(ctx.now + e.terms.unused_ms)}};
 }
@@ -190,15 +189,12 @@ decision_result handle(const state& s, const erase_person& c, const context&) {
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<announce>(c)) return sent_by::person;
-  if (is_one_of<begin_storing, store_chunk, finish, refuse>(c)) return sent_by::gateway;
-  if (is_one_of<count_use, count_hidden_use>(c))
-    return sent_by::person | sent_by::entity<listing_id, room_id>;
-  if (is_one_of<moderation::verdict>(c)) return sent_by::entity<moderation::case_id>;
-  if (is_one_of<sweep, collect, erase_person>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<announce>{sent_by::person},
+                  sent<begin_storing, store_chunk, finish, refuse>{sent_by::gateway},
+                  sent<count_use, count_hidden_use>{sent_by::person |
+                                                    sent_by::entity<listing_id, room_id>},
+                  sent<moderation::verdict>{sent_by::entity<moderation::case_id>},
+                  sent<sweep, collect, erase_person>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   if (s.phase == phase::absent && !std::holds_alternative<announce>(c)) return entity_not_found();
@@ -241,32 +237,29 @@ void apply_event(state& s, const deleted&) {
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- ask, show, index -----------------------------------------------------------------------------
 
-std::string view_json(const state& s, const entity_id&) {
-  return to_json(view{.id = s.source.id,
-                      .url = media_path(s.source.id),
-                      .content_type = s.manifest.content_type,
-                      .largest = s.manifest.files.empty() ? file{} : s.manifest.files.back(),
-                      .status = s.standing.status});
+view view_of(const state& s, const entity_id&) {
+  return {.id = s.source.id,
+          .url = media_path(s.source.id),
+          .content_type = s.manifest.content_type,
+          .largest = s.manifest.files.empty() ? file{} : s.manifest.files.back(),
+          .status = s.standing.status};
 }
 
-result<answer> ask(const state& s, const query& q, const context& ctx) {
+result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   if (std::holds_alternative<read_state>(q)) {
     if (s.phase == phase::absent || !ctx.is_from(sent_by::gateway)) return entity_not_found();
-    return answer{.bytes = packed(s), .version = s.version};
+    return reply_value{s};
   }
   if (s.phase != phase::ready) return entity_not_found();
   if (std::holds_alternative<moderation::read_reported>(q))
     return moderation::answer_reporter(content_of(s), s.standing);
   const bool is_kept = s.uses > 0 || ctx.now - s.touched_at < s.terms.unused_ms / 2;
   if (ctx.caller != s.source.owner || !is_kept) return entity_not_found();
-  return answer{};
+  return reply_value{done{}};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
@@ -291,16 +284,10 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
     feed.add(picture_events["picture.deleted"], data, {data.owner_id});
 }
 
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = picture_id::kind,
-                                .name = "picture",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .event_types = describe_events(picture_events),
-                                .personal_data = personal_data_use::exported_fields,
-                                .indexes = {{"pictures", row_slot::id_text_starts_key},
-                                            {"picture_chunks", row_slot::id_in_index_name}}};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("picture", .transitions = table.describe(),
+                      .event_types = describe_events(picture_events),
+                      .personal_data = personal_data_use::exported_fields,
+                      .indexes = {{"pictures", row_slot::id_text_starts_key},
+                                  {"picture_chunks", row_slot::id_in_index_name}})
 
 }  // namespace resalehub::picture

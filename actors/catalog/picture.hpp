@@ -73,8 +73,7 @@ std::string media_path(const picture_id& id);
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { absent, awaited, storing, ready, deleted };
-BOOST_DESCRIBE_ENUM(phase, absent, awaited, storing, ready, deleted)
+BOOST_DEFINE_ENUM_CLASS(phase, absent, awaited, storing, ready, deleted)
 
 struct state {
   picture::phase phase = phase::absent;
@@ -105,7 +104,7 @@ RESALEHUB_DESCRIBE(state, phase, source, terms, upload, open_since, manifest, st
 
 // -- commands -------------------------------------------------------------------------------------
 
-/// Sent by the owner. Opens an upload, or prolongs the open one. The reply is a packed `grant`.
+/// Sent by the owner. Opens an upload, or prolongs the open one.
 struct announce {
   picture::source source;
   picture::terms terms;
@@ -122,7 +121,7 @@ struct store_chunk {
   std::uint64_t number;
   std::string bytes;
 };
-struct finish {  ///< The reply is the `view`.
+struct finish {
   std::uint64_t upload;
   moderation::screening screening = {};
 };
@@ -136,8 +135,6 @@ struct sweep {
   store_kind store;
 };
 struct collect {};  ///< Sent by a timer: deletes the picture if it is still unused.
-using command = std::variant<announce, begin_storing, store_chunk, finish, refuse, sweep, collect,
-                             count_use, count_hidden_use, moderation::verdict, erase_person>;
 RESALEHUB_DESCRIBE(announce, source, terms)
 RESALEHUB_DESCRIBE(begin_storing, upload, manifest)
 RESALEHUB_DESCRIBE(store_chunk, upload, number, bytes)
@@ -183,11 +180,10 @@ RESALEHUB_DESCRIBE(event_data, owner_id)
 
 // -- queries and answers --------------------------------------------------------------------------
 
-struct read_state {};  ///< Sent by the gateway. The reply is the packed `state`.
+struct read_state {};  ///< Sent by the gateway.
 /// Sent for a person who wants to show the picture. Refused with not_found unless it is theirs and
 /// is kept for at least half of `unused_ms`, in which the `count_use` has to arrive.
 struct check_usable {};
-using query = std::variant<read_state, check_usable, moderation::read_reported>;
 
 struct grant {
   std::uint64_t upload;
@@ -204,6 +200,12 @@ struct view {
 RESALEHUB_DESCRIBE(grant, upload, at, is_direct)
 RESALEHUB_DESCRIBE(view, id, url, content_type, largest, status)
 
-std::string view_json(const state& s, const entity_id& viewer);
+RESALEHUB_PROTOCOL(
+    picture_id, view,
+    command_list<client_reply<view, finish>, internal_reply<grant, announce>,
+                 no_reply<begin_storing, store_chunk, refuse, sweep, collect, count_use,
+                          count_hidden_use, moderation::verdict, erase_person>>,
+    query_list<internal_reply<state, read_state>, no_reply<check_usable>,
+               internal_reply<moderation::submission, moderation::read_reported>>)
 
 }  // namespace resalehub::picture

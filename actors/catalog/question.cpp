@@ -3,7 +3,6 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
-#include "base/json.hpp"
 
 namespace resalehub::question {
 
@@ -53,7 +52,7 @@ result<decision<event>> handle(const state& s, const submit& c, const context& c
   if (c.details.seller_id == user_id{}) return entity_not_found();
   if (c.details.seller_id == ctx.caller)
     return problem{code::forbidden, "you cannot ask a question about your own listing"};
-  if (auto to = table.next(s.phase, c, role::anyone); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::anyone));
   decision<event> d{.reply = {.created = true}};
   const auto standing = moderation::submit(question_content(c.details), c.screening, {}, d.effects);
   submitted e{.details = c.details, .revision = standing.revision};
@@ -67,7 +66,7 @@ result<decision<event>> handle(const state& s, const submit& c, const context& c
 result<decision<event>> handle(const state& s, const moderation::verdict& c, const context& ctx) {
   if (s.phase == phase::absent) return entity_not_found();
   const bool is_about_answer = c.content.item == answer_item;
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (!moderation::is_current(c, is_about_answer ? s.answer_standing : s.standing, ctx)) return d;
   if (is_about_answer) d.events = {answer_moderated{c.standing}};
   else if (!c.standing.is_public()) d.events = {rejected{}};
@@ -79,7 +78,7 @@ result<decision<event>> handle(const state& s, const answer_& c, const context& 
   if (!may_see(s, ctx.caller)) return entity_not_found();
   if (ctx.caller != s.details.seller_id)
     return problem{code::forbidden, "only the seller can answer"};
-  if (auto to = table.next(s.phase, c, role::seller); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::seller));
   if (c.screening.action == moderation::rule_action::block)
     return moderation::content_blocked_problem();
   decision<event> d;
@@ -91,15 +90,10 @@ result<decision<event>> handle(const state& s, const answer_& c, const context& 
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<submit, answer_>(c)) return sent_by::person;
-  if (is_one_of<moderation::verdict>(c)) return sent_by::entity<moderation::case_id>;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<submit, answer_>{sent_by::person},
+                  sent<moderation::verdict>{sent_by::entity<moderation::case_id>})
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
-}
+RESALEHUB_DECIDE_BY_HANDLE()
 
 // -- apply ----------------------------------------------------------------------------------------
 
@@ -131,14 +125,11 @@ void apply_event(state& s, const answered& e) {
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- ask, show, index -----------------------------------------------------------------------------
 
-std::string view_json(const state& s, const entity_id& viewer) {
+view view_of(const state& s, const entity_id& viewer) {
   const bool sells = viewer == s.details.seller_id;
   view v{.details = s.details,
          .status = s.phase,
@@ -148,10 +139,10 @@ std::string view_json(const state& s, const entity_id& viewer) {
          .allowed_actions = table.allowed_actions(s.phase, sells ? role::seller : role::anyone)};
   if (s.answer && (sells || s.answer_standing.is_public())) v.answer = s.answer->unmarked();
   else if (s.phase == phase::answered) v.status = phase::approved;
-  return to_json(v);
+  return v;
 }
 
-result<answer> ask(const state& s, const query& q, const context& ctx) {
+result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   if (!may_see(s, ctx.caller)) return entity_not_found();
   if (const auto* reported = std::get_if<moderation::read_reported>(&q)) {
     if (reported->item != answer_item)
@@ -159,7 +150,7 @@ result<answer> ask(const state& s, const query& q, const context& ctx) {
     if (!s.answer) return entity_not_found();
     return moderation::answer_reporter(answer_content(s, *s.answer), s.answer_standing);
   }
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  return reply_value{view_of(s, ctx.caller)};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
@@ -195,15 +186,9 @@ std::vector<user_id> data_owners(const state& s) {
 }
 user_id data_owner(const state&, const details& asked) { return asked.author.id; }
 
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = question_id::kind,
-                                .name = "question",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .event_types = describe_events(question_events),
-                                .personal_data = personal_data_use::exported_fields,
-                                .indexes = {{"questions", row_slot::id_ends_key}}};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("question", .transitions = table.describe(),
+                      .event_types = describe_events(question_events),
+                      .personal_data = personal_data_use::exported_fields,
+                      .indexes = {{"questions", row_slot::id_ends_key}})
 
 }  // namespace resalehub::question

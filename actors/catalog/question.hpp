@@ -40,8 +40,7 @@ RESALEHUB_DESCRIBE(text_body, text)
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { absent, pending, approved, answered, rejected };
-BOOST_DESCRIBE_ENUM(phase, absent, pending, approved, answered, rejected)
+BOOST_DEFINE_ENUM_CLASS(phase, absent, pending, approved, answered, rejected)
 
 struct state {
   question::details details;
@@ -65,7 +64,6 @@ struct answer_ {
   text_body body;
   moderation::screening screening = {};
 };
-using command = std::variant<submit, answer_, moderation::verdict>;
 RESALEHUB_DESCRIBE(submit, details, screening)
 RESALEHUB_DESCRIBE(answer_, body, screening)
 
@@ -101,8 +99,7 @@ RESALEHUB_DESCRIBE(event_data, listing_id, seller_id, author_id)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< The reply is the `view` of the question.
-using query = std::variant<read, moderation::read_reported>;
+struct read {};
 
 struct view {
   question::details details;
@@ -113,5 +110,10 @@ struct view {
   std::vector<std::string> allowed_actions;
 };
 RESALEHUB_DESCRIBE(view, details, status, answer, answer_status, version, allowed_actions)
+
+RESALEHUB_PROTOCOL(question_id, view,
+                   command_list<client_reply<view, submit, answer_>, no_reply<moderation::verdict>>,
+                   query_list<client_reply<view, read>,
+                              internal_reply<moderation::submission, moderation::read_reported>>)
 
 }  // namespace resalehub::question

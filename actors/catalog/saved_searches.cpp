@@ -3,7 +3,6 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/typed_entity.hpp"
-#include "base/json.hpp"
 
 namespace resalehub::saved_searches {
 
@@ -45,7 +44,7 @@ result<decision<event>> handle(const state& s, const save& c, const context& ctx
     return problem{code::forbidden, "you cannot follow yourself"};
   for (const auto& one : s.searches)
     if (one.criteria.unmarked() == c.criteria)
-      return decision<event>{.reply = {.content = reply_bytes{to_json(view_of(one))}}};
+      return decision<event>{.reply = {.content = reply_value{view_of(one)}}};
   if (s.searches.size() >= searches_max)
     return problem{code::limit_exceeded, "you have too many saved searches and followed sellers"}
         .with("max", std::int64_t{searches_max});
@@ -54,7 +53,7 @@ result<decision<event>> handle(const state& s, const save& c, const context& ctx
                           .created_at = ctx.now,
                           .reported_until = ctx.now};
   return decision<event>{.events = {saved{.owner = owner_of(ctx), .search = made}},
-                         .reply = {.content = reply_bytes{to_json(view_of(made))}, .created = true},
+                         .reply = {.content = reply_value{view_of(made)}, .created = true},
                          .effects = {schedule_run(made.id, ctx.now + wait_min)}};
 }
 
@@ -65,13 +64,13 @@ void remove_search(const search_id& id, decision<event>& d) {
 
 result<decision<event>> handle(const state& s, const remove& c, const context& ctx) {
   if (ctx.caller != owner_of(ctx)) return entity_not_found();
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (find_search(s, c.id) != nullptr) remove_search(c.id, d);
   return d;
 }
 
 result<decision<event>> handle(const state& s, const erase_person&, const context&) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   for (const auto& one : s.searches) remove_search(one.id, d);
   return d;
 }
@@ -83,7 +82,7 @@ struct run_tag {
 RESALEHUB_DESCRIBE(run_tag, id, until)
 
 result<decision<event>> handle(const state& s, const run& c, const context& ctx) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   const auto* known = find_search(s, c.id);
   if (known == nullptr) return d;
   const run_tag tag{.id = c.id, .until = ctx.now - index_delay};
@@ -96,19 +95,19 @@ result<decision<event>> handle(const state& s, const run& c, const context& ctx)
   d.effects.push_back(call_port{.port = std::string{search::port_name},
                                 .key = {},
                                 .request = packed(request),
-                                .tag = to_json(tag)});
+                                .tag = encode_in_format(tag, ctx.format)});
   return d;
 }
 
 result<decision<event>> handle(const state& s, const receive_answer& c, const context& ctx) {
-  const auto tag = from_own_json<run_tag>(c.tag);
+  const auto tag = decode_any_format<run_tag>(c.tag);
   if (!tag) return entity_not_found();
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   const auto* known = find_search(s, tag->id);
   if (known == nullptr) return d;
   auto wait = std::clamp(ctx.now - known->created_at, wait_min, wait_max);
   if (search::results found; unpack(c.value, found) && !found.hits.empty()) {
-    const auto newest = from_own_json<search::hit_view>(found.hits.front().json);
+    const auto& newest = found.hits.front().view;
     d.events.push_back(
         matched{.matches = {.saved_search_id = tag->id,
                             .count = found.total,
@@ -137,32 +136,24 @@ void apply_event(state& s, const matched& e) {
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<save, remove>(c)) return sent_by::person;
-  if (is_one_of<run, receive_answer, erase_person>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<save, remove>{sent_by::person},
+                  sent<run, receive_answer, erase_person>{sent_by::self})
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
-}
+RESALEHUB_DECIDE_BY_HANDLE()
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- ask, show ------------------------------------------------------------------------------------
 
-std::string view_json(const state& s, const entity_id&) {
+list view_of(const state& s, const entity_id&) {
   list all;
   for (const auto& one : s.searches) all.data.push_back(view_of(one));
-  return to_json(all);
+  return all;
 }
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<reply_value> ask(const state& s, const query&, const context& ctx) {
   if (ctx.caller != owner_of(ctx)) return entity_not_found();
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  return reply_value{view_of(s, ctx.caller)};
 }
 
 std::vector<user_id> data_owners(const state& s) { return {s.owner}; }
@@ -184,17 +175,10 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
   else feed.add(search_events["saved_search.matched"], found->matches, {s.owner});
 }
 
-const entity_kind& kind() {
-  static const retention_rule retention{.time = &retention_times::notifications,
-                                        .events = event_names<matched>()};
-  static const entity_kind made{.prefix = saved_searches_id::kind,
-                                .name = "saved_searches",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .event_types = describe_events(search_events),
-                                .personal_data = personal_data_use::exported_view,
-                                .retention = &retention};
-  return made;
-}
+static const retention_rule retention{.time = &retention_times::notifications,
+                                      .events = event_names<matched>()};
+RESALEHUB_ENTITY_KIND("saved_searches", .transitions = table.describe(),
+                      .event_types = describe_events(search_events),
+                      .personal_data = personal_data_use::exported_view, .retention = &retention)
 
 }  // namespace resalehub::saved_searches

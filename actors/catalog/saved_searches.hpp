@@ -21,8 +21,7 @@ inline constexpr milliseconds index_delay{5'000};
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { active };
-BOOST_DESCRIBE_ENUM(phase, active)
+BOOST_DEFINE_ENUM_CLASS(phase, active)
 
 struct saved_search {
   search_id id;
@@ -51,7 +50,6 @@ struct remove {  ///< Sent by the owner. The reply is empty, also if there is no
 struct run {  ///< Sent by the timer.
   search_id id;
 };
-using command = std::variant<save, remove, run, receive_answer, erase_person>;
 RESALEHUB_DESCRIBE(save, criteria)
 RESALEHUB_DESCRIBE(remove, id)
 RESALEHUB_DESCRIBE(run, id)
@@ -85,8 +83,7 @@ RESALEHUB_DESCRIBE(matched, matches, until)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< Sent by the owner. The reply is the `list` as JSON.
-using query = std::variant<read>;
+struct read {};  ///< Sent by the owner.
 
 struct view {
   search_id id;
@@ -99,5 +96,10 @@ struct list {
 };
 RESALEHUB_DESCRIBE(view, id, criteria, followed, created_at)
 RESALEHUB_DESCRIBE(list, data)
+
+RESALEHUB_PROTOCOL(
+    saved_searches_id, list,
+    command_list<client_reply<view, save>, no_reply<remove, run, receive_answer, erase_person>>,
+    query_list<client_reply<list, read>>)
 
 }  // namespace resalehub::saved_searches

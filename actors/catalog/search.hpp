@@ -68,9 +68,9 @@ enum class word_mode {
   optional,     ///< the words only rank the listings
   complete,     ///< the results are `completions` of the last word instead of hits
 };
-enum class sort_order { relevance, last_published, last_created, cheapest, dearest, nearest };
+BOOST_DEFINE_ENUM_CLASS(sort_order, relevance, last_published, last_created, cheapest, dearest,
+                        nearest)
 BOOST_DESCRIBE_ENUM(word_mode, exact, approximate, optional, complete)
-BOOST_DESCRIBE_ENUM(sort_order, relevance, last_published, last_created, cheapest, dearest, nearest)
 
 struct request {
   search::criteria criteria = {};
@@ -81,13 +81,15 @@ struct request {
   sort_order sort = sort_order::relevance;
   std::string after = {};  ///< the `key` of the last hit of the previous page
   std::uint32_t limit = 20;
-  bool with_counts = true;  ///< fill `total` and `facets`
-  bool with_json = true;
+  bool with_counts = true;                         ///< fill `total` and `facets`
+  bool with_json = true;                           ///< fill the `view` of each hit
   std::vector<commit_token> min_commits = {};      ///< the results must include these commits
   std::optional<std::uint64_t> auction_seed = {};  ///< if present, the results have `bids`
+  /// False for a node of format 6, which reads the `json` of a hit instead of its `view`.
+  bool reads_views = false;
 };
 RESALEHUB_DESCRIBE(request, criteria, published_after, published_until, except_seller, words, sort,
-                   after, limit, with_counts, with_json, min_commits, auction_seed)
+                   after, limit, with_counts, with_json, min_commits, auction_seed, reads_views)
 
 // -- results --------------------------------------------------------------------------------------
 
@@ -110,15 +112,17 @@ RESALEHUB_DESCRIBE(hit_view, card, seller, snippet, distance_m, sponsored, ad_to
 struct hit {
   std::string key;  ///< hits are sorted by it; it ends with the id
   listing_id id;
-  /// The `hit_view`. Empty without `with_json`, and if the listing has just ceased to match.
-  std::string json = {};
+  /// Empty without `with_json`, and if the listing has just ceased to match.
+  std::optional<hit_view> view = {};
+  std::string json = {};  ///< replaces `view` in messages from and to a node of format 6
 };
 
 struct matching_bid {
   auction::bid bid;
-  std::string json;  ///< of its listing, as in a `hit`
+  std::optional<hit_view> view;  ///< of its listing, as in a `hit`
+  std::string json;
 };
-RESALEHUB_DESCRIBE(matching_bid, bid, json)
+RESALEHUB_DESCRIBE(matching_bid, bid, view, json)
 
 using counts = std::map<std::string, std::uint64_t>;
 struct facet_counts {
@@ -135,7 +139,7 @@ struct results {
   std::uint64_t index_seq = 0;  ///< sum of the log indexes up to which the partitions are indexed
   std::vector<matching_bid> bids = {};  ///< the best ones of each node
 };
-RESALEHUB_DESCRIBE(hit, key, id, json)
+RESALEHUB_DESCRIBE(hit, key, id, view, json)
 RESALEHUB_DESCRIBE(facet_counts, category, condition)
 RESALEHUB_DESCRIBE(results, hits, has_more, total, facets, completions, index_seq, bids)
 

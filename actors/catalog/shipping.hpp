@@ -10,8 +10,7 @@
 
 namespace resalehub {
 
-enum class shipping_method { standard, express, pickup };
-BOOST_DESCRIBE_ENUM(shipping_method, standard, express, pickup)
+BOOST_DEFINE_ENUM_CLASS(shipping_method, standard, express, pickup)
 
 struct shipping_option {
   shipping_method method;

@@ -3,7 +3,6 @@
 #include "actors/catalog/listing_batch.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"
-#include "base/json.hpp"
 
 namespace resalehub::vacation {
 
@@ -59,7 +58,7 @@ result<decision<event>> switch_to(const state& s, const result<phase>& to,
 
 result<decision<event>> handle(const state& s, const standing_notice& c, const context& ctx) {
   if (!is_seller(ctx)) return entity_not_found();
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (c.number <= s.standing.number) return d;
   d.events.push_back(c);
   notify_batches(s, combine(position_of(s), c), ctx, d);
@@ -89,24 +88,17 @@ result<decision<event>> handle(const state& s, const add_listing&, const context
   const auto latest = combine(position_of(s), s.standing);
   return decision<event>{
       .events = {listing_counted{}},
-      .reply = empty_reply(),
       .effects = {update_batch(ctx, s.listings / listings_per_batch,
                                {.notice = latest, .new_listing = listing_id{ctx.caller}})}};
 }
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<start, end>(c)) return sent_by::person | sent_by::entity<deletion_id>;
-  if (is_one_of<standing_notice>(c)) return sent_by::person;
-  if (is_one_of<add_listing>(c)) return sent_by::entity<listing_id>;
-  if (is_one_of<expire>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<start, end>{sent_by::person | sent_by::entity<deletion_id>},
+                  sent<standing_notice>{sent_by::person},
+                  sent<add_listing>{sent_by::entity<listing_id>}, sent<expire>{sent_by::self})
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
-}
+RESALEHUB_DECIDE_BY_HANDLE()
 
 void apply(state& s, const event& e) {
   if (const auto* change = std::get_if<switched>(&e)) {
@@ -121,25 +113,19 @@ void apply(state& s, const event& e) {
   ++s.version;
 }
 
-std::string view_json(const state& s, const entity_id&) {
-  return to_json(view{.status = s.phase,
-                      .vacation_until = s.until,
-                      .version = s.version,
-                      .allowed_actions = table.allowed_actions(s.phase, role::seller)});
+view view_of(const state& s, const entity_id&) {
+  return {.status = s.phase,
+          .vacation_until = s.until,
+          .version = s.version,
+          .allowed_actions = table.allowed_actions(s.phase, role::seller)};
 }
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<reply_value> ask(const state& s, const query&, const context& ctx) {
   if (!is_seller(ctx)) return entity_not_found();
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  return reply_value{view_of(s, ctx.caller)};
 }
 
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = vacation_id::kind,
-                                .name = "vacation",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .personal_data = personal_data_use::none};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("vacation", .transitions = table.describe(),
+                      .personal_data = personal_data_use::none)
 
 }  // namespace resalehub::vacation

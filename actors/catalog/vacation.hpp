@@ -28,8 +28,7 @@ RESALEHUB_DESCRIBE(notice, number, is_away, is_restricted)
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { selling, away };
-BOOST_DESCRIBE_ENUM(phase, selling, away)
+BOOST_DEFINE_ENUM_CLASS(phase, selling, away)
 
 struct state {
   vacation::phase phase = phase::selling;
@@ -43,11 +42,10 @@ RESALEHUB_DESCRIBE(state, phase, notices, until, listings, version, standing)
 
 // -- commands -------------------------------------------------------------------------------------
 
-struct add_listing {};  ///< Sent by a listing when it is published. The reply is empty.
+struct add_listing {};  ///< Sent by a listing when it is published.
 struct expire {         ///< Sent by the timer of the notice with this number.
   std::uint64_t notice;
 };
-using command = std::variant<start, end, add_listing, expire, standing_notice>;
 RESALEHUB_DESCRIBE(expire, notice)
 
 // -- events ---------------------------------------------------------------------------------------
@@ -62,8 +60,7 @@ RESALEHUB_DESCRIBE(switched, notice, until)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< Sent by the seller. The reply is the `view`.
-using query = std::variant<read>;
+struct read {};  ///< Sent by the seller.
 
 struct view {
   phase status;
@@ -72,5 +69,10 @@ struct view {
   std::vector<std::string> allowed_actions;
 };
 RESALEHUB_DESCRIBE(view, status, vacation_until, version, allowed_actions)
+
+RESALEHUB_PROTOCOL(
+    vacation_id, view,
+    command_list<client_reply<view, start, end>, no_reply<add_listing, expire, standing_notice>>,
+    query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::vacation

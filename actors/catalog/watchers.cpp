@@ -34,7 +34,7 @@ send set_watched(const state& s, const context& ctx, bool is_watched) {
 result<decision<event>> handle(const state& s, const join& c, const context& ctx) {
   decision<event> d{
       .events = {joined{}},
-      .reply = {.content = reply_bytes{packed(s.news)}},
+      .reply = {.content = reply_value{s.news}},
       .effects = {store_row{.index = own_index(ctx), .key = key_of(ctx, c.wish), .value = {}}}};
   if (s.wishes == 0) d.effects.push_back(set_watched(s, ctx, true));
   return d;
@@ -42,7 +42,6 @@ result<decision<event>> handle(const state& s, const join& c, const context& ctx
 
 result<decision<event>> handle(const state& s, const leave& c, const context& ctx) {
   decision<event> d{.events = {left{}},
-                    .reply = empty_reply(),
                     .effects = {erase_row{.index = own_index(ctx), .key = key_of(ctx, c.wish)}}};
   if (s.wishes == 1) d.effects.push_back(set_watched(s, ctx, false));
   return d;
@@ -68,7 +67,7 @@ void end_sweep(const state& s, const context& ctx, decision<event>& d) {
 
 result<decision<event>> handle(const state& s, const listing::news& c, const context& ctx) {
   if (ctx.caller != listing_of(ctx)) return entity_not_found();
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (s.news && c.version <= s.news->version) return d;
   d.events.push_back(news_received{c});
   if (s.phase == phase::idle) start_sweep_if_needed(s, c, ctx, d);
@@ -95,7 +94,7 @@ void count_delivery(const state& s, const context& ctx, decision<event>& d) {
 
 result<decision<event>> handle(const state& s, const receive_answer& c, const context& ctx) {
   if (s.phase != phase::sweeping) return entity_not_found();
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (c.tag == page_tag) send_page(s, c.value, ctx, d);
   else count_delivery(s, ctx, d);
   return d;
@@ -103,16 +102,11 @@ result<decision<event>> handle(const state& s, const receive_answer& c, const co
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<join, leave>(c)) return sent_by::entity<wishlist::wishlist_id>;
-  if (is_one_of<listing::news>(c)) return sent_by::entity<listing_id>;
-  if (is_one_of<receive_answer>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<join, leave>{sent_by::entity<wishlist::wishlist_id>},
+                  sent<listing::news>{sent_by::entity<listing_id>},
+                  sent<receive_answer>{sent_by::self})
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
-}
+RESALEHUB_DECIDE_BY_HANDLE()
 
 // -- apply ----------------------------------------------------------------------------------------
 
@@ -134,21 +128,10 @@ void apply_event(state& s, const sweep_ended&) { s.phase = phase::idle; }
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
-result<answer> ask(const state&, const query&, const context&) { return entity_not_found(); }
-
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = listing::watchers_id::kind,
-                                .name = "watchers",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .personal_data = personal_data_use::none,
-                                .indexes = {{"watchers", row_slot::id_in_index_name}}};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("watchers", .transitions = table.describe(),
+                      .personal_data = personal_data_use::none,
+                      .indexes = {{"watchers", row_slot::id_in_index_name}})
 
 }  // namespace resalehub::watchers

@@ -15,8 +15,7 @@ std::string wishes_index(const listing::watchers_id& id);
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { idle, sweeping };
-BOOST_DESCRIBE_ENUM(phase, idle, sweeping)
+BOOST_DEFINE_ENUM_CLASS(phase, idle, sweeping)
 
 struct state {
   watchers::phase phase = phase::idle;
@@ -31,16 +30,15 @@ RESALEHUB_DESCRIBE(state, phase, wishes, news, swept_occasion, continue_after, u
 
 // -- commands -------------------------------------------------------------------------------------
 
-/// Sent by a wishlist. The reply is the packed `state::news`, which a sweep may have passed on
-/// while this command was under way.
+/// Sent by a wishlist. The reply is the `state::news`, which a sweep may have passed on while this
+/// command was under way.
 struct join {
   std::uint64_t wish;
 };
-/// Sent by a wishlist after the answer to its `join` of the same wish. The reply is empty.
+/// Sent by a wishlist after the answer to its `join` of the same wish.
 struct leave {
   std::uint64_t wish;
 };
-using command = std::variant<join, leave, listing::news, receive_answer>;
 RESALEHUB_DESCRIBE(join, wish)
 RESALEHUB_DESCRIBE(leave, wish)
 
@@ -63,7 +61,8 @@ using event =
 RESALEHUB_DESCRIBE(news_received, news)
 RESALEHUB_DESCRIBE(page_sent, continue_after, deliveries)
 
-struct read {};  ///< Always refused with not_found. Operators inspect the state instead.
-using query = std::variant<read>;
+RESALEHUB_PROTOCOL(listing::watchers_id, void,
+                   command_list<internal_reply<std::optional<listing::news>, join>,
+                                no_reply<leave, listing::news, receive_answer>>)
 
 }  // namespace resalehub::watchers

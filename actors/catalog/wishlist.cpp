@@ -5,7 +5,6 @@
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
-#include "base/json.hpp"
 
 namespace resalehub::wishlist {
 
@@ -42,7 +41,7 @@ result<decision<event>> handle(const state& s, const add& c, const context& ctx)
   if (const auto* known = find_wish(s, id)) {
     auto changed = known->item;
     changed.alert = c.alert;
-    decision<event> d{.reply = {.content = reply_bytes{to_json(changed)}}};
+    decision<event> d{.reply = {.content = reply_value{changed}}};
     if (changed != known->item) d.events.push_back(alert_changed{.listing = id, .alert = c.alert});
     return d;
   }
@@ -57,11 +56,12 @@ result<decision<event>> handle(const state& s, const add& c, const context& ctx)
                   .number = s.version,
                   .known_version = c.quote.version,
                   .lowest_price = c.quote.unit_price.amount};
-  return decision<event>{.events = {added{.owner = owner_of(ctx), .wish = made}},
-                         .reply = {.content = reply_bytes{to_json(made.item)}, .created = true},
-                         .effects = {send_to<watchers::command>(
-                             listing::watchers_of(id), watchers::join{made.number},
-                             to_json(join_tag{.listing = id, .wish = made.number}))}};
+  return decision<event>{
+      .events = {added{.owner = owner_of(ctx), .wish = made}},
+      .reply = {.content = reply_value{made.item}, .created = true},
+      .effects = {send_to<watchers::command>(
+          listing::watchers_of(id), watchers::join{made.number},
+          encode_in_format(join_tag{.listing = id, .wish = made.number}, ctx.format))}};
 }
 
 send leave_watchers(const listing_id& id, std::uint64_t wish) {
@@ -76,13 +76,13 @@ void remove_wish(const wish& one, decision<event>& d) {
 
 result<decision<event>> handle(const state& s, const remove& c, const context& ctx) {
   if (ctx.caller != owner_of(ctx)) return entity_not_found();
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (const auto* known = find_wish(s, c.listing)) remove_wish(*known, d);
   return d;
 }
 
 result<decision<event>> handle(const state& s, const erase_person&, const context&) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   for (const auto& [id, one] : s.wishes) remove_wish(one, d);
   return d;
 }
@@ -110,37 +110,31 @@ void add_alerts(const wish& one, const listing::news& news, instant now, decisio
 }
 
 result<decision<event>> handle(const state& s, const listing::news& c, const context& ctx) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (const auto* known = find_wish(s, {ctx.caller.slot, ctx.caller.unique}))
     add_alerts(*known, c, ctx.now, d);
   return d;
 }
 
 result<decision<event>> handle(const state& s, const receive_answer& c, const context& ctx) {
-  const auto tag = from_own_json<join_tag>(c.tag);
+  const auto tag = decode_any_format<join_tag>(c.tag);
   std::optional<listing::news> news;
   if (!tag || !unpack(c.value, news)) return entity_not_found();
   const auto* known = find_wish(s, tag->listing);
   if (known == nullptr || known->number != tag->wish)
-    return decision<event>{.reply = empty_reply(),
-                           .effects = {leave_watchers(tag->listing, tag->wish)}};
-  decision<event> d{.events = {joined{tag->listing}}, .reply = empty_reply()};
+    return decision<event>{.effects = {leave_watchers(tag->listing, tag->wish)}};
+  decision<event> d{.events = {joined{tag->listing}}};
   if (news) add_alerts(*known, *news, ctx.now, d);
   return d;
 }
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<add, remove>(c)) return sent_by::person;
-  if (is_one_of<listing::news>(c)) return sent_by::entity<listing::watchers_id>;
-  if (is_one_of<receive_answer, erase_person>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<add, remove>{sent_by::person},
+                  sent<listing::news>{sent_by::entity<listing::watchers_id>},
+                  sent<receive_answer, erase_person>{sent_by::self})
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
-}
+RESALEHUB_DECIDE_BY_HANDLE()
 
 // -- apply ----------------------------------------------------------------------------------------
 
@@ -172,10 +166,7 @@ std::vector<item> items_of(const state& s) {
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- ask, show ------------------------------------------------------------------------------------
 
@@ -183,11 +174,11 @@ std::string sort_key(const item& one) {
   return row_key::newest_first(one.added_at, one.listing_id);
 }
 
-std::string view_json(const state& s, const entity_id&) { return to_json(items_of(s)); }
+std::vector<item> view_of(const state& s, const entity_id&) { return items_of(s); }
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<reply_value> ask(const state& s, const query&, const context& ctx) {
   if (ctx.caller != owner_of(ctx)) return entity_not_found();
-  return answer{.bytes = packed(items_of(s))};
+  return reply_value{items_of(s)};
 }
 
 std::vector<user_id> data_owners(const state& s) { return {s.owner}; }
@@ -211,17 +202,10 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
            {s.owner});
 }
 
-const entity_kind& kind() {
-  static const retention_rule retention{.time = &retention_times::notifications,
-                                        .events = event_names<alerted>()};
-  static const entity_kind made{.prefix = wishlist_id::kind,
-                                .name = "wishlist",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .event_types = describe_events(wish_events),
-                                .personal_data = personal_data_use::exported_view,
-                                .retention = &retention};
-  return made;
-}
+static const retention_rule retention{.time = &retention_times::notifications,
+                                      .events = event_names<alerted>()};
+RESALEHUB_ENTITY_KIND("wishlist", .transitions = table.describe(),
+                      .event_types = describe_events(wish_events),
+                      .personal_data = personal_data_use::exported_view, .retention = &retention)
 
 }  // namespace resalehub::wishlist

@@ -37,8 +37,7 @@ RESALEHUB_DESCRIBE_GROUP(item, listing_id, title, added_price, added_at, alert)
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { active };
-BOOST_DESCRIBE_ENUM(phase, active)
+BOOST_DEFINE_ENUM_CLASS(phase, active)
 
 struct wish {
   wishlist::item item;
@@ -61,21 +60,19 @@ RESALEHUB_DESCRIBE(state, owner, wishes, version)
 
 // -- commands -------------------------------------------------------------------------------------
 
-struct add {  ///< Sent by the owner, also to change the alert. The reply is the `item` as JSON.
+struct add {  ///< Sent by the owner, also to change the alert.
   listing::quote quote;
   alert_settings alert = {};
 };
 struct remove {  ///< Sent by the owner. The reply is empty, also if there is no such wish.
   listing_id listing;
 };
-using command = std::variant<add, remove, listing::news, receive_answer, erase_person>;
 RESALEHUB_DESCRIBE(add, quote, alert)
 RESALEHUB_DESCRIBE(remove, listing)
 
 // -- events ---------------------------------------------------------------------------------------
 
-enum class occasion { cheaper, back_on_sale, nearly_gone };
-BOOST_DESCRIBE_ENUM(occasion, cheaper, back_on_sale, nearly_gone)
+BOOST_DEFINE_ENUM_CLASS(occasion, cheaper, back_on_sale, nearly_gone)
 
 struct added {
   user_id owner;
@@ -114,10 +111,14 @@ RESALEHUB_DESCRIBE(event_data, listing_id, title, amount)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< Sent by the owner. The reply is a packed `std::vector<item>`, newest first.
-using query = std::variant<read>;
+struct read {};  ///< Sent by the owner. The reply is the `std::vector<item>`, newest first.
 
 /// Returns the key by which `read` sorts.
 std::string sort_key(const item& one);
+
+RESALEHUB_PROTOCOL(wishlist_id, std::vector<item>,
+                   command_list<client_reply<item, add>,
+                                no_reply<remove, listing::news, receive_answer, erase_person>>,
+                   query_list<internal_reply<std::vector<item>, read>>)
 
 }  // namespace resalehub::wishlist

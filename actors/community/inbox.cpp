@@ -48,10 +48,7 @@ void apply_event(state& s, const closed&) { s.is_closed = true; }
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- decide: sending ------------------------------------------------------------------------------
 
@@ -194,12 +191,13 @@ void notify(draft& d, const feed_event& cause, const notice& news) {
                          .value = packed(row)});
   d.add_effect(push{.channel = user_channel(owner_of(d.ctx)),
                     .type = "notification.new",
-                    .body = to_json(new_notification{.id = row.id,
-                                                     .seq = row.seq,
-                                                     .type = news.name,
-                                                     .data = {news.values},
-                                                     .link = news.link,
-                                                     .unread = d.s.status.unread()})});
+                    .body = to_json(new_notification{
+                        .id = row.id,
+                        .seq = row.seq,
+                        .type = news.name,
+                        .data = json_of_any_format<messaging::notice_values>(news.values),
+                        .link = news.link,
+                        .unread = d.s.status.unread()})});
 }
 
 result<done> handle(draft& d, const receive_events& c) {
@@ -270,17 +268,18 @@ result<done> handle(draft& d, const mark_read& c) {
   const auto up_to = std::min(c.up_to, d.s.status.last_seq);
   const bool advances = up_to > d.s.status.read_seq();
   if (advances) d.add(marked_read{{.up_to = up_to, .at = d.ctx.now}});
-  const auto json = to_json(unread_view{d.s.status.unread()});
+  const unread_view left{d.s.status.unread()};
   if (advances)
-    d.add_effect(
-        push{.channel = user_channel(owner_of(d.ctx)), .type = "notification.read", .body = json});
-  d.made.reply.content = reply_bytes{json};
+    d.add_effect(push{.channel = user_channel(owner_of(d.ctx)),
+                      .type = "notification.read",
+                      .body = to_json(left)});
+  d.made.reply.content = reply_value{left};
   return done{};
 }
 
 result<done> handle(draft& d, const set_preferences& c) {
-  if (auto refusal = check_preferences(c.preferences)) return *std::move(refusal);
-  d.made.reply.content = reply_bytes{to_json(with_all_topics(c.preferences))};
+  TRY_VOID(check_preferences(c.preferences));
+  d.made.reply.content = reply_value{with_all_topics(c.preferences)};
   if (c.preferences == d.s.preferences) return done{};
   d.add(preferences_set{c.preferences});
   for (const auto way : messaging::port_channels) schedule_held(d, way);
@@ -311,7 +310,7 @@ result<done> handle(draft& d, const add_device& c) {
                         .created_at = d.ctx.now}});
     d.made.reply.created = true;
   }
-  d.made.reply.content = reply_bytes{to_json(view_of(*find_device(d.s, endpoint)))};
+  d.made.reply.content = reply_value{view_of(*find_device(d.s, endpoint))};
   return done{};
 }
 
@@ -336,33 +335,29 @@ entity_id expected_sender(const command& c, const context& ctx) {
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<update_contact, mark_read, set_preferences, stop_emails, add_device, remove_device>(
-          c))
-    return sent_by::person;
-  if (is_one_of<receive_events>(c)) return sent_by::entity<event_log_id>;
-  if (is_one_of<send_held, retry_message, receive_answer, erase_person>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(
+    sent<update_contact, mark_read, set_preferences, stop_emails, add_device, remove_device>{
+        sent_by::person},
+    sent<receive_events>{sent_by::entity<event_log_id>},
+    sent<send_held, retry_message, receive_answer, erase_person>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   if (s.is_closed || ctx.caller != expected_sender(c, ctx)) return entity_not_found();
-  draft d{.s = s, .ctx = ctx, .made = {.reply = empty_reply()}};
-  auto handled = std::visit([&](const auto& one) { return handle(d, one); }, c);
-  if (!handled) return std::move(handled).problem();
+  draft d{.s = s, .ctx = ctx};
+  TRY_VOID(std::visit([&](const auto& one) { return handle(d, one); }, c));
   return std::move(d.made);
 }
 
 // -- ask ------------------------------------------------------------------------------------------
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<reply_value> ask(const state& s, const query&, const context& ctx) {
   if (ctx.caller != owner_of(ctx)) return entity_not_found();
   overview shown{.locale = s.contact.locale,
                  .preferences = s.preferences,
                  .devices = {},
                  .status = s.status};
   for (const auto& one : s.devices) shown.devices.push_back(view_of(one));
-  return answer{.bytes = packed(shown)};
+  return reply_value{shown};
 }
 
 std::vector<user_id> data_owners(const state&) { return {}; }
@@ -373,31 +368,23 @@ std::vector<personal_rows> personal_rows_of(const state&, const user_id& owner) 
 namespace {
 
 expiring_rows read_notification_rows(const entity_id& id, std::string_view bytes) {
-  const auto read_seq = decode_retained<state>(bytes).status.read_seq();
+  const auto read_seq = unpack_trusted<state>(bytes).status.read_seq();
   return {.index = notifications_index({id.slot, id.unique}),
           .time_of = [read_seq](std::string_view value) {
-            const auto row = decode_retained<notification>(value);
+            const auto row = unpack_trusted<notification>(value);
             return row.seq <= read_seq ? std::optional{row.created_at} : std::nullopt;
           }};
 }
 
 }  // namespace
 
-const entity_kind& kind() {
-  static const retention_rule retention{
-      .time = &retention_times::notifications,
-      .events = event_names<notified, marked_read, notice_held, held_sent, sms_counted,
-                            retry_scheduled, retry_started>(),
-      .rows = read_notification_rows};
-  static const entity_kind made{.prefix = messaging::inbox_id::kind,
-                                .name = "inbox",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .hidden = {"auth"},
-                                .personal_data = personal_data_use::exported_fields,
-                                .retention = &retention,
-                                .indexes = {{"inbox", row_slot::id_in_index_name}}};
-  return made;
-}
+static const retention_rule retention{
+    .time = &retention_times::notifications,
+    .events = event_names<notified, marked_read, notice_held, held_sent, sms_counted,
+                          retry_scheduled, retry_started>(),
+    .rows = read_notification_rows};
+RESALEHUB_ENTITY_KIND("inbox", .transitions = table.describe(), .hidden = {"auth"},
+                      .personal_data = personal_data_use::exported_fields, .retention = &retention,
+                      .indexes = {{"inbox", row_slot::id_in_index_name}})
 
 }  // namespace resalehub::inbox

@@ -44,8 +44,7 @@ RESALEHUB_DESCRIBE(push_subscription, endpoint, keys)
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { active };
-BOOST_DESCRIBE_ENUM(phase, active)
+BOOST_DEFINE_ENUM_CLASS(phase, active)
 
 struct device {
   device_id id;
@@ -90,23 +89,23 @@ RESALEHUB_DESCRIBE(state, contact, preferences, devices, status, held, retries, 
 
 // -- commands -------------------------------------------------------------------------------------
 
-/// Sent by the user. The reply is the `unread_view` as JSON.
+/// Sent by the user.
 struct mark_read {
   std::uint64_t up_to;
 };
-/// Sent by the user. The reply is the `preferences` with all topics, as JSON.
+/// Sent by the user. The reply is the `preferences` with all topics.
 struct set_preferences {
   inbox::preferences preferences;
 };
-/// Sent by the gateway for the user of an unsubscribe link. The reply is empty.
+/// Sent by the gateway for the user of an unsubscribe link.
 struct stop_emails {
   std::string topic;  ///< empty: all topics
 };
-/// Sent by the user. The reply is the `device_view` as JSON. An endpoint is stored only once.
+/// Sent by the user. An endpoint is stored only once.
 struct add_device {
   push_subscription subscription;
 };
-struct remove_device {  ///< Sent by the user. The reply is empty.
+struct remove_device {  ///< Sent by the user.
   device_id id;
 };
 struct send_held {  ///< Sent by a timer.
@@ -115,9 +114,6 @@ struct send_held {  ///< Sent by a timer.
 struct retry_message {  ///< Sent by a timer.
   messaging::outgoing_message message;
 };
-using command =
-    std::variant<receive_events, update_contact, mark_read, set_preferences, stop_emails,
-                 add_device, remove_device, send_held, retry_message, receive_answer, erase_person>;
 RESALEHUB_DESCRIBE(mark_read, up_to)
 RESALEHUB_DESCRIBE(set_preferences, preferences)
 RESALEHUB_DESCRIBE(stop_emails, topic)
@@ -171,8 +167,7 @@ RESALEHUB_DESCRIBE(sms_counted, day)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< Sent by the user. The reply is an encoded `overview`.
-using query = std::variant<read>;
+struct read {};  ///< Sent by the user.
 
 struct device_view {
   device_id id;
@@ -192,5 +187,13 @@ struct unread_view {
 RESALEHUB_DESCRIBE(device_view, id, endpoint, created_at)
 RESALEHUB_DESCRIBE(overview, locale, preferences, devices, status)
 RESALEHUB_DESCRIBE(unread_view, unread)
+
+RESALEHUB_PROTOCOL(
+    messaging::inbox_id, void,
+    command_list<client_reply<unread_view, mark_read>, client_reply<preferences, set_preferences>,
+                 client_reply<device_view, add_device>,
+                 no_reply<receive_events, update_contact, stop_emails, remove_device, send_held,
+                          retry_message, receive_answer, erase_person>>,
+    query_list<internal_reply<overview, read>>)
 
 }  // namespace resalehub::inbox

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/catalog/saved_searches.hpp"
 #include "base/json.hpp"
 
 namespace resalehub {
@@ -109,34 +110,35 @@ constexpr notification_rule rules[] = {
     {"webhook_endpoint.disabled", audience::everybody, "account", "/sell/integration/{id}"},
 };
 
-/// The fields of an event's data that templates may use. A notice stores no others.
-constexpr std::string_view template_fields[] = {"title",   "amount",          "deadline_at",
-                                                "carrier", "tracking_number", "url"};
+/// The fields of an event's data that decide on the audience and the link.
+struct event_subject {
+  std::optional<user_id> seller_id;
+  std::optional<std::string> by;
+  std::optional<resalehub::checkout_id> checkout_id;
+  std::optional<resalehub::order_id> order_id;
+  std::optional<resalehub::listing_id> listing_id;
+  std::optional<saved_searches::search_id> saved_search_id;
+};
+RESALEHUB_DESCRIBE(event_subject, seller_id, by, checkout_id, order_id, listing_id, saved_search_id)
 
-using event_fields = std::map<std::string, raw_json>;
-
-/// Returns an empty text if the field is missing or null.
-std::string text_field(const event_fields& fields, const std::string& name) {
-  const auto found = fields.find(name);
-  if (found == fields.end()) return {};
-  auto text = from_own_json<std::string>(found->second.text);
-  return text ? *std::move(text) : std::string{};
-}
-
-bool is_in_audience(audience to, const event_fields& fields, const user_id& account) {
-  const bool is_seller = text_field(fields, "seller_id") == to_text(account);
-  if (to == audience::counterparty)
-    return text_field(fields, "by") != (is_seller ? "seller" : "buyer");
+bool is_in_audience(audience to, const event_subject& subject, const user_id& account) {
+  const bool is_seller = subject.seller_id == account;
+  if (to == audience::counterparty) return subject.by != (is_seller ? "seller" : "buyer");
   return to == audience::everybody || to == (is_seller ? audience::seller : audience::buyer);
 }
 
-std::string link_of(std::string_view pattern, const feed_event& event, const event_fields& fields) {
+std::string link_of(std::string_view pattern, const feed_event& event,
+                    const event_subject& subject) {
   const auto open = pattern.find("/{");
   std::string link{pattern.substr(0, open)};
   if (open == std::string_view::npos) return link;
-  const std::string name{pattern.substr(open + 2, pattern.size() - open - 3)};
-  const auto id = name == "id" ? to_text(event.entity) : text_field(fields, name);
-  return id.empty() ? link : link + "/" + id;
+  const auto name = pattern.substr(open + 2, pattern.size() - open - 3);
+  auto id = name == "id" ? event.entity : entity_id{};
+  members_of<event_subject>.for_each([&](auto member) {
+    if constexpr (is_typed_id<typename decltype(member)::type::value_type>)
+      if (member.name == name && member.of(&subject)) id = *member.of(&subject);
+  });
+  return id.is_none() ? link : link + "/" + to_text(id);
 }
 
 }  // namespace
@@ -150,14 +152,14 @@ const notification_rule* find_notification_rule(std::string_view event_type) {
 
 std::optional<messaging::notice> notice_of(const feed_event& event, const user_id& account) {
   const auto* rule = find_notification_rule(event.type);
-  auto fields = from_own_json<event_fields>(event.data);
-  if (rule == nullptr || !fields || !is_in_audience(rule->to, *fields, account))
-    return std::nullopt;
-  auto link = link_of(rule->link, event, *fields);
-  std::erase_if(*fields, [](const auto& field) {
-    return std::ranges::count(template_fields, field.first) == 0;
-  });
-  return messaging::notice{.name = event.type, .values = to_json(*fields), .link = std::move(link)};
+  if (rule == nullptr) return std::nullopt;
+  const auto subject = decode_any_format<event_subject>(event.data);
+  const auto values = decode_any_format<messaging::notice_values>(event.data);
+  if (!subject || !values || !is_in_audience(rule->to, *subject, account)) return std::nullopt;
+  return messaging::notice{
+      .name = event.type,
+      .values = is_json_object(event.data) ? to_json(values->values) : packed(*values),
+      .link = link_of(rule->link, event, *subject)};
 }
 
 }  // namespace resalehub

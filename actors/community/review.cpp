@@ -3,7 +3,6 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
-#include "base/json.hpp"
 #include "base/variant.hpp"
 
 namespace resalehub::review {
@@ -49,10 +48,7 @@ void apply_event(state& s, const moderated& e) {
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- decide ---------------------------------------------------------------------------------------
 
@@ -99,7 +95,7 @@ moderation::content content_of(const details& of, std::uint64_t item, const std:
 
 result<decision<event>> handle(const state& s, const submit& c, const context& ctx) {
   if (ctx.caller != c.details.author.id) return entity_not_found();
-  if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::owner));
   if (s.phase == phase::absent && !c.is_order_reviewable)
     return problem{code::invalid_transition, "only a received or completed order can be reviewed"};
   const auto counterpart = derive_id(c.details.order_id, c.details.author.id);
@@ -117,7 +113,7 @@ result<decision<event>> handle(const state& s, const submit& c, const context& c
 }
 
 result<decision<event>> handle(const state& s, const report_final& c, const context& ctx) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (s.phase == phase::submitted_hidden) d.events.push_back(published{ctx.now});
   if (s.phase == phase::absent) {
     d.events.push_back(requested{c.at + blind_time});
@@ -128,9 +124,8 @@ result<decision<event>> handle(const state& s, const report_final& c, const cont
 }
 
 result<decision<event>> handle(const state& s, const expire& c, const context& ctx) {
-  if (s.phase != phase::awaited) return decision<event>{.reply = empty_reply()};
+  if (s.phase != phase::awaited) return decision<event>{};
   return decision<event>{.events = {expired{}},
-                         .reply = empty_reply(),
                          .effects = {send_to<command>(c.counterpart, report_final{ctx.now})}};
 }
 
@@ -141,9 +136,8 @@ result<decision<event>> handle(const state& s, const reply_& c, const context& c
   const auto& text = c.body.text.value;
   decision<event> d;
   if (s.reply && s.reply->text.unmarked() == text) return d;  // a retry
-  if (auto refusal = table.check_allowed(s.phase, action<reply_>, role::member,
-                                         allowed_actions(s, ctx.caller)))
-    return *std::move(refusal);
+  TRY_VOID(
+      table.check_allowed(s.phase, action<reply_>, role::member, allowed_actions(s, ctx.caller)));
   const auto standing =
       moderation::submit(content_of(s.details, reply_item, text), c.screening, {}, d.effects);
   d.events.push_back(replied{{.text = text, .at = ctx.now, .standing = standing}});
@@ -151,7 +145,7 @@ result<decision<event>> handle(const state& s, const reply_& c, const context& c
 }
 
 result<decision<event>> handle(const state& s, const moderation::verdict& c, const context& ctx) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   const auto* now = standing_of(s, c.content.item);
   if (now != nullptr && moderation::is_current(c, *now, ctx))
     d.events.push_back(moderated{.item = c.content.item, .standing = c.standing});
@@ -160,13 +154,33 @@ result<decision<event>> handle(const state& s, const moderation::verdict& c, con
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<submit, reply_>(c)) return sent_by::person;
-  if (is_one_of<report_final>(c)) return sent_by::entity<review_id>;
-  if (is_one_of<moderation::verdict>(c)) return sent_by::entity<moderation::case_id>;
-  if (is_one_of<expire>(c)) return sent_by::self;
-  return sent_by::nobody;
+submit review_of_order(const order::view& sold, const user_id& author) {
+  const bool is_buyer = sold.buyer_id == author;
+  const auto subject = is_buyer ? sold.seller_id : sold.buyer_id;
+  submit own{.details = {.id = derive_id(sold.id, subject),
+                         .order_id = sold.id,
+                         .author = {.id = author},
+                         .subject = {.id = subject},
+                         .subject_role = is_buyer ? trade_side::seller : trade_side::buyer,
+                         .title = sold.lines.front().item.title,
+                         .text = {}},
+             .listings = {},
+             .is_order_reviewable =
+                 sold.status == order::phase::received || sold.status == order::phase::completed};
+  if (is_buyer)
+    for (const auto& line : sold.lines) own.listings.insert(line.item.listing_id);
+  return own;
 }
+
+bool can_submit(const submit& own, const progress& so_far) {
+  return so_far.phase == phase::awaited ||
+         (so_far.phase == phase::absent && own.is_order_reviewable);
+}
+
+RESALEHUB_SENDERS(sent<submit, reply_>{sent_by::person},
+                  sent<report_final>{sent_by::entity<review_id>},
+                  sent<moderation::verdict>{sent_by::entity<moderation::case_id>},
+                  sent<expire>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   auto made = std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
@@ -183,7 +197,7 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
 
 // -- ask, show, index -----------------------------------------------------------------------------
 
-std::string view_json(const state& s, const entity_id& viewer) {
+view view_of(const state& s, const entity_id& viewer) {
   const auto& of = s.details;
   view out{.id = of.id,
            .author = of.author,
@@ -205,14 +219,14 @@ std::string view_json(const state& s, const entity_id& viewer) {
     out.reply = shown_reply{.text = s.reply->text,
                             .created_at = s.reply->at,
                             .moderation_status = s.reply->standing.status};
-  return to_json(out);
+  return out;
 }
 
-result<answer> ask(const state& s, const query& q, const context& ctx) {
+result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   if (is_one_of<read_progress>(q))
-    return answer{.bytes = packed(progress{.phase = s.phase, .deadline = s.deadline})};
+    return reply_value{progress{.phase = s.phase, .deadline = s.deadline}};
   if (!may_see(s, ctx.caller)) return entity_not_found();
-  if (is_one_of<read>(q)) return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  if (is_one_of<read>(q)) return reply_value{view_of(s, ctx.caller)};
   const auto item = std::get<moderation::read_reported>(q).item;
   const auto* standing = standing_of(s, item);
   if (standing == nullptr) return entity_not_found();
@@ -272,15 +286,9 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
   }
 }
 
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = review_id::kind,
-                                .name = "review",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .event_types = describe_events(review_events),
-                                .personal_data = personal_data_use::exported_view,
-                                .indexes = {{"reviews", row_slot::id_ends_key}}};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("review", .transitions = table.describe(),
+                      .event_types = describe_events(review_events),
+                      .personal_data = personal_data_use::exported_view,
+                      .indexes = {{"reviews", row_slot::id_ends_key}})
 
 }  // namespace resalehub::review

@@ -10,6 +10,7 @@
 
 #include "actors/accounts/rating.hpp"
 #include "actors/market/moderation.hpp"
+#include "actors/trade/order.hpp"
 
 namespace resalehub::review {
 
@@ -52,8 +53,7 @@ RESALEHUB_DESCRIBE_GROUP(details, id, order_id, author, subject, subject_role, t
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { absent, awaited, submitted_hidden, published, expired };
-BOOST_DESCRIBE_ENUM(phase, absent, awaited, submitted_hidden, published, expired)
+BOOST_DEFINE_ENUM_CLASS(phase, absent, awaited, submitted_hidden, published, expired)
 
 struct written_reply {
   personal<std::string> text;
@@ -86,7 +86,7 @@ struct submit {
   review::details details;
   std::set<listing_id> listings;  ///< whose pages show the review
   /// Only the first review needs this: the other side keeps its time, whatever the order does.
-  bool is_order_reviewable = true;
+  bool is_order_reviewable = false;
   moderation::screening screening = {};
 };
 struct reply_ {  ///< Sent by the reviewed person.
@@ -102,7 +102,6 @@ struct report_final {  ///< Sent by the counterpart.
 struct expire {  ///< Sent by the timer.
   review_id counterpart;
 };
-using command = std::variant<submit, reply_, report_final, expire, moderation::verdict>;
 RESALEHUB_DESCRIBE(submit, details, listings, is_order_reviewable, screening)
 RESALEHUB_DESCRIBE(reply_, body, screening)
 RESALEHUB_DESCRIBE(report_final, at)
@@ -150,9 +149,8 @@ RESALEHUB_DESCRIBE(event_data, order_id, buyer_id, seller_id, by, title, deadlin
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};           ///< The reply is the `view`.
-struct read_progress {};  ///< Sent by the gateway. The reply is a packed `progress`.
-using query = std::variant<read, read_progress, moderation::read_reported>;
+struct read {};
+struct read_progress {};  ///< Sent by the gateway.
 
 struct progress {
   review::phase phase;
@@ -160,8 +158,7 @@ struct progress {
 };
 RESALEHUB_DESCRIBE(progress, phase, deadline)
 
-enum class visibility { author, public_ };
-BOOST_DESCRIBE_ENUM(visibility, author, public_)
+BOOST_DEFINE_ENUM_CLASS(visibility, author, public_)
 
 struct shown_reply {
   std::string text;
@@ -190,5 +187,16 @@ RESALEHUB_DESCRIBE(shown_reply, text, created_at, moderation_status)
 RESALEHUB_DESCRIBE(view, id, order_id, author, subject, subject_role, title, rating, text, status,
                    moderation_status, visibility, created_at, published_at, reply, version,
                    allowed_actions)
+
+/// Returns the review of the other side of an order, still without rating and text.
+submit review_of_order(const order::view& sold, const user_id& author);
+/// Returns true if the author may send `own` now.
+bool can_submit(const submit& own, const progress& so_far);
+
+RESALEHUB_PROTOCOL(review_id, view,
+                   command_list<client_reply<view, submit, reply_>,
+                                no_reply<report_final, expire, moderation::verdict>>,
+                   query_list<client_reply<view, read>, internal_reply<progress, read_progress>,
+                              internal_reply<moderation::submission, moderation::read_reported>>)
 
 }  // namespace resalehub::review

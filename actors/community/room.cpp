@@ -135,8 +135,7 @@ decision_result handle(const state& s, const open& c, const context& ctx) {
   if (!may_open) return entity_not_found();
   if (buyer == seller)
     return problem{code::forbidden, "a seller cannot open a room with themselves"};
-  if (auto to = table.next(s.phase, c, is_buyer ? role::buyer : role::seller); !to)
-    return to.problem();
+  TRY_VOID(table.next(s.phase, c, is_buyer ? role::buyer : role::seller));
   decision<event> d{
       .events = {opened{.id = room_id{ctx.self}, .subject = c.subject, .at = ctx.now}},
       .reply = {.created = true}};
@@ -150,23 +149,24 @@ decision_result handle(const state& s, const open& c, const context& ctx) {
 }
 
 /// Stores the row of a new or changed message and shows it to the members.
-void store_and_push(const state& s, const message& one, std::vector<effect>& effects) {
+void store_and_push(const state& s, const message& one, const context& ctx,
+                    std::vector<effect>& effects) {
   const bool is_new = one.seq > s.last_seq;
   const auto* change = one.deleted ? "chat.deleted" : "chat.edited";
-  auto json = to_json(one);
-  effects.push_back(
-      store_row{.index = messages_index(s.id), .key = row_key::ascending(one.seq), .value = json});
+  effects.push_back(store_row{.index = messages_index(s.id),
+                              .key = row_key::ascending(one.seq),
+                              .value = encode_in_format(one, ctx.format)});
   effects.push_back(push{.channel = channel_name(s.id),
                          .sequence = is_new ? one.seq : 0,
                          .type = is_new ? "chat.message" : change,
-                         .body = std::move(json)});
+                         .body = to_json(one)});
   if (!is_new)
     push_change_notice(members_of(s), {.room_id = s.id, .last_seq = s.last_seq}, effects);
 }
 
 decision_result handle(const state& s, const post& c, const context& ctx) {
   if (reading_position_of(s, ctx.caller).standing.is_restricted) return account_suspended_problem();
-  if (auto to = table.next(s.phase, c, role::member); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::member));
   if (s.is_closed) return problem{code::gone, "the other member has deleted their account"};
   if (c.text.empty() && !c.image)
     return invalid_field("/text", code::validation_failed, "is required without a picture");
@@ -192,13 +192,13 @@ decision_result handle(const state& s, const post& c, const context& ctx) {
                      .at = made.created_at,
                      .held = c.screening.hides(),
                      .image = made.image}};
-  store_and_push(s, made, d.effects);
+  store_and_push(s, made, ctx, d.effects);
   picture::report_uses({}, picture::as_list(c.image), d.effects);
   return with_member_notifications(s, std::move(d), members_of(s), ctx.now);
 }
 
 decision_result handle(const state& s, const mark_read& c, const context& ctx) {
-  if (auto to = table.next(s.phase, c, role::member); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::member));
   if (c.seq > s.last_seq)
     return problem{code::invalid_sequence, "this room has no message with this number"}.with(
         "last_seq", static_cast<std::int64_t>(s.last_seq));
@@ -220,7 +220,7 @@ decision_result handle(const state& s, const change_message& c, const context& c
   if (found == s.changeable.end()) return too_late;
   if (ctx.caller != found->sender_id)
     return problem{code::forbidden, "only its sender can change a message"};
-  if (found->deleted && !c.text) return decision<event>{.reply = {reply_bytes{to_json(*found)}}};
+  if (found->deleted && !c.text) return decision<event>{.reply = {reply_value{*found}}};
   if (found->deleted || ctx.now - found->created_at > change_period) return too_late;
   if (c.version && *c.version != found->version) return version_conflict(found->version);
   if (c.text && is_blocked(s)) return blocked_room_problem();
@@ -230,9 +230,9 @@ decision_result handle(const state& s, const change_message& c, const context& c
   changed.deleted = !c.text;
   if (changed.deleted) changed.image.reset();
   ++changed.version;
-  decision<event> d{.events = {message_changed{changed}}, .reply = {reply_bytes{to_json(changed)}}};
+  decision<event> d{.events = {message_changed{changed}}, .reply = {reply_value{changed}}};
   moderation::submit(content_of(changed), c.screening, public_message, d.effects);
-  store_and_push(s, changed, d.effects);
+  store_and_push(s, changed, ctx, d.effects);
   if (changed.deleted) picture::report_uses(picture::as_list(found->image), {}, d.effects);
   return d;
 }
@@ -246,15 +246,15 @@ decision_result handle(const state& s, const moderation::verdict& c, const conte
   changed.version = s.version + 1;
   changed.text = c.content.text;
   if (!c.standing.is_public()) hide_content(changed);
-  decision<event> d{.events = {message_moderated{changed}}, .reply = empty_reply()};
-  store_and_push(s, changed, d.effects);
+  decision<event> d{.events = {message_moderated{changed}}};
+  store_and_push(s, changed, ctx, d.effects);
   return d;
 }
 
 decision_result handle(const state& s, const set_block& c, const context& ctx) {
   const user_id member{ctx.caller.slot, ctx.caller.unique};  // a list has the id of its user
   if (!is_member(s, member)) return entity_not_found();
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (c.list_version <= reading_position_of(s, member).block_version) return d;
   d.events = {block_set{.member = member, .on = c.on, .list_version = c.list_version}};
   push_change_notice(members_of(s), {.room_id = s.id, .last_seq = s.last_seq}, d.effects);
@@ -283,8 +283,8 @@ decision_result handle(const state& s, const archive& c, const context& ctx) {
 }
 
 decision_result handle(const state& s, const report& c, const context& ctx) {
-  if (auto to = table.next(s.phase, c, role::system); !to) return to.problem();
-  decision<event> d{.reply = empty_reply()};
+  TRY_VOID(table.next(s.phase, c, role::system));
+  decision<event> d;
   if (!s.report_scheduled) return d;
   d.events = {reported{ctx.now}};
   state after = s;
@@ -294,13 +294,13 @@ decision_result handle(const state& s, const report& c, const context& ctx) {
 }
 
 decision_result handle(const state& s, const standing_notice& c, const context&) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (c.number > reading_position_of(s, c.user).standing.number) d.events.push_back(c);
   return d;
 }
 
 decision_result handle(const state& s, const erase_person&, const context&) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (!s.is_closed) d.events = {closed{}};
   return d;
 }
@@ -312,15 +312,12 @@ bool may_send_room_command(const state& s, const context& ctx) {
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<open, post, mark_read, change_message, mute, archive>(c)) return sent_by::person;
-  // The handler of a block repeats the delivery of the room list, so that it takes effect at once.
-  if (is_one_of<set_block>(c)) return sent_by::entity<room_list::room_list_id> | sent_by::person;
-  if (is_one_of<standing_notice>(c)) return sent_by::entity<room_list::room_list_id>;
-  if (is_one_of<moderation::verdict>(c)) return sent_by::entity<moderation::case_id>;
-  if (is_one_of<report, erase_person>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+// The handler of a block repeats the room list's `set_block`, so that it takes effect at once.
+RESALEHUB_SENDERS(sent<open, post, mark_read, change_message, mute, archive>{sent_by::person},
+                  sent<set_block>{sent_by::entity<room_list::room_list_id> | sent_by::person},
+                  sent<standing_notice>{sent_by::entity<room_list::room_list_id>},
+                  sent<moderation::verdict>{sent_by::entity<moderation::case_id>},
+                  sent<report, erase_person>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   return std::visit(
@@ -333,38 +330,27 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
 
 // -- ask, show ------------------------------------------------------------------------------------
 
-std::string view_json(const state& s, const entity_id& viewer) {
+view view_of(const state& s, const entity_id& viewer) {
   const auto& position = reading_position_of(s, viewer);
-  return to_json(view{.id = s.id,
-                      .participants = {s.subject.buyer, s.subject.seller},
-                      .people = {{.id = s.subject.buyer}, {.id = s.subject.seller}},
-                      .context = {.listing_id = s.subject.listing, .order_id = s.subject.order},
-                      .last_message = s.last_message,
-                      .last_seq = s.last_seq,
-                      .read_seq = position.read_seq,
-                      .unread = position.count_unread(),
-                      .muted = position.muted,
-                      .archived = position.archived,
-                      .blocked = is_blocked(s),
-                      .updated_at = updated_at(s),
-                      .version = s.version});
+  return {.id = s.id,
+          .participants = {s.subject.buyer, s.subject.seller},
+          .people = {{.id = s.subject.buyer}, {.id = s.subject.seller}},
+          .context = {.listing_id = s.subject.listing, .order_id = s.subject.order},
+          .last_message = s.last_message,
+          .last_seq = s.last_seq,
+          .read_seq = position.read_seq,
+          .unread = position.count_unread(),
+          .muted = position.muted,
+          .archived = position.archived,
+          .blocked = is_blocked(s),
+          .updated_at = updated_at(s),
+          .version = s.version};
 }
 
-namespace {
-
-result<answer> answer_query(const state& s, const read&, const context& ctx) {
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
-}
-result<answer> answer_query(const state& s, const read_membership&, const context&) {
-  return answer{.bytes = packed(membership_response{s.last_seq, s.last_changed_seq}),
-                .version = s.version};
-}
-
-}  // namespace
-
-result<answer> ask(const state& s, const query& q, const context& ctx) {
+result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   if (!is_member(s, ctx.caller)) return entity_not_found();
-  return std::visit([&](const auto& one) { return answer_query(s, one, ctx); }, q);
+  if (is_one_of<read>(q)) return reply_value{view_of(s, ctx.caller)};
+  return reply_value{membership_response{s.last_seq, s.last_changed_seq}};
 }
 
 // -- public events --------------------------------------------------------------------------------
@@ -408,18 +394,12 @@ std::vector<user_id> data_owners(const state& s) { return {s.subject.buyer, s.su
 user_id data_owner(const state&, const message& one) { return one.sender_id; }
 user_id data_owner(const state&, const posted& e) { return e.sender; }
 std::vector<personal_rows> personal_rows_of(const state& s) {
-  return {emptied_rows<message, row_format::json>(s, messages_index(s.id))};
+  return {emptied_rows<message>(s, messages_index(s.id))};
 }
 
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = room_id::kind,
-                                .name = "room",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .event_types = describe_events(message_events),
-                                .personal_data = personal_data_use::exported_view,
-                                .indexes = {{"messages", row_slot::id_in_index_name}}};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("room", .transitions = table.describe(),
+                      .event_types = describe_events(message_events),
+                      .personal_data = personal_data_use::exported_view,
+                      .indexes = {{"messages", row_slot::id_in_index_name}})
 
 }  // namespace resalehub::room

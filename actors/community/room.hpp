@@ -78,8 +78,7 @@ std::optional<problem> check_field_combination(const open_body& body);
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { absent, open };
-BOOST_DESCRIBE_ENUM(phase, absent, open)
+BOOST_DEFINE_ENUM_CLASS(phase, absent, open)
 
 struct message {
   message_id id;
@@ -152,48 +151,46 @@ RESALEHUB_DESCRIBE(state, id, phase, subject, last_seq, last_message, changeable
 
 // -- commands -------------------------------------------------------------------------------------
 
-/// Sent by the buyer, or by either member of an order. The reply is the `view`. The gateway reads
-/// the members from the listing or the order.
+/// Sent by the buyer, or by either member of an order. The gateway reads the members from the
+/// listing or the order.
 struct open {
   room::subject subject;
 };
-/// Sent by a member. The reply is the new `message` as JSON. The gateway derives the idempotency
-/// key from client_msg_id, so that a retry does not post the message again.
+/// Sent by a member. The reply is the new `message`. The gateway derives the idempotency key from
+/// client_msg_id, so that a retry does not post the message again.
 struct post {
   std::string client_msg_id;
   std::string text;
   std::optional<picture_id> image = {};
   moderation::screening screening = {};
 };
-/// Sent by a member who has read all messages up to number `seq`. The reply is the `view`. A `seq`
-/// lower than before changes nothing.
+/// Sent by a member who has read all messages up to number `seq`. A `seq` lower than before changes
+/// nothing.
 struct mark_read {
   std::uint64_t seq;
 };
 /// Sent by the room's own timer: reports the latest changes to the members' room lists.
 struct report {};
-/// Sent by the sender of a message. The reply is the `message` as JSON.
+/// Sent by the sender of a message.
 struct change_message {
   message_id id;
   std::optional<std::string> text;            ///< empty: delete the message
   std::optional<std::uint64_t> version = {};  ///< of the message, if it must not have changed
   moderation::screening screening = {};
 };
-/// Sent by a member. The reply is the `view`. A muted room causes no notifications.
+/// Sent by a member. A muted room causes no notifications.
 struct mute {
   bool on;
 };
-/// Sent by a member. The reply is the `view`. The next message ends it, unless the room is muted.
+/// Sent by a member. The next message ends it, unless the room is muted.
 struct archive {
   bool on;
 };
-/// Sent by a member's room list, or by the gateway for the member. The reply is empty.
+/// Sent by a member's room list, or by the gateway for the member.
 struct set_block {
   bool on;
   std::uint64_t list_version;  ///< a command from an older version of the list changes nothing
 };
-using command = std::variant<open, post, mark_read, report, change_message, mute, archive,
-                             set_block, moderation::verdict, standing_notice, erase_person>;
 RESALEHUB_DESCRIBE(set_block, on, list_version)
 RESALEHUB_DESCRIBE(change_message, id, text, version, screening)
 RESALEHUB_DESCRIBE(mute, on)
@@ -267,10 +264,9 @@ RESALEHUB_DESCRIBE(message_event_data, message_id, sender_id, seq)
 
 // -- queries of a member --------------------------------------------------------------------------
 
-struct read {};  ///< Sent by a member. The reply is the `view` of the room.
-/// Sent by a member. The reply is an encoded `membership_response`; others get not_found.
+struct read {};  ///< Sent by a member.
+/// Sent by a member. The reply is the `membership_response`; others get not_found.
 struct read_membership {};
-using query = std::variant<read, read_membership>;
 
 // -- answers --------------------------------------------------------------------------------------
 
@@ -314,5 +310,12 @@ RESALEHUB_DESCRIBE(view, id, participants, people, context, last_message, last_s
 RESALEHUB_DESCRIBE(read_receipt, room_id, reader_id, seq)
 RESALEHUB_DESCRIBE(change_notice, room_id, last_seq)
 RESALEHUB_DESCRIBE(membership_response, last_seq, last_changed_seq)
+
+RESALEHUB_PROTOCOL(
+    room_id, view,
+    command_list<client_reply<view, open, mark_read, mute, archive>,
+                 client_reply<message, post, change_message>,
+                 no_reply<report, set_block, moderation::verdict, standing_notice, erase_person>>,
+    query_list<client_reply<view, read>, internal_reply<membership_response, read_membership>>)
 
 }  // namespace resalehub::room

@@ -1,6 +1,7 @@
 #include "actors/community/room_events.hpp"
 
 #include <algorithm>
+#include "actors/entity/typed_entity.hpp"
 
 namespace resalehub::room {
 
@@ -114,9 +115,6 @@ void apply_event(state& s, const report_scheduled&) { s.report_scheduled = true;
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 }  // namespace resalehub::room

@@ -10,6 +10,4 @@ const reading_position& reading_position_of(const state& s, const entity_id& mem
 const user_id& partner_of(const state& s, const user_id& member);
 void hide_content(message& hidden);
 
-void apply(state& s, const event& e);
-
 }  // namespace resalehub::room

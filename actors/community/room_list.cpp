@@ -52,7 +52,7 @@ result<decision<event>> handle(const state& s, const block& c, const context& ct
     affected.rooms.push_back(one.room_id);
     if (changes) d.effects.push_back(send{.to = one.room_id, .command = affected.command});
   }
-  d.reply = {reply_bytes{packed(affected)}};
+  d.reply = {reply_value{affected}};
   return d;
 }
 
@@ -61,8 +61,8 @@ result<decision<event>> handle(const state& s, const update_room& c, const conte
   const auto before = find_room(s, now.room_id);
   const bool is_known = before != s.entries.end();
   if (is_known && before->summary.room_version >= now.summary.room_version)
-    return decision<event>{.reply = empty_reply()};
-  decision<event> d{.events = {room_updated{now}}, .reply = empty_reply()};
+    return decision<event>{};
+  decision<event> d{.events = {room_updated{now}}};
   if (const bool on = has_blocked(s, now.summary.partner); on != now.summary.blocks_partner)
     d.effects.push_back(send_to<room::command>(
         now.room_id, room::set_block{.on = on, .list_version = s.version + 1}));
@@ -82,7 +82,7 @@ result<decision<event>> handle(const state& s, const update_room& c, const conte
 
 result<decision<event>> handle(const state& s, const standing_notice& c, const context& ctx) {
   if (ctx.caller != owner_of(ctx.self)) return entity_not_found();
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (c.number <= s.standing.number) return d;
   d.events.push_back(c);
   for (const auto& one : s.entries) d.effects.push_back(send_to<command>(one.room_id, c));
@@ -91,15 +91,10 @@ result<decision<event>> handle(const state& s, const standing_notice& c, const c
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<block, standing_notice>(c)) return sent_by::person;
-  if (is_one_of<update_room>(c)) return sent_by::entity<room_id>;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<block, standing_notice>{sent_by::person},
+                  sent<update_room>{sent_by::entity<room_id>})
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
-}
+RESALEHUB_DECIDE_BY_HANDLE()
 
 // -- apply ----------------------------------------------------------------------------------------
 
@@ -131,17 +126,17 @@ void apply(state& s, const event& e) {
 
 // -- ask ------------------------------------------------------------------------------------------
 
-result<answer> ask(const state& s, const query& q, const context& ctx) {
+result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   if (std::holds_alternative<check_contact>(q)) {
     if (has_blocked(s, user_id{ctx.caller}))
       return problem{code::user_blocked, "this person has blocked you"};
-    return answer{};
+    return reply_value{done{}};
   }
   if (ctx.caller != owner_of(ctx.self)) return entity_not_found();
   if (std::holds_alternative<read_blocks>(q)) {
     block_list list;
     for (const auto& id : s.blocked) list.data.push_back({.id = id});
-    return answer{.bytes = to_json(list), .version = s.version};
+    return reply_value{list};
   }
   const auto& wanted = std::get<read_page>(q);
   const auto is_after = [](const std::string& position, const entry& one) {
@@ -155,18 +150,12 @@ result<answer> ask(const state& s, const query& q, const context& ctx) {
     if (found.entries.size() == wanted.limit) found.has_more = true;
     else found.entries.push_back(*one);
   }
-  return answer{.bytes = packed(found), .version = s.version};
+  return reply_value{found};
 }
 
 // -- kind -----------------------------------------------------------------------------------------
 
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = room_list_id::kind,
-                                .name = "room_list",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .personal_data = personal_data_use::none};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("room_list", .transitions = table.describe(),
+                      .personal_data = personal_data_use::none)
 
 }  // namespace resalehub::room_list

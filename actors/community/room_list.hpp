@@ -53,8 +53,7 @@ std::string sort_key_of(const entry& one);
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { active };
-BOOST_DESCRIBE_ENUM(phase, active)
+BOOST_DEFINE_ENUM_CLASS(phase, active)
 
 struct state {
   std::vector<entry> entries;
@@ -67,16 +66,15 @@ RESALEHUB_DESCRIBE(state, entries, unread_total, blocked, version, standing)
 
 // -- commands -------------------------------------------------------------------------------------
 
-/// Sent by a chat room. The reply is empty. An older report than the last one changes nothing.
+/// Sent by a chat room. An older report than the last one changes nothing.
 struct update_room {
   room_list::room_summary summary;
 };
-/// Sent by the user to block or unblock a person. The reply is an encoded `affected_rooms`.
+/// Sent by the user to block or unblock a person.
 struct block {
   user_id person;
   bool on;
 };
-using command = std::variant<update_room, block, standing_notice>;
 RESALEHUB_DESCRIBE(block, person, on)
 RESALEHUB_DESCRIBE(update_room, summary)
 
@@ -95,16 +93,15 @@ RESALEHUB_DESCRIBE(room_updated, entry)
 
 // -- queries --------------------------------------------------------------------------------------
 
-/// Sent by the user. The reply is an encoded `page`, also if the user has no rooms.
+/// Sent by the user. The reply is the `page`, also if the user has no rooms.
 struct read_page {
   std::string after;  ///< position of the last entry of the previous page; empty: the first page
   std::uint64_t limit;
   std::optional<listing_id> listing = {};  ///< only the rooms about this listing
   std::optional<bool> archived = {};       ///< empty: both archived and other rooms
 };
-struct read_blocks {};    ///< Sent by the user. The reply is the `block_list` as JSON.
+struct read_blocks {};    ///< Sent by the user.
 struct check_contact {};  ///< Sent by another person. The reply is empty, or user_blocked.
-using query = std::variant<read_page, read_blocks, check_contact>;
 RESALEHUB_DESCRIBE(read_page, after, limit, listing, archived)
 
 // -- answers --------------------------------------------------------------------------------------
@@ -131,5 +128,11 @@ RESALEHUB_DESCRIBE(block_list, data)
 RESALEHUB_DESCRIBE(affected_rooms, rooms, command)
 RESALEHUB_DESCRIBE(page, entries, has_more, unread_total)
 RESALEHUB_DESCRIBE(unread_counts_notice, room_id, unread, total)
+
+RESALEHUB_PROTOCOL(
+    room_list_id, void,
+    command_list<internal_reply<affected_rooms, block>, no_reply<update_room, standing_notice>>,
+    query_list<client_reply<block_list, read_blocks>, internal_reply<page, read_page>,
+               no_reply<check_contact>>)
 
 }  // namespace resalehub::room_list

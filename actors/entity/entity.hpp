@@ -4,21 +4,25 @@
 /// values; the runtime (actors/runtime/) stores the events, answers the caller and carries the
 /// effects out.
 ///
-/// An entity is a namespace with the types `state`, `command`, `event` and `query` (variants of
-/// described structs) and these functions, which typed_entity.hpp finds by the type of the state:
+/// An entity is a namespace with a `state`, a variant `event` of described structs, a protocol
+/// (protocol.hpp), and these functions, which typed_entity.hpp finds by the type of the state:
 ///
-///   senders senders_of(const state&, const command&);  // who may send it: see caller.hpp
+///   senders senders_of(const state&, const command&);  // see RESALEHUB_SENDERS
 ///   result<decision<event>> decide(const state&, const command&, const context&);
 ///   void apply(state&, const event&);  // must accept every event
-///   result<answer> ask(const state&, const query&, const context&);
-///   std::string view_json(const state&, const entity_id& viewer);  // optional: JSON for clients
+///   result<reply_value> ask(const state&, const query&, const context&);  // if it has queries
+///   view view_of(const state&, const entity_id& viewer);  // if its protocol names a view
 ///   std::string push_body_json(const state&);  // optional: the body of pushes that have none
 ///   void rebuild_lookups(state&);  // optional: sets the members that a snapshot leaves out
 ///   void add_index_rows(const state&, std::vector<index_row>&);    // optional: rows in indexes
 ///   void add_feed_events(const state&, const event&, feed_writer&);  // optional: see feed.hpp
 ///   std::vector<user_id> data_owners(const state&);  // optional: see personal_data.hpp
 ///
-/// and `const entity_kind& kind()` in its source (entity_kind.hpp, actors/entity_kinds.inc).
+/// and RESALEHUB_ENTITY_KIND in its source (entity_kind.hpp, actors/entity_kinds.inc).
+///
+/// The cluster's controller and the entities of fault-injection tests need no protocol. They
+/// declare `command` and `query` as variants and reply with bytes: `ask` returns an `answer`, and
+/// `std::string view_json(const state&, const entity_id& viewer)` takes the place of `view_of`.
 
 #include <cstdint>
 #include <optional>
@@ -30,6 +34,7 @@
 #include "actors/entity/caller.hpp"
 #include "actors/entity/market_parts.hpp"
 #include "actors/entity/personal_data.hpp"
+#include "actors/entity/protocol.hpp"
 #include "base/data_format.hpp"
 #include "base/described.hpp"
 #include "base/id.hpp"
@@ -52,6 +57,7 @@ struct context {
   std::optional<std::uint64_t> expected_version = {};
   std::uint32_t format = data_format;  ///< the data format of the cluster
   market_parts parts = {};
+  bool keeps_reply_value = false;  ///< see `request_envelope::takes_reply_value`
 
   /// Makes a new id in this slot. A decision that makes several ids must pass a different `number`
   /// for each.
@@ -66,11 +72,9 @@ struct context {
 
 // -- replies --------------------------------------------------------------------------------------
 
-/// Reply with the result of `view_json(state, caller)`. The state then includes the events of the
-/// decision.
+/// Reply with `view_of(state, caller)`. The state then includes the events of the decision.
 struct reply_view {};
-/// Reply with these bytes. Each command documents their format: JSON if clients send it,
-/// MessagePack if other entities or the gateway do.
+/// An encoded reply. An entity with a protocol uses it only for `empty_reply`.
 struct reply_bytes {
   std::string bytes;
 };
@@ -83,7 +87,7 @@ struct reply_stored_row {};
 struct reply_deferred {};
 
 struct reply {
-  std::variant<reply_view, reply_bytes, reply_stored_row, reply_deferred> content = reply_view{};
+  std::variant<reply_view, reply_value, reply_bytes, reply_stored_row, reply_deferred> content = {};
   bool created = false;  ///< true makes the gateway respond with HTTP status 201, not 200
 };
 
@@ -91,7 +95,7 @@ struct reply {
 struct deferred_reply {
   request_id request;
   entity_id by;  ///< the caller of the earlier request; `reply_view` shows what this caller may see
-  std::variant<reply_view, reply_bytes, problem> content = reply_view{};
+  std::variant<reply_view, reply_value, reply_bytes, problem> content = reply_view{};
   bool created = false;
 };
 
@@ -200,6 +204,7 @@ struct answer {
   bool replayed = false;
   /// For a command: a position up to which the log contains its decision. It is not serialised.
   std::optional<commit_token> commit = {};
+  std::any value = {};  ///< replaces `bytes` for a request that `takes_reply_value`
 };
 
 RESALEHUB_DESCRIBE(receive_answer, tag, value, refused)
@@ -209,8 +214,7 @@ RESALEHUB_DESCRIBE(answer, bytes, created, version, replayed)
 
 // -- shorter ways to write decisions --------------------------------------------------------------
 
-/// Returns an empty reply. It suits commands of other entities, which only need to know that the
-/// command was accepted.
+/// Returns an empty reply, for a command whose reply only some senders need.
 inline reply empty_reply() { return {.content = reply_bytes{}}; }
 
 template <class Command, class Alternative>

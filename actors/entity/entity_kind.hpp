@@ -3,6 +3,7 @@
 /// are passed as MessagePack bytes. Every entity defines one `entity_kind` in its source file, with
 /// `make_entity` of typed_entity.hpp.
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <string>
@@ -61,6 +62,11 @@ class loaded_entity {
   /// Returns the state as JSON, with only what this viewer may see; empty if the entity has no
   /// view.
   virtual std::string view_json(const entity_id&) const { return {}; }
+  virtual std::string encode_view(const entity_id& viewer, std::uint32_t /*format*/) const {
+    return view_json(viewer);
+  }
+  /// Returns the ids in the view of a caller without rights.
+  virtual std::vector<entity_id> named_ids() const { return {}; }
   virtual std::vector<index_row> index_rows() const { return {}; }  ///< derived from the state
   /// Returns null if the kind has no `data_owners`. The result must not outlive the entity.
   virtual std::unique_ptr<personal_data_holder> personal_data() { return nullptr; }
@@ -85,6 +91,12 @@ struct entity_kind {
   bool timers_move_money = false;
   const retention_rule* retention = nullptr;  ///< null: nothing of this kind expires
   std::vector<index_rule> indexes = {};       ///< all indexes in which this kind has rows
+
+  /// Returns null if this kind has no such type of event.
+  const event_type* find_event_type(std::string_view type) const {
+    const auto found = std::ranges::find(event_types, type, &event_type::name);
+    return found != event_types.end() ? &*found : nullptr;
+  }
 };
 
 }  // namespace resalehub

@@ -17,7 +17,8 @@ bool matches_event_type(std::span<const std::string> patterns, std::string_view 
          });
 }
 
-void feed_writer::add_json(std::string_view type, std::string data, std::vector<user_id> accounts) {
+void feed_writer::add_encoded(std::string_view type, std::string data,
+                              std::vector<user_id> accounts) {
   std::erase(accounts, user_id{});
   std::sort(accounts.begin(), accounts.end());
   accounts.erase(std::unique(accounts.begin(), accounts.end()), accounts.end());

@@ -22,6 +22,7 @@
 #include <vector>
 
 #include "actors/entity/ids.hpp"
+#include "base/format_codec.hpp"
 #include "base/schema.hpp"
 
 namespace resalehub {
@@ -34,7 +35,7 @@ struct feed_event {
   /// Number of stored events of the entity, including the one from which this event is derived.
   std::uint64_t version = 0;
   instant at;
-  std::string data;  ///< a JSON object
+  std::string data;  ///< the type's `Data` (base/format_codec.hpp)
   /// The accounts whose event logs receive the event. It is empty in these logs.
   std::vector<user_id> accounts = {};
   /// Grows along the feed of a partition, and differs for all events of an entity.
@@ -59,6 +60,9 @@ struct event_type {
   std::string (*data_schema)(schema_registry&) = nullptr;
   /// A JSON object with example values for those fields of the data whose type suggests none.
   std::string_view example_values = {};
+  raw_json (*data_as_json)(std::string_view data) = nullptr;
+  /// Returns the data in the same encoding, without the texts that a person has written.
+  std::string (*without_texts)(std::string_view data) = nullptr;
 };
 
 /// The name of a declared type whose events carry `Data`.
@@ -84,6 +88,20 @@ std::string event_data_schema(schema_registry& schemas) {
   return schemas.of<Data>(schema_use::response);
 }
 
+template <class Data>
+std::string event_data_without_texts(std::string_view bytes) {
+  auto data = decode_any_format<Data>(bytes).value();
+  bool has_text = false;
+  members_of<Data>.for_each([&](auto member) {
+    if (member.name != "title" && member.name != "url") return;
+    has_text = true;
+    if constexpr (is_optional<typename decltype(member)::type>) member.of(&data).emplace();
+    else member.of(&data) = {};
+  });
+  if (!has_text) return std::string{bytes};
+  return is_json_object(bytes) ? to_json(data) : packed(data);
+}
+
 /// Declares the types of events that carry `Data`, a described struct. A row is {name, summary}.
 template <class Data, std::size_t Size>
 constexpr event_type_table<Data, Size> make_event_types(const event_type (&rows)[Size],
@@ -92,6 +110,8 @@ constexpr event_type_table<Data, Size> make_event_types(const event_type (&rows)
   for (auto& row : table.rows) {
     row.data_schema = event_data_schema<Data>;
     row.example_values = example_values;
+    row.data_as_json = json_of_any_format<Data>;
+    row.without_texts = event_data_without_texts<Data>;
   }
   return table;
 }
@@ -107,23 +127,24 @@ std::vector<event_type> describe_events(const Table&... tables) {
 class feed_writer {
  public:
   feed_writer(const entity_id& entity, std::uint64_t version, instant at,
-              std::vector<feed_event>& events)
-      : entity_(entity), version_(version), at_(at), events_(events) {}
+              std::vector<feed_event>& events, std::uint32_t format = data_format)
+      : entity_(entity), version_(version), at_(at), events_(events), format_(format) {}
 
   /// Adds an event that all `accounts` may read. Empty and repeated accounts are left out.
   template <class Data>
   void add(event_name<Data> type, const std::type_identity_t<Data>& data,
            std::vector<user_id> accounts) {
-    add_json(type.text, to_json(data), std::move(accounts));
+    add_encoded(type.text, encode_in_format(data, format_), std::move(accounts));
   }
 
  private:
-  void add_json(std::string_view type, std::string data, std::vector<user_id> accounts);
+  void add_encoded(std::string_view type, std::string data, std::vector<user_id> accounts);
 
   entity_id entity_;
   std::uint64_t version_;
   instant at_;
   std::vector<feed_event>& events_;
+  std::uint32_t format_;
 };
 
 }  // namespace resalehub

@@ -25,6 +25,7 @@
 
 #include "actors/entity/ids.hpp"
 #include "base/described.hpp"
+#include "base/json.hpp"
 #include "base/personal.hpp"
 
 namespace resalehub {
@@ -33,7 +34,7 @@ enum class personal_data_use {
   undeclared,
   none,             ///< the kind stores only ids, amounts and states, and is not exported
   exported_fields,  ///< an export has the person's marked fields and rows
-  exported_view,    ///< it also has `view_json` for the person, without the others' marked fields
+  exported_view,    ///< it also has `view_of` for the person, without the others' marked fields
 };
 
 /// An entity that has this command gets it before the person's fields are emptied, with itself as
@@ -50,6 +51,8 @@ struct personal_rows {
   std::function<user_id(std::string_view value)> owner_of;
   /// Returns the value with empty personal fields. Without this function the row is erased.
   std::function<std::string(std::string_view value)> emptied = {};
+  /// Returns a row for the export. Without this function it is converted without its type.
+  raw_json (*as_json)(std::string_view value) = nullptr;
 };
 
 /// Receives the name and the packed value of a marked field that is not empty. Returns true to

@@ -107,47 +107,41 @@ struct personal_field_walk {
 
 // -- descriptions of stored rows ------------------------------------------------------------------
 
-enum class row_format { packed, json };
-
-template <class Row, row_format Format>
-Row decode_personal_row(std::string_view value) {
-  if constexpr (Format == row_format::json) {
-    auto row = from_own_json<Row>(value);
-    check(row.ok(), "a stored row can be read");
-    return *std::move(row);
-  } else {
-    Row row{};
-    check(unpack(value, row), "a stored row can be read");
-    return row;
-  }
-}
-
 /// Describes an index that is erased with the account of `owner`.
 inline personal_rows owned_rows(const user_id& owner, std::string index) {
   return {.index = std::move(index), .owner_of = [owner](std::string_view) { return owner; }};
 }
 
-/// Describes an index of which each row is erased with the account of its `data_owner`.
-template <class Row, row_format Format, class State>
+/// Like `owned_rows`, for rows of the type `Row` that clients see (base/format_codec.hpp).
+template <class Row>
+personal_rows owned_rows(const user_id& owner, std::string index) {
+  auto rows = owned_rows(owner, std::move(index));
+  rows.as_json = json_of_any_format<Row>;
+  return rows;
+}
+
+/// Describes an index of packed rows, each of which is erased with the account of its `data_owner`.
+template <class Row, class State>
 personal_rows erased_rows(const State& state, std::string index) {
   return {.index = std::move(index), .owner_of = [&state](std::string_view value) {
-            return data_owner_or(state, decode_personal_row<Row, Format>(value),
-                                 first_data_owner(state));
+            return data_owner(state, decode_packed<Row>(value).value());
           }};
 }
 
-/// Like `erased_rows`, but a row stays, with empty personal fields.
-template <class Row, row_format Format, class State>
+/// Describes an index of rows that clients see. When the account of a row's `data_owner` is erased,
+/// the row stays in its encoding, with empty personal fields.
+template <class Row, class State>
 personal_rows emptied_rows(const State& state, std::string index) {
-  auto rows = erased_rows<Row, Format>(state, std::move(index));
-  rows.emptied = [&state](std::string_view value) {
-    auto row = decode_personal_row<Row, Format>(value);
+  const auto owner_of = [&state](std::string_view value) {
+    return data_owner(state, decode_any_format<Row>(value).value());
+  };
+  const auto emptied = [&state](std::string_view value) {
+    auto row = decode_any_format<Row>(value).value();
     const personal_field_visitor every_field = [](const auto&...) { return true; };
     personal_field_walk<State>{state, every_field}.visit(row, {});
-    if constexpr (Format == row_format::json) return to_json(row);
-    else return packed(row);
+    return is_json_object(value) ? to_json(row) : packed(row);
   };
-  return rows;
+  return {std::move(index), owner_of, emptied, json_of_any_format<Row>};
 }
 
 // -- an entity ------------------------------------------------------------------------------------
@@ -189,7 +183,7 @@ class typed_personal_data final : public personal_data_holder {
   }
   template <class T>
   std::string visit_packed(std::string_view bytes, const personal_field_visitor& visitor) const {
-    auto value = decode_personal_row<T, row_format::packed>(bytes);
+    auto value = decode_packed<T>(bytes).value();
     visit(value, visitor);
     return packed(value);
   }

@@ -2,7 +2,6 @@
 /// Refusals that several entities give, so that their texts are the same. Any thread.
 
 #include <cstdint>
-#include <string_view>
 
 #include "base/problem.hpp"
 
@@ -15,6 +14,10 @@ inline problem entity_not_found() {
 /// It does not depend on the entity's state, so it reveals nothing.
 inline problem caller_not_named_problem() {
   return {code::not_found, "this action is not available to this kind of caller"};
+}
+
+inline problem wrong_reply_problem() {
+  return {code::internal, "the reply does not have the type that the entity's protocol names"};
 }
 
 inline problem not_enough_stock(std::int64_t available) {

@@ -53,12 +53,4 @@ std::vector<std::string_view> event_names() {
   return {type_name<Event>()...};
 }
 
-/// Decodes a state or a row that the runtime passes to a rule.
-template <class T>
-T decode_retained(std::string_view bytes) {
-  T value{};
-  check(unpack(bytes, value), "a retention rule can read its state and rows");
-  return value;
-}
-
 }  // namespace resalehub

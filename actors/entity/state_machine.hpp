@@ -52,9 +52,6 @@ struct transition_description {
   std::string_view from, action, who, to;
 };
 using transition_descriptions = std::vector<transition_description>;
-std::string as_markdown(const transition_descriptions& transitions);  ///< returns a Markdown table
-/// Returns a Mermaid state diagram.
-std::string as_mermaid(const transition_descriptions& transitions);
 
 /// Returns the problem invalid_transition, which names the current phase and the actions that are
 /// possible in it.

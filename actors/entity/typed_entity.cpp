@@ -53,17 +53,36 @@ void owner_change::add_holder_rows(const entity_id& entity, packed_decision& out
   for (const auto& person : of_events) add_unless_in(after, person);
 }
 
-void render_replies(const loaded_entity& entity, const entity_id& caller, packed_decision& out) {
-  if (std::holds_alternative<reply_view>(out.reply.content)) {
-    out.reply.content = reply_bytes{entity.view_json(caller)};
-  } else if (std::holds_alternative<reply_stored_row>(out.reply.content)) {
+std::optional<problem> check_reply(const reply_codec& declared, const std::type_info& view,
+                                   reply& given) {
+  if (const auto* own = std::get_if<reply_value>(&given.content)) {
+    if (own->value.type() != *declared.type) return wrong_reply_problem();
+  } else if (std::holds_alternative<reply_view>(given.content)) {
+    if (*declared.type == typeid(done)) given.content = reply_bytes{};
+    else if (view != *declared.type) return wrong_reply_problem();
+  }
+  return std::nullopt;
+}
+
+void encode_replies(const loaded_entity& entity, std::span<const reply_codec> codecs,
+                    const context& ctx, packed_decision& out) {
+  const auto encode = [&](auto& content, const entity_id& caller) {
+    if (std::holds_alternative<reply_view>(content))
+      content = reply_bytes{entity.encode_view(caller, ctx.format)};
+    const auto* own = std::get_if<reply_value>(&content);
+    if (own == nullptr) return;
+    const auto codec = std::ranges::find_if(
+        codecs, [&](const reply_codec& one) { return *one.type == own->value.type(); });
+    check(codec != codecs.end(), "the protocol has the type of a deferred reply");
+    content = reply_bytes{codec->encode(own->value, ctx.format)};
+  };
+  encode(out.reply.content, ctx.caller);
+  for (auto& one : out.deferred_replies) encode(one.content, one.by);
+  if (std::holds_alternative<reply_stored_row>(out.reply.content)) {
     const auto& row = single_store_row_effect(out.effects);
     out.reply.content = reply_bytes{row.value};
     out.reply_row = row_location{row.index, row.key};
   }
-  for (auto& one : out.deferred_replies)
-    if (std::holds_alternative<reply_view>(one.content))
-      one.content = reply_bytes{entity.view_json(one.by)};
 }
 
 }  // namespace resalehub::typed_entity_detail

@@ -1,13 +1,6 @@
 #pragma once
 /// Implements `loaded_entity` by calling the rules of an entity. Only the source file of an entity
-/// includes this header, to define the kind of the entity:
-///
-///   const entity_kind& kind() {
-///     static const entity_kind made{.prefix = listing_id::kind,
-///                                   .name = "listing",
-///                                   .make_entity = make_entity<state, command, event, query>};
-///     return made;
-///   }
+/// includes this header, to define the kind of the entity with RESALEHUB_ENTITY_KIND.
 
 #include <algorithm>
 #include <memory>
@@ -16,38 +9,10 @@
 #include "actors/entity/entity_kind.hpp"
 #include "actors/entity/personal_fields.hpp"
 #include "actors/entity/refusals.hpp"
+#include "base/described_parts.hpp"
 #include "base/message_pack.hpp"
 
 namespace resalehub {
-
-// -- the rules, found by argument-dependent lookup in the namespace of the state ------------------
-
-template <class State, class Command>
-auto call_decide(const State& state, const Command& command, const context& ctx)
-    -> decltype(decide(state, command, ctx)) {
-  if constexpr (requires { senders_of(state, command); })
-    if (!ctx.is_from(senders_of(state, command))) return caller_not_named_problem();
-  return decide(state, command, ctx);
-}
-template <class State, class Event>
-void call_apply(State& state, const Event& event) {
-  apply(state, event);
-}
-template <class State, class Query>
-result<answer> call_ask(const State& state, const Query& query, const context& ctx) {
-  return ask(state, query, ctx);
-}
-template <class State>
-std::string call_view_json(const State& state, const entity_id& viewer) {
-  if constexpr (requires { view_json(state, viewer); }) return view_json(state, viewer);
-  else return {};
-}
-template <class State>
-std::vector<index_row> collect_index_rows(const State& state) {
-  std::vector<index_row> rows;
-  if constexpr (requires { add_index_rows(state, rows); }) add_index_rows(state, rows);
-  return rows;
-}
 
 // -- the parts that need no types -----------------------------------------------------------------
 
@@ -76,10 +41,94 @@ std::uint64_t version_for_clients(const State& state, const context& ctx) {
   if constexpr (requires { state.version_for_clients; }) return state.version_for_clients;
   else return ctx.version;
 }
-/// Replaces each `reply_view` and `reply_stored_row` in `out` by `reply_bytes`.
-void render_replies(const loaded_entity& entity, const entity_id& caller, packed_decision& out);
+/// Returns a problem if the reply is not of the declared type. Empties it if none is declared.
+std::optional<problem> check_reply(const reply_codec& declared, const std::type_info& view,
+                                   reply& given);
+/// Replaces the content of each reply in `out` by `reply_bytes`, unless it is deferred or a
+/// problem.
+void encode_replies(const loaded_entity& entity, std::span<const reply_codec> codecs,
+                    const context& ctx, packed_decision& out);
+
+struct id_collector {
+  std::vector<entity_id> ids;
+
+  void visit(const entity_id& id) {
+    if (!id.is_none()) ids.push_back(id);
+  }
+};
 
 }  // namespace typed_entity_detail
+
+// -- the rules, found by argument-dependent lookup in the namespace of the state ------------------
+
+template <class... Commands>
+struct sent {
+  senders by;
+
+  bool names(const auto& command) const { return is_one_of<Commands...>(command); }
+};
+/// Nobody may send a command that no row names.
+senders find_senders(const auto& command, const auto&... rows) {
+  return (... | (rows.names(command) ? rows.by : sent_by::nobody));
+}
+
+template <class State>
+concept has_view = !std::is_void_v<typename protocol_of<State>::view_type>;
+
+template <class State>
+std::span<const reply_codec> command_reply_codecs() {
+  if constexpr (has_protocol<State>)
+    return reply_codecs(typename protocol_of<State>::commands::types{});
+  else return {};
+}
+
+template <class State, class Command>
+auto call_decide(const State& state, const Command& command, const context& ctx)
+    -> decltype(decide(state, command, ctx)) {
+  if constexpr (requires { senders_of(state, command); })
+    if (!ctx.is_from(senders_of(state, command))) return caller_not_named_problem();
+  auto made = decide(state, command, ctx);
+  if constexpr (has_protocol<State>) {
+    if (!made) return made;
+    TRY_VOID(typed_entity_detail::check_reply(command_reply_codecs<State>()[command.index()],
+                                              typeid(typename protocol_of<State>::view_type),
+                                              made->reply));
+  }
+  return made;
+}
+template <class State, class Event>
+void call_apply(State& state, const Event& event) {
+  apply(state, event);
+}
+template <class State, class Query>
+result<answer> call_ask(const State& state, const Query& query, const context& ctx) {
+  if constexpr (!has_protocol<State>) {
+    return ask(state, query, ctx);
+  } else if constexpr (protocol_of<State>::template is_query<no_query>) {
+    return entity_not_found();
+  } else {
+    TRY(found, ask(state, query, ctx));
+    const auto& declared =
+        reply_codecs(typename protocol_of<State>::queries::types{})[query.index()];
+    if (found.value.type() != *declared.type) return wrong_reply_problem();
+    answer out{.bytes = {}, .version = state.version};
+    if (ctx.keeps_reply_value) out.value = std::move(found.value);
+    else out.bytes = declared.encode(found.value, ctx.format);
+    return out;
+  }
+}
+template <class State>
+std::string call_view_json(const State& state, const entity_id& viewer) {
+  if constexpr (has_view<State>) return to_json(view_of(state, viewer));
+  else if constexpr (requires { view_json(state, viewer); }) return view_json(state, viewer);
+  else return {};
+}
+template <class State>
+std::vector<index_row> collect_index_rows(const State& state) {
+  std::vector<index_row> rows;
+  if constexpr (requires { add_index_rows(state, rows); }) add_index_rows(state, rows);
+  return rows;
+}
 
 // -- the entity -----------------------------------------------------------------------------------
 
@@ -109,7 +158,7 @@ class typed_entity<State, Command, std::variant<Events...>, Query> final : publi
                         .deferred_replies = std::move(decided->deferred_replies)};
     if constexpr (has_data_owners<State>) apply_events_and_index_owners(decided->events, ctx, out);
     else apply_events(decided->events, ctx, out);
-    typed_entity_detail::render_replies(*this, ctx.caller, out);
+    typed_entity_detail::encode_replies(*this, command_reply_codecs<State>(), ctx, out);
     if constexpr (requires(const State& state) { push_body_json(state); }) {
       for (auto& one : out.effects)
         if (auto* pushed = std::get_if<push>(&one); pushed != nullptr && pushed->body.empty())
@@ -125,14 +174,12 @@ class typed_entity<State, Command, std::variant<Events...>, Query> final : publi
   }
 
   void apply_event(std::string_view bytes) override {
-    Event event{};
-    check(unpack(bytes, event), "a stored event can be read");
+    auto event = unpack_trusted<Event>(bytes, "a stored event can be read");
     call_apply(state_, std::as_const(event));
   }
 
   void restore(std::string_view bytes) override {
-    State state{};
-    check(unpack(bytes, state), "a stored snapshot can be read");
+    auto state = unpack_trusted<State>(bytes, "a stored snapshot can be read");
     if constexpr (requires { rebuild_lookups(state); }) rebuild_lookups(state);
     state_ = std::move(state);
   }
@@ -141,6 +188,21 @@ class typed_entity<State, Command, std::variant<Events...>, Query> final : publi
 
   std::string view_json(const entity_id& viewer) const override {
     return call_view_json(state_, viewer);
+  }
+
+  std::string encode_view(const entity_id& viewer,
+                          [[maybe_unused]] std::uint32_t format) const override {
+    if constexpr (has_view<State>) return encode_in_format(view_of(state_, viewer), format);
+    else return view_json(viewer);
+  }
+
+  std::vector<entity_id> named_ids() const override {
+    typed_entity_detail::id_collector found;
+    if constexpr (has_view<State>) {
+      auto shown = view_of(state_, entity_id{});
+      visit_parts(shown, found);
+    }
+    return found.ids;
   }
 
   std::vector<index_row> index_rows() const override { return collect_index_rows(state_); }
@@ -190,7 +252,8 @@ class typed_entity<State, Command, std::variant<Events...>, Query> final : publi
       out.events.push_back(packed(event));
       (add_if_audited<Events>(event, out), ...);
       if constexpr (requires(feed_writer & feed) { add_feed_events(state_, event, feed); }) {
-        feed_writer feed{ctx.self, ctx.version + out.events.size(), ctx.now, out.feed_events};
+        feed_writer feed{ctx.self, ctx.version + out.events.size(), ctx.now, out.feed_events,
+                         ctx.format};
         add_feed_events(std::as_const(state_), event, feed);
       }
     }
@@ -247,3 +310,30 @@ std::unique_ptr<loaded_entity> make_entity() {
 }
 
 }  // namespace resalehub
+
+/// Define `decide` and `apply` for an entity that has an overload `handle(state, command, context)`
+/// for each command, and `apply_event(state, event)` for each event.
+#define RESALEHUB_DECIDE_BY_HANDLE()                                                     \
+  result<decision<event>> decide(const state& s, const command& c, const context& ctx) { \
+    return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);          \
+  }
+#define RESALEHUB_APPLY_BY_EVENT()                                \
+  void apply(state& s, const event& e) {                          \
+    std::visit([&](const auto& one) { apply_event(s, one); }, e); \
+    ++s.version;                                                  \
+  }
+
+/// Defines `senders_of` from rows such as `sent<open, close>{sent_by::person}`.
+#define RESALEHUB_SENDERS(...) \
+  senders senders_of(const state&, const command& c) { return find_senders(c, __VA_ARGS__); }
+
+/// Defines `kind()` for an entity with a protocol. The arguments after its name initialise the
+/// other members of `entity_kind`.
+#define RESALEHUB_ENTITY_KIND(kind_name, ...)                                               \
+  const entity_kind& kind() {                                                               \
+    static const entity_kind made{.prefix = protocol::id_type::kind,                        \
+                                  .name = (kind_name),                                      \
+                                  .make_entity = make_entity<state, command, event, query>, \
+                                  __VA_ARGS__};                                             \
+    return made;                                                                            \
+  }

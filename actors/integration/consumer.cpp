@@ -94,7 +94,7 @@ decision_result handle(const state& s, const take_lease& c, const context& ctx) 
     if (available && wanted.after == available->after && wanted.until <= available->until)
       e.ranges.push_back(wanted);
   }
-  decision<event> d{.reply = {.content = reply_bytes{packed(e)}}};
+  decision<event> d{.reply = {.content = reply_value{e}}};
   if (!e.ranges.empty()) d.events.push_back(std::move(e));
   return d;
 }
@@ -144,7 +144,7 @@ decision_result handle(const state& s, const acknowledge& c, const context& ctx)
     auto& first = first_failures.try_emplace(one.partition, one).first->second;
     if (one.seq < first.seq) first = one;
   }
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   for (const auto& at : s.partitions) {
     if (!is_named(at) || !at.leased) continue;
     const auto failed = first_failures.find(at.leased->partition);
@@ -167,11 +167,9 @@ decision_result handle(const state&, const remove&, const context&) { return onl
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<define, take_lease, acknowledge, replay, redrive, discard_dead_letters, remove>(c))
-    return sent_by::operator_;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(
+    sent<define, take_lease, acknowledge, replay, redrive, discard_dead_letters, remove>{
+        sent_by::operator_})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   if (s.phase == phase::absent && !std::holds_alternative<define>(c)) return entity_not_found();
@@ -242,24 +240,22 @@ void apply_event(state& s, const removed&) {
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- ask, show, index -----------------------------------------------------------------------------
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<reply_value> ask(const state& s, const query&, const context& ctx) {
   if (!ctx.is_from(sent_by::operator_) || s.phase == phase::absent) return entity_not_found();
-  return answer{.bytes = packed(s), .version = s.version};
+  return reply_value{s};
 }
 
-std::string view_json(const state& s, const entity_id&) { return to_json(s.definition); }
+definition view_of(const state& s, const entity_id&) { return s.definition; }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
   if (s.phase == phase::absent) return;
   const auto& name = s.definition.name;
-  rows.push_back({.index = std::string{consumers_index}, .key = name, .value = view_json(s, {})});
+  rows.push_back(
+      {.index = std::string{consumers_index}, .key = name, .value = to_json(s.definition)});
   for (const auto& one : s.dead_letters)
     rows.push_back({.index = std::string{dead_letters_index},
                     .key = name + '\0' + row_key::ascending(one.failure.partition) +
@@ -271,19 +267,11 @@ static std::optional<slot_number> slot_of_row(std::string_view, std::string_view
   return shared_slot;
 }
 
-const entity_kind& kind() {
-  static const retention_rule retention{
-      .time = &retention_times::events,
-      .events = event_names<leased, acknowledged, retry_scheduled>()};
-  static const entity_kind made{
-      .prefix = consumer_id::kind,
-      .name = "consumer",
-      .make_entity = make_entity<state, command, event, query>,
-      .transitions = table.describe(),
-      .personal_data = personal_data_use::none,
-      .retention = &retention,
-      .indexes = {{"consumers", slot_of_row}, {"dead_letters", slot_of_row}}};
-  return made;
-}
+static const retention_rule retention{
+    .time = &retention_times::events,
+    .events = event_names<leased, acknowledged, retry_scheduled>()};
+RESALEHUB_ENTITY_KIND("consumer", .transitions = table.describe(),
+                      .personal_data = personal_data_use::none, .retention = &retention,
+                      .indexes = {{"consumers", slot_of_row}, {"dead_letters", slot_of_row}})
 
 }  // namespace resalehub::consumer

@@ -55,8 +55,7 @@ RESALEHUB_DESCRIBE_GROUP(failure, partition, seq, error)
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { absent, active };
-BOOST_DESCRIBE_ENUM(phase, absent, active)
+BOOST_DEFINE_ENUM_CLASS(phase, absent, active)
 
 struct progress {
   std::uint64_t position = 0;        ///< all events up to here are acknowledged or dead letters
@@ -97,7 +96,7 @@ std::vector<range> plan_lease(const state& s, std::span<const std::uint64_t> las
 // -- commands of the gateway: the reply is empty unless stated otherwise --------------------------
 
 /// Creates the consumer at the start of the feed, or changes its definition. The reply is the
-/// definition as JSON.
+/// definition.
 struct define {
   consumer::definition definition;
   std::uint32_t partitions;
@@ -105,7 +104,7 @@ struct define {
   /// if no event was deleted.
   std::vector<std::uint64_t> starts = {};
 };
-/// The reply is an encoded `leased` with those ranges that no other member has taken meanwhile.
+/// The reply is the `leased` with those ranges that no other member has taken meanwhile.
 struct take_lease {
   std::vector<range> ranges;
 };
@@ -123,8 +122,6 @@ struct replay {
 struct redrive {};
 struct discard_dead_letters {};
 struct remove {};
-using command =
-    std::variant<define, take_lease, acknowledge, replay, redrive, discard_dead_letters, remove>;
 RESALEHUB_DESCRIBE(define, definition, partitions, starts)
 RESALEHUB_DESCRIBE(take_lease, ranges)
 RESALEHUB_DESCRIBE(acknowledge, lease, failures)
@@ -178,13 +175,18 @@ RESALEHUB_DESCRIBE(replayed, positions)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read_state {};  ///< Sent by the gateway. The reply is the encoded `state`.
-using query = std::variant<read_state>;
+struct read_state {};  ///< Sent by the gateway.
 
 struct dead_letter_view {
   std::string consumer;
   dead_letter letter;
 };
 RESALEHUB_DESCRIBE(dead_letter_view, consumer, letter)
+
+RESALEHUB_PROTOCOL(
+    consumer_id, definition,
+    command_list<client_reply<definition, define>, internal_reply<leased, take_lease>,
+                 no_reply<acknowledge, replay, redrive, discard_dead_letters, remove>>,
+    query_list<internal_reply<state, read_state>>)
 
 }  // namespace resalehub::consumer

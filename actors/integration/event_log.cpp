@@ -1,7 +1,5 @@
 #include "actors/integration/event_log.hpp"
 
-#include <algorithm>
-
 #include "actors/community/notification_rules.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"
@@ -65,7 +63,7 @@ void forward_to_inbox(const user_id& account, const std::vector<feed_event>& eve
 
 result<decision<event>> handle(const state& s, const append_events& c, const context& ctx) {
   auto fresh = number_fresh_events(s, c);
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (fresh.empty()) return d;
   if (!s.is_closed && s.waiting.size() >= waiting_events_max)
     return problem{code::overloaded, "too many events wait for the subscribers"};
@@ -88,7 +86,7 @@ result<decision<event>> handle(const state& s, const append_events& c, const con
 result<decision<event>> handle(const state& s, const receive_answer& c, const context&) {
   const auto subscriber = entity_id_from_text(c.tag);
   if (!subscriber || s.unanswered == 0) return entity_not_found();
-  decision<event> d{.events = {delivered{}}, .reply = empty_reply()};
+  decision<event> d{.events = {delivered{}}};
   if (c.refused && c.refused->code == code::not_found)
     d.events.push_back(unsubscribed{*subscriber});
   if (s.unanswered == 1) forward_events(s, s.waiting, d);
@@ -99,35 +97,29 @@ result<decision<event>> handle(const state& s, const subscribe& c, const context
   if (ctx.caller.slot != ctx.self.slot) return entity_not_found();
   if (s.subscribers.size() >= subscribers_max && !s.subscribers.contains(ctx.caller))
     return problem{code::limit_exceeded, "the events of this account have too many subscribers"};
-  return decision<event>{.events = {subscribed{.subscriber = ctx.caller, .types = c.types}},
-                         .reply = empty_reply()};
+  return decision<event>{.events = {subscribed{.subscriber = ctx.caller, .types = c.types}}};
 }
 
 result<decision<event>> handle(const state& s, const unsubscribe&, const context& ctx) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (s.subscribers.contains(ctx.caller)) d.events.push_back(unsubscribed{ctx.caller});
   return d;
 }
 
 /// The fan-out may be delayed for any time, so events can arrive after the erasure has ended.
 result<decision<event>> handle(const state& s, const erase_person&, const context& ctx) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (!s.is_closed && ctx.format >= 6) d.events.emplace_back(closed{});
   return d;
 }
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<append_events>(c)) return sent_by::runtime;
-  if (is_one_of<subscribe, unsubscribe>(c)) return sent_by::entity<webhook_endpoint::endpoint_id>;
-  if (is_one_of<receive_answer, erase_person>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<append_events>{sent_by::runtime},
+                  sent<subscribe, unsubscribe>{sent_by::entity<webhook_endpoint::endpoint_id>},
+                  sent<receive_answer, erase_person>{sent_by::self})
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
-}
+RESALEHUB_DECIDE_BY_HANDLE()
 
 // -- apply ----------------------------------------------------------------------------------------
 
@@ -151,16 +143,13 @@ void apply_event(state& s, const closed&) { s.is_closed = true; }
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- ask ------------------------------------------------------------------------------------------
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<reply_value> ask(const state& s, const query&, const context& ctx) {
   if (ctx.caller != account_of(ctx)) return entity_not_found();
-  return answer{.bytes = packed(s.last_seq)};
+  return reply_value{s.last_seq};
 }
 
 std::vector<user_id> data_owners(const state&) { return {}; }
@@ -176,19 +165,12 @@ expiring_rows logged_event_rows(const entity_id& id, std::string_view) {
 
 }  // namespace
 
-const entity_kind& kind() {
-  static const retention_rule retention{
-      .time = &retention_times::events,
-      .events = event_names<appended, queued, forwarded, delivered>(),
-      .rows = logged_event_rows};
-  static const entity_kind made{.prefix = event_log_id::kind,
-                                .name = "event_log",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .personal_data = personal_data_use::exported_fields,
-                                .retention = &retention,
-                                .indexes = {{"events", row_slot::id_in_index_name}}};
-  return made;
-}
+static const retention_rule retention{
+    .time = &retention_times::events,
+    .events = event_names<appended, queued, forwarded, delivered>(),
+    .rows = logged_event_rows};
+RESALEHUB_ENTITY_KIND("event_log", .transitions = table.describe(),
+                      .personal_data = personal_data_use::exported_fields, .retention = &retention,
+                      .indexes = {{"events", row_slot::id_in_index_name}})
 
 }  // namespace resalehub::event_log

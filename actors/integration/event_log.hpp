@@ -20,8 +20,7 @@ inline constexpr std::size_t subscribers_max = 32;
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { active };
-BOOST_DESCRIBE_ENUM(phase, active)
+BOOST_DEFINE_ENUM_CLASS(phase, active)
 
 struct state {
   std::uint64_t last_seq = 0;
@@ -43,7 +42,6 @@ struct subscribe {
   std::vector<std::string> types;
 };
 struct unsubscribe {};
-using command = std::variant<append_events, subscribe, unsubscribe, receive_answer, erase_person>;
 RESALEHUB_DESCRIBE(subscribe, types)
 
 // -- events ---------------------------------------------------------------------------------------
@@ -79,7 +77,11 @@ RESALEHUB_DESCRIBE(unsubscribed, subscriber)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read_last_seq {};  ///< Sent by the account's user. The reply is the encoded number.
-using query = std::variant<read_last_seq>;
+struct read_last_seq {};  ///< Sent by the account's user.
+
+RESALEHUB_PROTOCOL(
+    event_log_id, void,
+    command_list<no_reply<append_events, subscribe, unsubscribe, receive_answer, erase_person>>,
+    query_list<internal_reply<std::uint64_t, read_last_seq>>)
 
 }  // namespace resalehub::event_log

@@ -11,7 +11,6 @@
 #include "actors/entity/typed_entity.hpp"
 #include "actors/integration/event_log.hpp"
 #include "actors/integration/event_view.hpp"
-#include "base/json.hpp"
 
 namespace resalehub::webhook_endpoint {
 
@@ -177,10 +176,7 @@ void apply_event(state& s, const delivery_changed& e) {
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- deliveries -----------------------------------------------------------------------------------
 
@@ -357,7 +353,7 @@ result<done> carry_out(draft& d, update c) {
   c.changes.remove_unchanged(wanted);
   if (c.changes.is_empty()) return done{};
   c.changes.apply_to(wanted);
-  if (auto invalid = check_settings(wanted)) return *std::move(invalid);
+  TRY_VOID(check_settings(wanted));
   if (wanted.url != d.s.details.settings.url) restart_waiting_deliveries(d);
   d.add(updated{std::move(c.changes)});
   return done{};
@@ -418,7 +414,7 @@ result<done> carry_out(draft& d, const delete_&) {
 template <class OwnerCommand>
 result<done> handle(draft& d, const OwnerCommand& c) {
   if (!is_visible_to(d.s, d.ctx.caller)) return entity_not_found();
-  if (auto to = table.next(d.s.phase, c, role::owner); !to) return to.problem();
+  TRY_VOID(table.next(d.s.phase, c, role::owner));
   return carry_out(d, c);
 }
 
@@ -427,7 +423,7 @@ result<done> handle(draft& d, const create& c) {
   if (d.s.phase == phase::subscribing && d.ctx.request == d.s.creating_request) return done{};
   if (d.s.phase != phase::absent)
     return problem{code::already_exists, "this Idempotency-Key has already created an endpoint"};
-  if (auto invalid = check_settings(c.settings)) return *std::move(invalid);
+  TRY_VOID(check_settings(c.settings));
   d.add(created{.id = endpoint_id{d.ctx.self},
                 .owner = user_id{d.ctx.caller},
                 .settings = c.settings,
@@ -476,39 +472,35 @@ result<done> handle(draft& d, const retry& c) {
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<create, update, rotate_secret, ping, redeliver, replay, enable, disable, delete_>(
-          c))
-    return sent_by::person;
-  if (is_one_of<receive_events>(c)) return sent_by::entity<event_log_id>;
-  if (is_one_of<retry, receive_answer, erase_person>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(
+    sent<create, update, rotate_secret, ping, redeliver, replay, enable, disable, delete_>{
+        sent_by::person},
+    sent<receive_events>{sent_by::entity<event_log_id>},
+    sent<retry, receive_answer, erase_person>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   draft d{{.s = s, .ctx = ctx}};
   if (!user_id::has_same_kind(ctx.caller)) d.made.reply = empty_reply();
-  auto handled = std::visit([&](const auto& one) { return handle(d, one); }, c);
-  if (!handled) return std::move(handled).problem();
+  TRY_VOID(std::visit([&](const auto& one) { return handle(d, one); }, c));
   continue_delivering(d);
   return std::move(d.made);
 }
 
 // -- ask, show, index, feed -----------------------------------------------------------------------
 
-std::string view_json(const state& s, const entity_id&) {
-  return to_json(view{.details = s.details,
-                      .status = s.phase,
-                      .open_deliveries = s.open.size(),
-                      .is_replaying = !s.cursor.replay.is_empty(),
-                      .secret = {},
-                      .version = s.version_for_clients,
-                      .allowed_actions = table.allowed_actions(s.phase, role::owner)});
+view view_of(const state& s, const entity_id&) {
+  return {.details = s.details,
+          .status = s.phase,
+          .open_deliveries = s.open.size(),
+          .is_replaying = !s.cursor.replay.is_empty(),
+          .secret = {},
+          .version = s.version_for_clients,
+          .allowed_actions = table.allowed_actions(s.phase, role::owner)};
 }
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<reply_value> ask(const state& s, const query&, const context& ctx) {
   if (!is_visible_to(s, ctx.caller)) return entity_not_found();
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  return reply_value{view_of(s, ctx.caller)};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
@@ -543,7 +535,7 @@ namespace {
 
 expiring_rows ended_delivery_rows(const entity_id& id, std::string_view) {
   return {.index = deliveries_index(endpoint_id{id}), .time_of = [](std::string_view value) {
-            const auto row = decode_retained<delivery>(value);
+            const auto row = unpack_trusted<delivery>(value);
             const bool has_ended = row.status == delivery_status::succeeded ||
                                    row.status == delivery_status::exhausted;
             return has_ended ? std::optional{row.attempts.back().started_at} : std::nullopt;
@@ -552,23 +544,14 @@ expiring_rows ended_delivery_rows(const entity_id& id, std::string_view) {
 
 }  // namespace
 
-const entity_kind& kind() {
-  static const retention_rule retention{
-      .time = &retention_times::events,
-      .events =
-          event_names<delivery_changed, cursor_moved, throttled, started_failing, recovered>(),
-      .rows = ended_delivery_rows};
-  static const entity_kind made{
-      .prefix = endpoint_id::kind,
-      .name = "webhook_endpoint",
-      .make_entity = make_entity<state, command, event, query>,
-      .transitions = table.describe(),
-      .event_types = describe_events(endpoint_events),
-      .hidden = {"url"},
-      .personal_data = personal_data_use::exported_view,
-      .retention = &retention,
-      .indexes = {{"webhooks", row_slot::id_ends_key}, {"deliveries", row_slot::id_in_index_name}}};
-  return made;
-}
+static const retention_rule retention{
+    .time = &retention_times::events,
+    .events = event_names<delivery_changed, cursor_moved, throttled, started_failing, recovered>(),
+    .rows = ended_delivery_rows};
+RESALEHUB_ENTITY_KIND("webhook_endpoint", .transitions = table.describe(),
+                      .event_types = describe_events(endpoint_events), .hidden = {"url"},
+                      .personal_data = personal_data_use::exported_view, .retention = &retention,
+                      .indexes = {{"webhooks", row_slot::id_ends_key},
+                                  {"deliveries", row_slot::id_in_index_name}})
 
 }  // namespace resalehub::webhook_endpoint

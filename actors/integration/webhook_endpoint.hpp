@@ -37,8 +37,7 @@ struct settings {
 };
 RESALEHUB_DESCRIBE_GROUP(settings, url, types, description)
 
-enum class delivery_status { pending, in_flight, waiting, succeeded, exhausted };
-BOOST_DESCRIBE_ENUM(delivery_status, pending, in_flight, waiting, succeeded, exhausted)
+BOOST_DEFINE_ENUM_CLASS(delivery_status, pending, in_flight, waiting, succeeded, exhausted)
 
 struct delivery {
   personal<feed_event> event;
@@ -66,11 +65,9 @@ RESALEHUB_DESCRIBE(log_cursor, backlog, replay, is_reading)
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { absent, subscribing, active, failing, disabled, deleted };
-BOOST_DESCRIBE_ENUM(phase, absent, subscribing, active, failing, disabled, deleted)
+BOOST_DEFINE_ENUM_CLASS(phase, absent, subscribing, active, failing, disabled, deleted)
 
-enum class disabled_reason { by_owner, gone, retries_exhausted, password_reset };
-BOOST_DESCRIBE_ENUM(disabled_reason, by_owner, gone, retries_exhausted, password_reset)
+BOOST_DEFINE_ENUM_CLASS(disabled_reason, by_owner, gone, retries_exhausted, password_reset)
 
 /// The fields that the state and the view have in common.
 struct details {
@@ -129,8 +126,6 @@ struct delete_ {};
 struct retry {
   instant due;
 };
-using command = std::variant<create, update, rotate_secret, ping, redeliver, replay, enable,
-                             disable, delete_, retry, receive_events, receive_answer, erase_person>;
 RESALEHUB_DESCRIBE(create, settings)
 RESALEHUB_DESCRIBE(update, changes)
 RESALEHUB_DESCRIBE(rotate_secret, overlap_s)
@@ -194,8 +189,7 @@ RESALEHUB_DESCRIBE(event_data, url)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< Sent by the owner. The reply is the `view`.
-using query = std::variant<read>;
+struct read {};  ///< Sent by the owner.
 
 struct view {
   webhook_endpoint::details details;
@@ -208,5 +202,11 @@ struct view {
 };
 RESALEHUB_DESCRIBE(view, details, status, open_deliveries, is_replaying, secret, version,
                    allowed_actions)
+
+RESALEHUB_PROTOCOL(endpoint_id, view,
+                   command_list<client_reply<view, create, update, rotate_secret, ping, redeliver,
+                                             replay, enable, disable, delete_>,
+                                no_reply<retry, receive_events, receive_answer, erase_person>>,
+                   query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::webhook_endpoint

@@ -40,14 +40,10 @@ result<category_tree> category_tree::from_json_text(std::string_view json) {
     return why;
   }
   category_tree tree;
-  if (auto added = tree.add_categories(list->data, {}); !added) return std::move(added).problem();
+  TRY_VOID(tree.add_categories(list->data, {}));
   if (tree.ids_.empty()) return problem{code::validation_failed, "there is no category"};
   tree.roots_ = std::move(list->data);
   return tree;
-}
-
-std::string category_tree::list_as_json(const currency& main_currency) const {
-  return to_json(category_list{.data = roots_, .currency = main_currency});
 }
 
 result<done> category_tree::add_categories(const std::vector<category>& siblings,

@@ -43,8 +43,7 @@ class category_tree {
   static result<category_tree> from_json_text(std::string_view json);
 
   bool contains(std::string_view id) const { return ids_.contains(id); }
-  /// Returns all categories as the JSON of a `category_list`.
-  std::string list_as_json(const currency& main_currency) const;
+  category_list list(const currency& main_currency) const { return {roots_, main_currency}; }
 
  private:
   result<done> add_categories(const std::vector<category>& siblings, std::string_view parent);

@@ -2,10 +2,8 @@
 
 #include <algorithm>
 
-#include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
-#include "base/json.hpp"
 
 namespace resalehub::legal_pages {
 
@@ -19,10 +17,7 @@ summary find_summary(const std::vector<summary>& latest, page which) {
 constexpr auto table =
     make_state_machine<phase>({{phase::active, action<publish>, role::staff, phase::active}});
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<publish>(c)) return sent_by::staff;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<publish>{sent_by::staff})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   const auto& wanted = std::get<publish>(c);
@@ -38,9 +33,10 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
   return decision<event>{
       .events = {published{next}},
       .reply = {.content = reply_stored_row{}, .created = true},
-      .effects = {store_row{.index = revisions_index(wanted.page),
-                            .key = std::move(key),
-                            .value = to_json(document{.summary = next, .text = wanted.text})}}};
+      .effects = {store_row{
+          .index = revisions_index(wanted.page),
+          .key = std::move(key),
+          .value = encode_in_format(document{.summary = next, .text = wanted.text}, ctx.format)}}};
 }
 
 void apply(state& s, const event& e) {
@@ -50,8 +46,8 @@ void apply(state& s, const event& e) {
   ++s.version;
 }
 
-result<answer> ask(const state& s, const query&, const context&) {
-  return answer{.bytes = to_json(view{s.latest}), .version = s.version};
+result<reply_value> ask(const state& s, const query&, const context&) {
+  return reply_value{view{s.latest}};
 }
 
 constexpr auto legal_events = make_event_types<summary>(
@@ -65,15 +61,9 @@ static std::optional<slot_number> slot_of_revision(std::string_view index, std::
   return row_slot::id_ends_key(index, key).value_or(usual_legal_pages_slot());
 }
 
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = legal_pages_id::kind,
-                                .name = "legal_pages",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .event_types = describe_events(legal_events),
-                                .personal_data = personal_data_use::none,
-                                .indexes = {{"legal", slot_of_revision}}};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("legal_pages", .transitions = table.describe(),
+                      .event_types = describe_events(legal_events),
+                      .personal_data = personal_data_use::none,
+                      .indexes = {{"legal", slot_of_revision}})
 
 }  // namespace resalehub::legal_pages

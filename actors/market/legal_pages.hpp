@@ -20,8 +20,7 @@ inline legal_pages_id market_pages_id(market_parts parts) {
   return {parts.trade_slot(usual_legal_pages_slot()), derive_ulid("legal")};
 }
 
-enum class page { terms, privacy, imprint };
-BOOST_DESCRIBE_ENUM(page, terms, privacy, imprint)
+BOOST_DEFINE_ENUM_CLASS(page, terms, privacy, imprint)
 
 /// Limit for one page. It also limits the number of a person's consents.
 inline constexpr std::int64_t revisions_max = 1000;
@@ -49,8 +48,7 @@ struct document {
 };
 RESALEHUB_DESCRIBE(document, summary, text)
 
-enum class phase { active };
-BOOST_DESCRIBE_ENUM(phase, active)
+BOOST_DEFINE_ENUM_CLASS(phase, active)
 
 struct state {
   std::vector<summary> latest;  ///< of the published pages, in the order of `page`
@@ -58,13 +56,12 @@ struct state {
 };
 RESALEHUB_DESCRIBE(state, latest, version)
 
-/// Sent by an administrator. The reply is the `document`.
+/// Sent by an administrator.
 struct publish {
   legal_pages::page page;
   translations text;
   bool requires_consent;  ///< false keeps earlier consents valid
 };
-using command = std::variant<publish>;
 RESALEHUB_DESCRIBE(publish, page, text, requires_consent)
 
 struct published {
@@ -73,8 +70,7 @@ struct published {
 using event = std::variant<published>;
 RESALEHUB_DESCRIBE(published, summary)
 
-struct read {};  ///< The reply is the `view`.
-using query = std::variant<read>;
+struct read {};
 
 struct view {
   std::vector<summary> data;
@@ -83,5 +79,8 @@ RESALEHUB_DESCRIBE(view, data)
 
 /// Returns the summary of a page, with revision 0 if it was never published.
 summary find_summary(const std::vector<summary>& latest, page which);
+
+RESALEHUB_PROTOCOL(legal_pages_id, void, command_list<client_reply<document, publish>>,
+                   query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::legal_pages

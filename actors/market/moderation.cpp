@@ -28,9 +28,9 @@ bool is_current(const verdict& given, const standing& now, const context& ctx) {
          given.standing.revision == now.revision && given.standing.status != now.status;
 }
 
-result<answer> answer_reporter(const content& what, const standing& now) {
+result<reply_value> answer_reporter(const content& what, const standing& now) {
   if (!now.is_public()) return entity_not_found();
-  return answer{.bytes = packed(submission{.content = what, .standing = now})};
+  return reply_value{submission{.content = what, .standing = now}};
 }
 
 problem content_blocked_problem() {

@@ -15,8 +15,7 @@ namespace resalehub::moderation {
 
 using case_id = id<kind_prefix{"case"}.packed>;
 
-enum class content_kind { listing, question, message, review, profile, picture };
-BOOST_DESCRIBE_ENUM(content_kind, listing, question, message, review, profile, picture)
+BOOST_DEFINE_ENUM_CLASS(content_kind, listing, question, message, review, profile, picture)
 
 /// From the mildest to the strictest.
 enum class rule_action {
@@ -36,8 +35,7 @@ struct screening {
 };
 RESALEHUB_DESCRIBE(screening, action, rules)
 
-enum class content_status { approved, pending, changes_requested, rejected };
-BOOST_DESCRIBE_ENUM(content_status, approved, pending, changes_requested, rejected)
+BOOST_DEFINE_ENUM_CLASS(content_status, approved, pending, changes_requested, rejected)
 
 /// An entity stores this for each piece of content.
 struct standing {
@@ -104,9 +102,14 @@ standing submit(const content& what, const screening& screened, const standing& 
 bool is_current(const verdict& given, const standing& now, const context& ctx);
 
 /// Answers `read_reported`. Refuses with not_found if the content is not public.
-result<answer> answer_reporter(const content& what, const standing& now);
+result<reply_value> answer_reporter(const content& what, const standing& now);
 
 /// The refusal of a text that cannot wait for a moderator, such as an edit of a chat message.
 problem content_blocked_problem();
+
+/// The part of its protocol that every entity with content has.
+using protocol = entity_protocol<entity_id, void, command_list<no_reply<verdict>>,
+                                 query_list<internal_reply<submission, read_reported>>>;
+protocol find_protocol(const read_reported&);
 
 }  // namespace resalehub::moderation

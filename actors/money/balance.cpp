@@ -8,7 +8,6 @@
 #include "actors/money/ledger.hpp"
 #include "actors/money/payout.hpp"
 #include "base/bug.hpp"
-#include "base/json.hpp"
 
 namespace resalehub::balance {
 
@@ -62,10 +61,7 @@ void apply_event(state& s, const unscheduled&) {
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- decide ---------------------------------------------------------------------------------------
 
@@ -116,7 +112,7 @@ decision<event> add_to_next_payout(state s, const entity_id& source, const booke
   return with_schedule(
       std::move(s),
       {.events = {e},
-       .reply = {.content = reply_bytes{packed(item.payout_id)}},
+       .reply = {.content = reply_value{item.payout_id}},
        .effects = {store_row{.index = std::string{items_index},
                              .key = to_text(item.payout_id) + row_key::ascending(ctx.version),
                              .value = packed(item)}}},
@@ -141,7 +137,7 @@ result<decision<event>> handle(const state& s, const reopen& c, const context& c
 result<decision<event>> handle(state s, const charge_advertising& c, const context& ctx) {
   const auto& one = find_or_add(s, c.cost.currency);
   const auto funds = one.sums.pending + one.sums.available - c.cost.amount;
-  decision<event> d{.reply = {.content = reply_bytes{packed(funds)}}};
+  decision<event> d{.reply = {.content = reply_value{funds}}};
   if (c.cost.amount == 0) return d;
   const payout_item item{.payout_id = next_payout_id(ctx.self, one),
                          .source_id = ctx.self,
@@ -155,7 +151,7 @@ result<decision<event>> handle(state s, const charge_advertising& c, const conte
 }
 
 result<decision<event>> handle(const state& s, const set_destination& c, const context& ctx) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (c.destination.account_version <= s.destination.account_version) return d;
   d.events = {destination_set{.id = balance_id{ctx.self}, .destination = c.destination}};
   return with_schedule(s, std::move(d), ctx);
@@ -168,14 +164,13 @@ decision<event> with_new_schedule(const state& s, decision<event> d, const conte
 
 result<decision<event>> handle(const state& s, const hold& c, const context& ctx) {
   if (ctx.caller != seller_of(ctx.self)) return entity_not_found();
-  return with_new_schedule(
-      s, {.events = {held{std::max(c.until, s.held_until)}}, .reply = empty_reply()}, ctx);
+  return with_new_schedule(s, {.events = {held{std::max(c.until, s.held_until)}}}, ctx);
 }
 
 result<decision<event>> handle(const state& s, const standing_notice& c, const context& ctx) {
   if (ctx.caller != seller_of(ctx.self)) return entity_not_found();
-  if (c.number <= s.standing.number) return decision<event>{.reply = empty_reply()};
-  return with_schedule(s, {.events = {c}, .reply = empty_reply()}, ctx);
+  if (c.number <= s.standing.number) return decision<event>{};
+  return with_schedule(s, {.events = {c}}, ctx);
 }
 
 result<decision<event>> start_payouts(const state& s, std::int64_t amount_min, const context& ctx) {
@@ -201,31 +196,24 @@ result<decision<event>> handle(const state& s, const pay_out&, const context& ct
 }
 result<decision<event>> handle(const state& s, const erase_person& c, const context& ctx) {
   if (ctx.now < s.held_until)
-    return decision<event>{.reply = empty_reply(),
-                           .effects = {set_timer_at<command>("remainder", s.held_until, c)}};
+    return decision<event>{.effects = {set_timer_at<command>("remainder", s.held_until, c)}};
   return start_payouts(s, 0, ctx);
 }
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<book>(c)) return sent_by::entity<earning_id>;
-  if (is_one_of<reopen>(c)) return sent_by::entity<payout_id>;
-  if (is_one_of<charge_advertising>(c)) return sent_by::entity<campaign_id>;
-  if (is_one_of<set_destination>(c)) return sent_by::entity<payout_account_id>;
-  if (is_one_of<hold, standing_notice>(c)) return sent_by::person;
-  if (is_one_of<pay_out>(c)) return sent_by::self | sent_by::operator_;
-  if (is_one_of<erase_person>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<book>{sent_by::entity<earning_id>}, sent<reopen>{sent_by::entity<payout_id>},
+                  sent<charge_advertising>{sent_by::entity<campaign_id>},
+                  sent<set_destination>{sent_by::entity<payout_account_id>},
+                  sent<hold, standing_notice>{sent_by::person},
+                  sent<pay_out>{sent_by::self | sent_by::operator_},
+                  sent<erase_person>{sent_by::self})
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
-}
+RESALEHUB_DECIDE_BY_HANDLE()
 
 // -- ask, show, index -----------------------------------------------------------------------------
 
-std::string view_json(const state& s, const entity_id&) {
+view view_of(const state& s, const entity_id&) {
   view shown{.balances = {}, .next_payout_at = s.next_payout_at, .version = s.version};
   for (const auto& one : s.currencies) {
     const money minimum{s.destination.schedule.amount_min, one.currency};
@@ -235,12 +223,12 @@ std::string view_json(const state& s, const entity_id&) {
          .available = {one.sums.available, one.currency},
          .minimum_payout = s.id.is_none() ? std::nullopt : std::optional{minimum}});
   }
-  return to_json(shown);
+  return shown;
 }
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<reply_value> ask(const state& s, const query&, const context& ctx) {
   if (ctx.caller != seller_of(ctx.self)) return entity_not_found();
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  return reply_value{view_of(s, ctx.caller)};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
@@ -260,17 +248,10 @@ bool has_open_money(const state& s) {
   });
 }
 
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = balance_id::kind,
-                                .name = "balance",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .personal_data = personal_data_use::exported_view,
-                                .timers_move_money = true,
-                                .indexes = {{"payable", row_slot::id_text_starts_key},
-                                            {"payout_items", row_slot::id_text_starts_key},
-                                            {"ledger", row_slot::id_text_starts_key}}};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("balance", .transitions = table.describe(),
+                      .personal_data = personal_data_use::exported_view, .timers_move_money = true,
+                      .indexes = {{"payable", row_slot::id_text_starts_key},
+                                  {"payout_items", row_slot::id_text_starts_key},
+                                  {"ledger", row_slot::id_text_starts_key}})
 
 }  // namespace resalehub::balance

@@ -60,8 +60,7 @@ RESALEHUB_DESCRIBE(destination, account_version, account_ref, schedule)
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { collecting, payable };
-BOOST_DESCRIBE_ENUM(phase, collecting, payable)
+BOOST_DEFINE_ENUM_CLASS(phase, collecting, payable)
 
 struct currency_balance {
   resalehub::currency currency;
@@ -87,8 +86,8 @@ payout_id next_payout_id(const entity_id& balance, const currency_balance& one);
 
 // -- commands -------------------------------------------------------------------------------------
 
-/// Sent by an earning. If the available amount changes, the reply is the packed id of the payout
-/// that will claim the change.
+/// Sent by an earning. If the available amount changes, the reply is the id of the payout that will
+/// claim the change.
 struct book {
   order_id order;
   resalehub::currency currency;
@@ -98,17 +97,15 @@ struct book {
 struct reopen {
   money amount;
 };
-/// Sent by a campaign. The reply is the packed sum of the pending and the available amount after
-/// the charge.
+/// Sent by a campaign. The reply is the sum of the pending and the available amount after the
+/// charge.
 struct charge_advertising {
   money cost;
 };
-struct set_destination {  ///< Sent by the payout account. The reply is empty.
+struct set_destination {  ///< Sent by the payout account.
   balance::destination destination;
 };
-struct pay_out {};  ///< Sent by the timer or an operator. The reply is empty.
-using command = std::variant<book, reopen, charge_advertising, set_destination, pay_out, hold,
-                             standing_notice, erase_person>;
+struct pay_out {};  ///< Sent by the timer or an operator.
 RESALEHUB_DESCRIBE(book, order, currency, change)
 RESALEHUB_DESCRIBE(reopen, amount)
 RESALEHUB_DESCRIBE(charge_advertising, cost)
@@ -149,8 +146,7 @@ RESALEHUB_DESCRIBE(scheduled, at)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< Sent by the seller. The reply is the `view`.
-using query = std::variant<read>;
+struct read {};  ///< Sent by the seller.
 
 struct currency_view {
   money pending;
@@ -165,5 +161,12 @@ struct view {
 };
 RESALEHUB_DESCRIBE(currency_view, pending, frozen, available, minimum_payout)
 RESALEHUB_DESCRIBE(view, balances, next_payout_at, version)
+
+RESALEHUB_PROTOCOL(
+    balance_id, view,
+    command_list<internal_reply<payout_id, book, reopen>,
+                 internal_reply<std::int64_t, charge_advertising>,
+                 no_reply<set_destination, pay_out, hold, standing_notice, erase_person>>,
+    query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::balance

@@ -17,8 +17,7 @@ inline bank_account_id derive_id(std::string_view hash, market_parts parts) {
   return {parts.trade_slot(derive_slot("bank account", hash)), derive_ulid("bank account", hash)};
 }
 
-enum class phase { active };
-BOOST_DESCRIBE_ENUM(phase, active)
+BOOST_DEFINE_ENUM_CLASS(phase, active)
 
 struct state {
   std::vector<standing_notice> standings;  ///< the latest notice about each person
@@ -26,14 +25,12 @@ struct state {
 };
 RESALEHUB_DESCRIBE(state, standings, version)
 
-/// Asks whether the sender may start to use this bank account. The reply is empty. Refused with
-/// account_suspended while another person who has used it is suspended or banned.
+/// Asks whether the sender may start to use this bank account. Refused with account_suspended while
+/// another person who has used it is suspended or banned.
 struct check_seller {};
-using command = std::variant<check_seller, standing_notice>;
 
 using event = std::variant<standing_notice>;
 
-struct read {};  ///< Always refused.
-using query = std::variant<read>;
+RESALEHUB_PROTOCOL(bank_account_id, void, command_list<no_reply<check_seller, standing_notice>>)
 
 }  // namespace resalehub::bank_account

@@ -55,10 +55,7 @@ void apply_event(state& s, const booking_confirmed& e) {
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- decide ---------------------------------------------------------------------------------------
 
@@ -95,7 +92,7 @@ event next_booking(const state& s, instant now) {
 /// Returns a decision with these events that also books what the balance does not have yet.
 decision<event> book_after(state s, std::vector<event> events, const context& ctx) {
   for (const auto& e : events) earning::apply(s, e);
-  decision<event> d{.events = std::move(events), .reply = empty_reply()};
+  decision<event> d{.events = std::move(events)};
   if (s.booking || s.order.is_none()) return d;
   const auto before = s;
   const auto next = next_booking(s, ctx.now);
@@ -117,7 +114,7 @@ decision<event> book_after(state s, std::vector<event> events, const context& ct
 }
 
 result<decision<event>> handle(const state& s, const report& c, const context& ctx) {
-  if (c.order_version <= s.latest.order_version) return decision<event>{.reply = empty_reply()};
+  if (c.order_version <= s.latest.order_version) return decision<event>{};
   reported e{.order = order_id{ctx.caller}, .latest = c, .available_at = s.available_at};
   if (c.stage == order_stage::received && !e.available_at) e.available_at = ctx.now + c.hold_ms;
   return book_after(s, {e}, ctx);
@@ -130,25 +127,20 @@ result<decision<event>> handle(const state& s, const end_hold&, const context& c
 result<decision<event>> handle(const state& s, const receive_answer& c, const context& ctx) {
   booking_confirmed e;
   if (!s.booking || c.tag != std::to_string(*s.booking) || !unpack(c.value, e.payout))
-    return decision<event>{.reply = empty_reply()};
+    return decision<event>{};
   return book_after(s, {e}, ctx);
 }
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<report>(c)) return sent_by::entity<order_id>;
-  if (is_one_of<end_hold, receive_answer>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<report>{sent_by::entity<order_id>},
+                  sent<end_hold, receive_answer>{sent_by::self})
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
-}
+RESALEHUB_DECIDE_BY_HANDLE()
 
 // -- ask, index, feed -----------------------------------------------------------------------------
 
-static view view_of(const state& s) {
+view view_of(const state& s, const entity_id&) {
   return {.id = derive_id(s.latest.seller, s.order),
           .order_id = s.order,
           .status = s.phase,
@@ -159,11 +151,15 @@ static view view_of(const state& s) {
           .available_at = s.available_at};
 }
 
-std::string view_json(const state& s, const entity_id&) { return to_json(view_of(s)); }
+void note_payout(view& shown, const payout::view& holder) {
+  shown.payout_id = holder.details.id;
+  if (shown.status == phase::available)
+    shown.status = holder.status == payout::phase::paid ? phase::settled : phase::claimed;
+}
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<reply_value> ask(const state& s, const query&, const context& ctx) {
   if (s.phase == phase::absent || ctx.caller != s.latest.seller) return entity_not_found();
-  return answer{.bytes = packed(view_of(s))};
+  return reply_value{view_of(s, {})};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
@@ -189,16 +185,9 @@ bool has_open_money(const state& s) {
   return s.phase == phase::pending || s.phase == phase::frozen || s.booking;
 }
 
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = earning_id::kind,
-                                .name = "earning",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .event_types = describe_events(earning_events),
-                                .personal_data = personal_data_use::exported_view,
-                                .timers_move_money = true,
-                                .indexes = {{"sales", row_slot::id_in_index_name}}};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("earning", .transitions = table.describe(),
+                      .event_types = describe_events(earning_events),
+                      .personal_data = personal_data_use::exported_view, .timers_move_money = true,
+                      .indexes = {{"sales", row_slot::id_in_index_name}})
 
 }  // namespace resalehub::earning

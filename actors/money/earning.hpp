@@ -10,6 +10,7 @@
 
 #include "actors/money/balance.hpp"
 #include "actors/money/ledger.hpp"
+#include "actors/money/payout.hpp"
 
 namespace resalehub::earning {
 
@@ -41,7 +42,6 @@ struct report {  ///< Sent by the order.
   milliseconds hold_ms = {};  ///< time from the receipt until the earning is available
 };
 struct end_hold {};  ///< Sent by a timer.
-using command = std::variant<report, end_hold, receive_answer>;
 RESALEHUB_DESCRIBE_GROUP(report, order_version, seller, amount, commission, stage, placed_at,
                          hold_ms)
 
@@ -53,8 +53,7 @@ send report_from_order(const context& ctx, const ledger::sale& sold, order_stage
 
 /// `claimed` and `settled` are never stored: the gateway derives them from the payout, so
 /// that a payout claims any number of earnings with one event.
-enum class phase { absent, pending, frozen, available, claimed, settled, reversed };
-BOOST_DESCRIBE_ENUM(phase, absent, pending, frozen, available, claimed, settled, reversed)
+BOOST_DEFINE_ENUM_CLASS(phase, absent, pending, frozen, available, claimed, settled, reversed)
 
 struct state {
   order_id order;
@@ -90,8 +89,7 @@ RESALEHUB_DESCRIBE(booking_confirmed, payout)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< Sent by the seller. The reply is the packed `view`.
-using query = std::variant<read>;
+struct read {};  ///< Sent by the seller.
 
 struct view {
   earning_id id;
@@ -111,5 +109,11 @@ struct event_data {
 RESALEHUB_DESCRIBE(view, id, order_id, status, amount, commission, payout_id, created_at,
                    available_at)
 RESALEHUB_DESCRIBE(event_data, order_id, seller_id, amount)
+
+/// Adds to a view what the payout knows that has the earning's money now.
+void note_payout(view& shown, const payout::view& holder);
+
+RESALEHUB_PROTOCOL(earning_id, view, command_list<no_reply<report, end_hold, receive_answer>>,
+                   query_list<internal_reply<view, read>>)
 
 }  // namespace resalehub::earning

@@ -28,21 +28,8 @@ enum class account_kind {
 };
 BOOST_DESCRIBE_ENUM(account_kind, provider, payment, seller, payout, commission)
 
-enum class reason {
-  capture,
-  refund,
-  chargeback,
-  loss,
-  sale,
-  sale_adjustment,
-  claim,
-  payout,
-  bank_return,
-  release,
-  advertising,
-};
-BOOST_DESCRIBE_ENUM(reason, capture, refund, chargeback, loss, sale, sale_adjustment, claim, payout,
-                    bank_return, release, advertising)
+BOOST_DEFINE_ENUM_CLASS(reason, capture, refund, chargeback, loss, sale, sale_adjustment, claim,
+                        payout, bank_return, release, advertising)
 
 struct ledger_entry {
   account_kind account;

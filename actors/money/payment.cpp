@@ -59,7 +59,7 @@ decision_result handle(const state&, const capture&, const context&, flow& d) {
 decision_result handle(const state& s, const cancel& c, const context& ctx, flow& d) {
   const auto who = checkout_id::has_same_kind(ctx.caller) ? role::saga : role::buyer;
   if (s.phase != phase::voided) {
-    if (auto to = table.next(s.phase, c, who); !to) return to.problem();
+    TRY_VOID(table.next(s.phase, c, who));
     d.add_event(voided{});
     d.send_step({.kind = step_kind::cancel});
   }
@@ -73,7 +73,7 @@ decision_result handle(const state& s, const confirm& c, const context& ctx, flo
   const bool is_confirmed = s.phase == phase::authorized || s.phase == phase::capture_pending ||
                             s.phase == phase::captured;
   if (is_confirmed || s.confirming) return decision<event>{};
-  if (auto to = table.next(s.phase, c, role::buyer); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::buyer));
   d.add_event(confirming_changed{ctx.request});
   d.send_step({.kind = step_kind::confirm});
   return d.finish(later);
@@ -100,8 +100,7 @@ decision_result handle(const state& s, const retry_refund& c, const context&, fl
     return invalid_transition_problem("retry", name_of(s.refunds[*number].phase), {});
   d.move_refund(*number, refund_phase::requested);
   auto made = d.finish();
-  made.reply.content =
-      reply_bytes{to_json(make_refund_view(s, d.current_state().refunds[*number]))};
+  made.reply.content = reply_value{make_refund_view(s, d.current_state().refunds[*number])};
   return made;
 }
 
@@ -142,17 +141,14 @@ bool may_send(const state& s, const command& c, const entity_id& caller) {
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<confirm, show>(c)) return sent_by::person;
-  if (is_one_of<start, capture>(c)) return sent_by::entity<checkout_id>;
-  if (is_one_of<cancel>(c)) return sent_by::person | sent_by::entity<checkout_id>;
-  if (is_one_of<request_refund>(c)) return sent_by::entity<order_id>;
-  if (is_one_of<retry_refund>(c)) return sent_by::operator_;
-  if (is_one_of<psp::report>(c)) return sent_by::entity<provider_event_id, charge_id>;
-  if (is_one_of<psp::refresh>(c)) return sent_by::operator_ | sent_by::entity<provider_event_id>;
-  if (is_one_of<step, receive_answer>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<confirm, show>{sent_by::person},
+                  sent<start, capture>{sent_by::entity<checkout_id>},
+                  sent<cancel>{sent_by::person | sent_by::entity<checkout_id>},
+                  sent<request_refund>{sent_by::entity<order_id>},
+                  sent<retry_refund>{sent_by::operator_},
+                  sent<psp::report>{sent_by::entity<provider_event_id, charge_id>},
+                  sent<psp::refresh>{sent_by::operator_ | sent_by::entity<provider_event_id>},
+                  sent<step, receive_answer>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   if (!may_send(s, c, ctx.caller)) return entity_not_found();
@@ -215,14 +211,11 @@ void apply_event(state& s, const chargeback_changed& e) {
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- ask, show, index -----------------------------------------------------------------------------
 
-std::string view_json(const state& s, const entity_id&) {
+view view_of(const state& s, const entity_id&) {
   const auto unless_empty = [](const std::string& value) {
     return value.empty() ? std::nullopt : std::optional{value};
   };
@@ -250,7 +243,7 @@ std::string view_json(const state& s, const entity_id&) {
   for (const auto& [one, shares] : s.chargebacks)
     v.chargebacks.push_back(
         {.provider_ref = one.reference, .status = one.status, .amount = as_money(s, one.amount)});
-  return to_json(v);
+  return v;
 }
 
 std::string push_body_json(const state& s) {
@@ -258,15 +251,15 @@ std::string push_body_json(const state& s) {
       payment_updated{.payment_id = s.id, .checkout_id = s.checkout, .status = status_of(s)});
 }
 
-result<answer> ask(const state& s, const query& q, const context& ctx) {
+result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   if (s.id.is_none() || (!ctx.is_from(sent_by::staff_or_operator | sent_by::gateway) &&
                          ctx.caller != s.details.buyer))
     return entity_not_found();
   const auto* wanted = std::get_if<read_refund>(&q);
-  if (wanted == nullptr) return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  if (wanted == nullptr) return reply_value{view_of(s, ctx.caller)};
   const auto number = find_refund(s, wanted->id);
   if (!number) return entity_not_found();
-  return answer{.bytes = to_json(make_refund_view(s, s.refunds[*number])), .version = s.version};
+  return reply_value{make_refund_view(s, s.refunds[*number])};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
@@ -353,18 +346,12 @@ bool has_open_money(const state& s) {
          });
 }
 
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = payment_id::kind,
-                                .name = "payment",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .event_types = describe_events(payment_events, refund_events),
-                                .hidden = {"action_url", "url"},
-                                .personal_data = personal_data_use::exported_view,
-                                .indexes = {{"payments", row_slot::id_ends_key},
-                                            {"refunds", row_slot::id_text_starts_key},
-                                            {"ledger", row_slot::id_text_starts_key}}};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("payment", .transitions = table.describe(),
+                      .event_types = describe_events(payment_events, refund_events),
+                      .hidden = {"action_url", "url"},
+                      .personal_data = personal_data_use::exported_view,
+                      .indexes = {{"payments", row_slot::id_ends_key},
+                                  {"refunds", row_slot::id_text_starts_key},
+                                  {"ledger", row_slot::id_text_starts_key}})
 
 }  // namespace resalehub::payment

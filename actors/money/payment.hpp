@@ -129,13 +129,12 @@ struct request_refund {
   money amount;
   std::string reason;
 };
-struct retry_refund {  ///< Sent by an operator. The reply is the `refund_view`.
+struct retry_refund {  ///< Sent by an operator.
   refund_id id;
 };
 
-enum class step_kind { authorize, confirm, capture, cancel, look_up, refund, report_to_order };
-BOOST_DESCRIBE_ENUM(step_kind, authorize, confirm, capture, cancel, look_up, refund,
-                    report_to_order)
+BOOST_DEFINE_ENUM_CLASS(step_kind, authorize, confirm, capture, cancel, look_up, refund,
+                        report_to_order)
 /// A request to the provider or to an order. It is the tag of its delivery, and the command of the
 /// timer that repeats it.
 struct step {
@@ -143,8 +142,6 @@ struct step {
   std::uint32_t number = 0;   ///< position of the refund or the share
   std::uint32_t repeats = 0;  ///< determines the backoff
 };
-using command = std::variant<start, capture, cancel, confirm, show, request_refund, retry_refund,
-                             psp::report, psp::refresh, step, receive_answer>;
 RESALEHUB_DESCRIBE(start, details)
 RESALEHUB_DESCRIBE(request_refund, id, amount, reason)
 RESALEHUB_DESCRIBE(retry_refund, id)
@@ -212,11 +209,10 @@ RESALEHUB_DESCRIBE(chargeback_changed, chargeback)
 
 // -- queries of the buyer or the gateway ----------------------------------------------------------
 
-struct read {};       ///< The reply is the `view`.
-struct read_refund {  ///< The reply is the `refund_view`.
+struct read {};
+struct read_refund {
   refund_id id;
 };
-using query = std::variant<read, read_refund>;
 RESALEHUB_DESCRIBE(read_refund, id)
 
 // -- answers --------------------------------------------------------------------------------------
@@ -235,8 +231,7 @@ struct chargeback_view {
   psp::chargeback_status status;
   money amount;
 };
-enum class next_action_type { confirm, redirect };
-BOOST_DESCRIBE_ENUM(next_action_type, confirm, redirect)
+BOOST_DEFINE_ENUM_CLASS(next_action_type, confirm, redirect)
 struct next_action_view {
   next_action_type type;
   std::optional<std::string> url;
@@ -288,5 +283,12 @@ struct refund_event_data {
 RESALEHUB_DESCRIBE(payment_updated, payment_id, checkout_id, status)
 RESALEHUB_DESCRIBE(event_data, buyer_id, checkout_id, status, amount)
 RESALEHUB_DESCRIBE(refund_event_data, refund_id, buyer_id, order_id, amount)
+
+RESALEHUB_PROTOCOL(
+    payment_id, view,
+    command_list<client_reply<view, cancel, confirm, show, psp::refresh>,
+                 client_reply<refund_view, retry_refund>,
+                 no_reply<start, capture, request_refund, psp::report, step, receive_answer>>,
+    query_list<client_reply<view, read>, client_reply<refund_view, read_refund>>)
 
 }  // namespace resalehub::payment

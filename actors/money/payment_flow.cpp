@@ -124,8 +124,7 @@ void flow::repeat_later(step which) {
 }
 
 void flow::take_answer(const receive_answer& answer) {
-  step done{};
-  check(unpack(answer.tag, done), "the tag of an answer is a packed step");
+  auto done = unpack_trusted<step>(answer.tag, "the tag of an answer is a packed step");
   // A refusal says nothing about the money. An order refuses as long as it is not placed.
   if (answer.refused) return repeat_later(done);
   if (done.kind == step_kind::report_to_order) return;

@@ -48,8 +48,6 @@ inline constexpr auto refund_moves = std::to_array<std::pair<refund_phase, refun
     {refund_phase::reversed, refund_phase::superseded},
 });
 
-void apply(state& s, const event& e);
-
 /// Each event is applied to `current_state()` as soon as it is added.
 class flow {
  public:

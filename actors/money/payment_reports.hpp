@@ -12,8 +12,7 @@
 namespace resalehub::checkout {
 
 /// `authorized` follows a second step: the payment then waits for `capture` or `cancel`.
-enum class payment_outcome { action_required, authorized, captured, failed };
-BOOST_DESCRIBE_ENUM(payment_outcome, action_required, authorized, captured, failed)
+BOOST_DEFINE_ENUM_CLASS(payment_outcome, action_required, authorized, captured, failed)
 struct report_payment {
   payment_outcome outcome;
   std::string decline_code = {};

@@ -64,10 +64,7 @@ void apply_event(state& s, const carried& e) { s.carried_to = e.to; }
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- decide ---------------------------------------------------------------------------------------
 
@@ -163,14 +160,14 @@ std::optional<event> event_of(const state& s, const payout_port::outcome& outcom
 }
 
 result<decision<event>> handle(const state& s, const create& c, const context& ctx) {
-  if (!table.next(s.phase, c, role::saga)) return decision<event>{.reply = empty_reply()};
+  if (!table.next(s.phase, c, role::saga)) return decision<event>{};
   return advance(s, created{.details = c.details, .account_ref = c.account_ref}, ctx);
 }
 
 result<decision<event>> handle(const state& s, const receive_answer& c, const context& ctx) {
   if (carried e; c.tag == reopen_tag && !s.carried_to && unpack(c.value, e.to))
     return advance(s, e, ctx);
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (const auto call = current_call(s); !call || call->tag != c.tag) return d;
   const auto outcome = payout_port::outcome_of(c);
   if (const auto e = event_of(s, outcome)) return advance(s, *e, ctx);
@@ -181,7 +178,7 @@ result<decision<event>> handle(const state& s, const receive_answer& c, const co
 
 result<decision<event>> handle(const state& s, const psp::refresh&, const context&) {
   if (s.phase == phase::absent) return entity_not_found();
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   // In other states the current call is in the outbox already.
   if (!s.payout_ref.empty() || s.is_reversal_refused) d.effects = {*current_call(s)};
   return d;
@@ -191,7 +188,7 @@ template <class Command>
 result<decision<event>> decide_for_operator(const state& s, const Command& c, const event& e,
                                             const context& ctx) {
   if (s.phase == phase::absent) return entity_not_found();
-  if (auto to = table.next(s.phase, c, role::staff); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::staff));
   auto d = advance(s, e, ctx);
   d.reply.content = reply_view{};
   return d;
@@ -216,40 +213,34 @@ event_data event_data_of(const state& s) {
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<create>(c)) return sent_by::entity<balance_id>;
-  if (is_one_of<retry, mark_paid, cancel>(c))
-    return sent_by::operator_ | sent_by::entity<approval_id>;
-  if (is_one_of<psp::refresh>(c))
-    return sent_by::self | sent_by::entity<provider_event_id, sandbox_bank::bank_id>;
-  if (is_one_of<receive_answer>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<create>{sent_by::entity<balance_id>},
+                  sent<retry, mark_paid, cancel>{sent_by::operator_ | sent_by::entity<approval_id>},
+                  sent<psp::refresh>{sent_by::self |
+                                     sent_by::entity<provider_event_id, sandbox_bank::bank_id>},
+                  sent<receive_answer>{sent_by::self})
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
-}
+RESALEHUB_DECIDE_BY_HANDLE()
 
 // -- ask, show, index, feed -----------------------------------------------------------------------
 
-std::string view_json(const state& s, const entity_id& viewer) {
+view view_of(const state& s, const entity_id& viewer) {
   const auto viewer_role = sent_by::staff_or_operator.includes(viewer) ? role::staff : role::seller;
-  return to_json(view{.details = s.details,
-                      .currency = s.details.amount.currency,
-                      .status = s.phase,
-                      .arrival_date = s.arrival_date,
-                      .failure = s.failure,
-                      .carried_to = s.carried_to,
-                      .version = s.version,
-                      .allowed_actions = table.allowed_actions(s.phase, viewer_role)});
+  return {.details = s.details,
+          .currency = s.details.amount.currency,
+          .status = s.phase,
+          .arrival_date = s.arrival_date,
+          .failure = s.failure,
+          .carried_to = s.carried_to,
+          .version = s.version,
+          .allowed_actions = table.allowed_actions(s.phase, viewer_role)};
 }
 
 std::string push_body_json(const state& s) { return to_json(event_data_of(s)); }
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<reply_value> ask(const state& s, const query&, const context& ctx) {
   const bool may_see = ctx.is_from(sent_by::staff_or_operator) || ctx.caller == s.details.seller_id;
   if (s.phase == phase::absent || !may_see) return entity_not_found();
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  return reply_value{view_of(s, ctx.caller)};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
@@ -285,17 +276,11 @@ bool has_open_money(const state& s) {
   return s.phase != phase::paid;
 }
 
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = payout_id::kind,
-                                .name = "payout",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .event_types = describe_events(payout_events),
-                                .personal_data = personal_data_use::exported_view,
-                                .indexes = {{"payouts", row_slot::id_ends_key},
-                                            {"stuck_payouts", row_slot::id_ends_key},
-                                            {"ledger", row_slot::id_text_starts_key}}};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("payout", .transitions = table.describe(),
+                      .event_types = describe_events(payout_events),
+                      .personal_data = personal_data_use::exported_view,
+                      .indexes = {{"payouts", row_slot::id_ends_key},
+                                  {"stuck_payouts", row_slot::id_ends_key},
+                                  {"ledger", row_slot::id_text_starts_key}})
 
 }  // namespace resalehub::payout

@@ -31,8 +31,7 @@ RESALEHUB_DESCRIBE_GROUP(details, id, seller_id, amount, created_at)
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { absent, pending, processing, paid, failed, cancelled, returned };
-BOOST_DESCRIBE_ENUM(phase, absent, pending, processing, paid, failed, cancelled, returned)
+BOOST_DEFINE_ENUM_CLASS(phase, absent, pending, processing, paid, failed, cancelled, returned)
 
 struct state {
   payout::details details;
@@ -52,15 +51,14 @@ RESALEHUB_DESCRIBE(state, details, phase, account_ref, transfer_ref, payout_ref,
 
 // -- commands -------------------------------------------------------------------------------------
 
-struct create {  ///< Sent by the balance. The reply is empty.
+struct create {  ///< Sent by the balance.
   payout::details details;
   std::string account_ref;
 };
-// An operator sends these three to a failed payout. The reply is the view.
+// An operator sends these three to a failed payout.
 struct retry {};
 struct mark_paid {};  ///< The operator has paid the seller by hand at the provider.
 struct cancel {};
-using command = std::variant<create, retry, mark_paid, cancel, psp::refresh, receive_answer>;
 RESALEHUB_DESCRIBE(create, details, account_ref)
 
 // -- events ---------------------------------------------------------------------------------------
@@ -104,8 +102,7 @@ RESALEHUB_DESCRIBE(carried, to)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< Sent by the seller or an operator. The reply is the `view`.
-using query = std::variant<read>;
+struct read {};  ///< Sent by the seller or an operator.
 
 struct view {
   payout::details details;
@@ -128,5 +125,10 @@ struct event_data {
 RESALEHUB_DESCRIBE_GROUP(view, details, currency, status, arrival_date, failure, carried_to,
                          version, allowed_actions)
 RESALEHUB_DESCRIBE(event_data, payout_id, seller_id, status, amount, failure)
+
+RESALEHUB_PROTOCOL(payout_id, view,
+                   command_list<client_reply<view, retry, mark_paid, cancel>,
+                                no_reply<create, psp::refresh, receive_answer>>,
+                   query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::payout

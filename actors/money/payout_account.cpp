@@ -35,10 +35,7 @@ void apply_event(state& s, const standing_notice& e) { s.standing = e; }
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- decide ---------------------------------------------------------------------------------------
 
@@ -60,13 +57,6 @@ constexpr auto table = make_state_machine<phase>({
 constexpr std::size_t waiting_requests_max = 16;
 /// The account is read this long after each onboarding link, in case the webhook is lost.
 constexpr milliseconds onboarding_time = std::chrono::hours{1};
-
-view view_of(const state& s) {
-  return {.status = s.phase,
-          .requirements = s.requirements,
-          .version = s.version,
-          .allowed_actions = table.allowed_actions(s.phase, role::seller)};
-}
 
 std::string onboarding_step(const state& s) {
   return (s.account_ref.empty() ? "create/" : "link/") + std::to_string(s.onboardings);
@@ -111,7 +101,7 @@ void record_report(state& s, decision<event>& d, const payout_port::account_repo
   record(s, d, verdict);
   d.effects.emplace_back(push{.channel = user_channel(s.seller),
                               .type = "payout_account.updated",
-                              .body = to_json(view_of(s))});
+                              .body = to_json(view_of(s, s.seller))});
   d.effects.emplace_back(report_to_balance(s));
 }
 
@@ -154,9 +144,9 @@ void answer_waiting_requests(state& s, decision<event>& d, const payout_port::ou
   record(s, d, link_answered{});
   deferred_reply reply{.request = {}, .by = s.seller};
   if (const auto* link = std::get_if<payout_port::onboarding_link>(&outcome)) {
-    auto shown = view_of(s);
+    auto shown = view_of(s, s.seller);
     shown.onboarding = *link;
-    reply.content = reply_bytes{to_json(shown)};
+    reply.content = reply_value{shown};
   } else if (const auto* refusal = std::get_if<payout_port::refused>(&outcome)) {
     reply.content =
         problem{code::provider_error, "the payout provider has refused the request"}.with(
@@ -171,7 +161,7 @@ void answer_waiting_requests(state& s, decision<event>& d, const payout_port::ou
 result<decision<event>> handle(state s, const onboard& c, const context& ctx) {
   const auto seller = balance::seller_of(ctx.self);
   if (ctx.caller != seller) return entity_not_found();
-  if (auto to = table.next(s.phase, c, role::seller); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::seller));
   decision<event> d{.reply = {.content = reply_deferred{}}};
   if (std::find(s.waiting.begin(), s.waiting.end(), ctx.request) != s.waiting.end()) return d;
   if (s.waiting.size() == waiting_requests_max)
@@ -192,14 +182,14 @@ result<decision<event>> handle(state s, const onboard& c, const context& ctx) {
 
 result<decision<event>> handle(state s, const psp::refresh&, const context& ctx) {
   if (s.account_ref.empty()) return entity_not_found();
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   request_read(s, d, ctx);
   return d;
 }
 
 result<decision<event>> handle(const state& s, const standing_notice& c, const context& ctx) {
   if (ctx.caller != balance::seller_of(ctx.self)) return entity_not_found();
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (c.number <= s.standing.number) return d;
   d.events = {c};
   for (const auto& bank : s.banks) d.effects.emplace_back(send_to<bank_account::command>(bank, c));
@@ -208,7 +198,7 @@ result<decision<event>> handle(const state& s, const standing_notice& c, const c
 
 result<decision<event>> handle(state s, const receive_answer& c, const context& ctx) {
   if (c.tag.starts_with("bank/")) return handle_answer_of_bank(std::move(s), c, ctx);
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   const auto outcome = payout_port::outcome_of(c);
   const auto* report = std::get_if<payout_port::account_report>(&outcome);
   if (c.tag == read_step(s) && report != nullptr) check_report(s, d, *report, ctx);
@@ -228,25 +218,26 @@ result<decision<event>> handle(state s, const receive_answer& c, const context& 
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<onboard, standing_notice>(c)) return sent_by::person;
-  if (is_one_of<psp::refresh>(c))
-    return sent_by::self | sent_by::entity<provider_event_id, sandbox_bank::bank_id, payout_id>;
-  if (is_one_of<receive_answer>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<onboard, standing_notice>{sent_by::person},
+                  sent<psp::refresh>{
+                      sent_by::self |
+                      sent_by::entity<provider_event_id, sandbox_bank::bank_id, payout_id>},
+                  sent<receive_answer>{sent_by::self})
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
-}
+RESALEHUB_DECIDE_BY_HANDLE()
 
 // -- ask, show, feed ------------------------------------------------------------------------------
 
-std::string view_json(const state& s, const entity_id&) { return to_json(view_of(s)); }
+view view_of(const state& s, const entity_id&) {
+  return {.status = s.phase,
+          .requirements = s.requirements,
+          .version = s.version,
+          .allowed_actions = table.allowed_actions(s.phase, role::seller)};
+}
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<reply_value> ask(const state& s, const query&, const context& ctx) {
   if (ctx.caller != balance::seller_of(ctx.self)) return entity_not_found();
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  return reply_value{view_of(s, ctx.caller)};
 }
 
 constexpr auto account_events = make_event_types<event_data>(
@@ -264,14 +255,8 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
 
 std::vector<user_id> data_owners(const state&) { return {}; }
 
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = payout_account_id::kind,
-                                .name = "payout_account",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .event_types = describe_events(account_events),
-                                .personal_data = personal_data_use::exported_view};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("payout_account", .transitions = table.describe(),
+                      .event_types = describe_events(account_events),
+                      .personal_data = personal_data_use::exported_view)
 
 }  // namespace resalehub::payout_account

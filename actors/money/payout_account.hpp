@@ -22,8 +22,7 @@ inline constexpr std::string_view other_bank_requirement = "other_bank_account";
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { absent, pending, active, restricted, rejected };
-BOOST_DESCRIBE_ENUM(phase, absent, pending, active, restricted, rejected)
+BOOST_DEFINE_ENUM_CLASS(phase, absent, pending, active, restricted, rejected)
 
 struct state {
   user_id seller;
@@ -50,7 +49,6 @@ struct onboard {
   std::string country;
   balance::payout_schedule schedule;
 };
-using command = std::variant<onboard, psp::refresh, receive_answer, standing_notice>;
 RESALEHUB_DESCRIBE(onboard, country, schedule)
 
 // -- events ---------------------------------------------------------------------------------------
@@ -86,7 +84,6 @@ RESALEHUB_DESCRIBE(bank_added, bank)
 // -- queries --------------------------------------------------------------------------------------
 
 struct read {};  ///< Sent by the seller. The reply is the `view`, also in the phase `absent`.
-using query = std::variant<read>;
 
 struct view {
   phase status;
@@ -102,5 +99,10 @@ struct event_data {
 };
 RESALEHUB_DESCRIBE(view, status, requirements, onboarding, version, allowed_actions)
 RESALEHUB_DESCRIBE(event_data, seller_id, status, requirements)
+
+RESALEHUB_PROTOCOL(payout_account_id, view,
+                   command_list<client_reply<view, onboard>,
+                                no_reply<psp::refresh, receive_answer, standing_notice>>,
+                   query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::payout_account

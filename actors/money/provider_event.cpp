@@ -4,7 +4,6 @@
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "base/bug.hpp"
-#include "base/json.hpp"
 
 namespace resalehub::provider_event {
 
@@ -56,17 +55,10 @@ decision<event> handle(const state& s, const receive_answer& c, const context& c
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<psp::webhook>(c)) return sent_by::gateway | sent_by::entity<charge_id>;
-  if (is_one_of<retry, receive_answer>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<psp::webhook>{sent_by::gateway | sent_by::entity<charge_id>},
+                  sent<retry, receive_answer>{sent_by::self})
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  auto made = std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
-  made.reply = empty_reply();
-  return made;
-}
+RESALEHUB_DECIDE_BY_HANDLE()
 
 // -- apply ----------------------------------------------------------------------------------------
 
@@ -85,17 +77,17 @@ void apply(state& s, const event& e) {
 
 // -- ask, show, index -----------------------------------------------------------------------------
 
-std::string view_json(const state& s, const entity_id&) {
-  return to_json(view{.id = s.id,
-                      .status = s.phase,
-                      .event = s.webhook,
-                      .failures = s.failures,
-                      .received_at = s.received_at});
+view view_of(const state& s, const entity_id&) {
+  return {.id = s.id,
+          .status = s.phase,
+          .event = s.webhook,
+          .failures = s.failures,
+          .received_at = s.received_at};
 }
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<reply_value> ask(const state& s, const query&, const context& ctx) {
   if (s.phase == phase::absent || !ctx.is_from(sent_by::operator_)) return entity_not_found();
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  return reply_value{view_of(s, ctx.caller)};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
@@ -107,14 +99,8 @@ void add_index_rows(const state& s, std::vector<index_row>& rows) {
 
 // -- kind -----------------------------------------------------------------------------------------
 
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = provider_event_id::kind,
-                                .name = "provider_event",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .personal_data = personal_data_use::none,
-                                .indexes = {{"provider_events", row_slot::id_ends_key}}};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("provider_event", .transitions = table.describe(),
+                      .personal_data = personal_data_use::none,
+                      .indexes = {{"provider_events", row_slot::id_ends_key}})
 
 }  // namespace resalehub::provider_event

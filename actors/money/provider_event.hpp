@@ -16,8 +16,7 @@ namespace resalehub::provider_event {
 inline constexpr std::string_view undelivered_index = "provider_events";
 inline constexpr std::uint32_t attempts_max = 82;  ///< three days with `psp::backoff`
 
-enum class phase { absent, pending, delivered, abandoned };
-BOOST_DESCRIBE_ENUM(phase, absent, pending, delivered, abandoned)
+BOOST_DEFINE_ENUM_CLASS(phase, absent, pending, delivered, abandoned)
 
 struct state {
   provider_event_id id;
@@ -32,7 +31,6 @@ RESALEHUB_DESCRIBE(state, id, webhook, received_at, phase, failures, version)
 // -- commands: the reply is empty -----------------------------------------------------------------
 
 struct retry {};
-using command = std::variant<psp::webhook, retry, receive_answer>;
 
 // -- events ---------------------------------------------------------------------------------------
 
@@ -49,8 +47,7 @@ RESALEHUB_DESCRIBE(received, id, webhook, at)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< Sent by an operator. The reply is the `view`.
-using query = std::variant<read>;
+struct read {};  ///< Sent by an operator.
 
 struct view {
   provider_event_id id;
@@ -60,5 +57,9 @@ struct view {
   instant received_at;
 };
 RESALEHUB_DESCRIBE(view, id, status, event, failures, received_at)
+
+RESALEHUB_PROTOCOL(provider_event_id, view,
+                   command_list<no_reply<psp::webhook, retry, receive_answer>>,
+                   query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::provider_event

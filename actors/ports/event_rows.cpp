@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "actors/entity/row_key.hpp"
-#include "base/check.hpp"
 
 namespace resalehub {
 
@@ -25,8 +24,8 @@ std::vector<store_row> make_event_rows(std::string_view index, std::span<const f
 }
 
 void read_event_row(std::string_view value, std::uint64_t after, std::vector<feed_event>& events) {
-  std::vector<feed_event> stored;
-  check(unpack(value, stored), "a row of public events can be read");
+  auto stored =
+      unpack_trusted<std::vector<feed_event>>(value, "a row of public events can be read");
   for (auto& event : stored)
     if (event.seq > after) events.push_back(std::move(event));
 }
@@ -38,9 +37,7 @@ store_row make_barrier_row(const feed_barrier& barrier) {
 }
 
 feed_barrier read_barrier_row(std::string_view value) {
-  feed_barrier barrier;
-  check(unpack(value, barrier), "a barrier of a feed can be read");
-  return barrier;
+  return unpack_trusted<feed_barrier>(value, "a barrier of a feed can be read");
 }
 
 call_port read_account_events(const account_events_request& request, std::string tag) {

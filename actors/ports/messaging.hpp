@@ -11,18 +11,31 @@
 
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
+#include "base/money.hpp"
+#include "base/partial.hpp"
 
 namespace resalehub::messaging {
 
 /// The ways to reach a person. Each but `inbox` is the name of a port.
-enum class channel { inbox, email, sms, push };
-BOOST_DESCRIBE_ENUM(channel, inbox, email, sms, push)
+BOOST_DEFINE_ENUM_CLASS(channel, inbox, email, sms, push)
 inline constexpr channel port_channels[] = {channel::email, channel::sms, channel::push};
+
+/// The fields of an event's data that the placeholders of templates may name.
+struct notice_fields {
+  std::optional<money> amount;
+  std::optional<std::string> carrier;
+  std::optional<instant> deadline_at;
+  std::optional<std::string> title;
+  std::optional<std::string> tracking_number;
+  std::optional<std::string> url;
+};
+RESALEHUB_DESCRIBE(notice_fields, amount, carrier, deadline_at, title, tracking_number, url)
+using notice_values = partial<notice_fields>;
 
 /// One piece of news, in no particular language.
 struct notice {
   std::string name;              ///< of its template in config/messages/
-  personal<std::string> values;  ///< a JSON object with the values of the template's placeholders
+  personal<std::string> values;  ///< `notice_values` (base/format_codec.hpp)
   std::string link;              ///< path of a page of the shop; may be empty
 };
 RESALEHUB_DESCRIBE(notice, name, values, link)

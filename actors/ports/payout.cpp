@@ -1,7 +1,5 @@
 #include "actors/ports/payout.hpp"
 
-#include "base/check.hpp"
-
 namespace resalehub::payout_port {
 
 call_port make_call(const entity_id& self, const std::string& step, const request& wanted) {
@@ -13,9 +11,7 @@ call_port make_call(const entity_id& self, const std::string& step, const reques
 
 outcome outcome_of(const receive_answer& answered) {
   if (answered.refused) return refused{std::string{code_row_of(answered.refused->code).name}};
-  outcome found;
-  check(unpack(answered.value, found), "the payout port answers with an outcome");
-  return found;
+  return unpack_trusted<outcome>(answered.value, "the payout port answers with an outcome");
 }
 
 }  // namespace resalehub::payout_port

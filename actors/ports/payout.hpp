@@ -90,8 +90,7 @@ struct transfer_report {
 };
 /// `paid` becomes `failed` if the bank returns the money. `failed` is final, and the money is in
 /// the connected account again.
-enum class bank_status { in_transit, paid, failed };
-BOOST_DESCRIBE_ENUM(bank_status, in_transit, paid, failed)
+BOOST_DEFINE_ENUM_CLASS(bank_status, in_transit, paid, failed)
 struct payout_report {
   std::string payout_ref;
   bank_status status = bank_status::in_transit;

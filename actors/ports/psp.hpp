@@ -71,28 +71,16 @@ RESALEHUB_DESCRIBE(refund, reference, key, amount)
 
 // -- reports: amounts are minor units of the payment's currency -----------------------------------
 
-enum class payment_status { processing, requires_action, authorized, captured, failed, cancelled };
-BOOST_DESCRIBE_ENUM(payment_status, processing, requires_action, authorized, captured, failed,
-                    cancelled)
+BOOST_DEFINE_ENUM_CLASS(payment_status, processing, requires_action, authorized, captured, failed,
+                        cancelled)
 
 /// A refund may fail after it has succeeded: the buyer's bank has sent the money back.
-enum class refund_status { pending, succeeded, failed };
-BOOST_DESCRIBE_ENUM(refund_status, pending, succeeded, failed)
+BOOST_DEFINE_ENUM_CLASS(refund_status, pending, succeeded, failed)
 
 /// A chargeback only moves down this list, and the last three are final. A warning is an inquiry of
 /// the bank, which moves no money. `lost` means that the buyer has got the money back.
-enum class chargeback_status {
-  warning_needs_response,
-  warning_under_review,
-  warning_closed,
-  needs_response,
-  under_review,
-  won,
-  lost,
-  prevented,
-};
-BOOST_DESCRIBE_ENUM(chargeback_status, warning_needs_response, warning_under_review, warning_closed,
-                    needs_response, under_review, won, lost, prevented)
+BOOST_DEFINE_ENUM_CLASS(chargeback_status, warning_needs_response, warning_under_review,
+                        warning_closed, needs_response, under_review, won, lost, prevented)
 
 constexpr bool can_follow(chargeback_status before, chargeback_status after) {
   return before < chargeback_status::won && before < after;

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "actors/entity/refusals.hpp"
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
@@ -32,11 +31,7 @@ std::string messages_index(messaging::channel channel) {
   return "sandbox/" + std::string{name_of(channel)};
 }
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<messaging::outgoing_message>(c)) return sent_by::runtime;
-  if (is_one_of<discard>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<messaging::outgoing_message>{sent_by::runtime}, sent<discard>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   if (const auto* due = std::get_if<discard>(&c))
@@ -45,7 +40,7 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
                            .effects = {erase_row_of(due->message)}};
   const auto& message = std::get<messaging::outgoing_message>(c);
   const messaging::receipt accepted{.outcome = messaging::outcome::accepted};
-  decision<event> d{.reply = {.content = reply_bytes{packed(accepted)}}};
+  decision<event> d{.reply = {.content = reply_value{accepted}}};
   if (std::ranges::find(s.messages, message.id, &stored::id) != s.messages.end()) return d;
   d.events = {stored{.id = message.id,
                      .channel = message.channel,
@@ -68,16 +63,13 @@ void apply(state& s, const event& e) {
   s.messages.push_back(std::get<stored>(e));
 }
 
-result<answer> ask(const state&, const query&, const context&) { return entity_not_found(); }
-
 std::vector<user_id> data_owners(const state&) { return {}; }
 user_id data_owner(const state&, const stored& e) { return e.recipient; }
 user_id data_owner(const state&, const messaging::outgoing_message& row) { return row.recipient; }
 std::vector<personal_rows> personal_rows_of(const state& s) {
   std::vector<personal_rows> rows;
   for (const auto channel : messaging::port_channels)
-    rows.push_back(
-        erased_rows<messaging::outgoing_message, row_format::packed>(s, messages_index(channel)));
+    rows.push_back(erased_rows<messaging::outgoing_message>(s, messages_index(channel)));
   return rows;
 }
 
@@ -86,19 +78,12 @@ static std::optional<slot_number> slot_of_message(std::string_view, std::string_
   return message ? std::optional{derive_id(to_text(*message)).slot} : std::nullopt;
 }
 
-const entity_kind& kind() {
-  static const retention_rule retention{.time = &retention_times::notifications,
-                                        .events = event_names<stored, discarded>(),
-                                        .first_decisions_min = decisions_worth_a_snapshot};
-  static const entity_kind made{.prefix = sandbox_outbox_id::kind,
-                                .name = "sandbox_outbox",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .hidden = {"auth", "values"},
-                                .personal_data = personal_data_use::exported_fields,
-                                .retention = &retention,
-                                .indexes = {{"sandbox", slot_of_message}}};
-  return made;
-}
+static const retention_rule retention{.time = &retention_times::notifications,
+                                      .events = event_names<stored, discarded>(),
+                                      .first_decisions_min = decisions_worth_a_snapshot};
+RESALEHUB_ENTITY_KIND("sandbox_outbox", .transitions = table.describe(),
+                      .hidden = {"auth", "values"},
+                      .personal_data = personal_data_use::exported_fields, .retention = &retention,
+                      .indexes = {{"sandbox", slot_of_message}})
 
 }  // namespace resalehub::sandbox_outbox

@@ -17,8 +17,7 @@ std::string messages_index(messaging::channel channel);
 /// Number of messages that one entity keeps. A further one replaces the oldest.
 inline constexpr std::size_t messages_max = 500;
 
-enum class phase { active };
-BOOST_DESCRIBE_ENUM(phase, active)
+BOOST_DEFINE_ENUM_CLASS(phase, active)
 
 struct stored {
   messaging::outgoing_id id;
@@ -41,10 +40,10 @@ struct discard {
 RESALEHUB_DESCRIBE(discard, message)
 inline constexpr milliseconds unowned_lifetime = std::chrono::hours{1};
 
-using command = std::variant<messaging::outgoing_message, discard>;
 struct discarded {};
 using event = std::variant<stored, discarded>;
-struct read {};  ///< Always refused: readers scan the index.
-using query = std::variant<read>;
+RESALEHUB_PROTOCOL(sandbox_outbox_id, void,
+                   command_list<internal_reply<messaging::receipt, messaging::outgoing_message>,
+                                no_reply<discard>>)
 
 }  // namespace resalehub::sandbox_outbox

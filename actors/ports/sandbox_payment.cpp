@@ -5,7 +5,6 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
-#include "base/json.hpp"
 
 namespace resalehub::sandbox_charge {
 
@@ -40,10 +39,7 @@ void apply_event(state& s, const chargeback_changed& e) { s.chargeback = e.charg
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- decide ---------------------------------------------------------------------------------------
 
@@ -255,13 +251,13 @@ class charge_decision {
   void reply_to_waiting() {
     if (!s_.waiting) return;
     made_.deferred_replies.push_back(
-        {.request = *s_.waiting, .by = {}, .content = reply_bytes{packed(report())}});
+        {.request = *s_.waiting, .by = {}, .content = reply_value{report()}});
     add(waiting_changed{});
   }
 
   decision<event> reply_with_report() {
     if (is(behaviour::answers_twice) && !made_.events.empty()) send_report(report());
-    made_.reply.content = reply_bytes{packed(report())};
+    made_.reply.content = reply_value{report()};
     return std::move(made_);
   }
 
@@ -272,14 +268,10 @@ class charge_decision {
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<psp::authorize, psp::confirm, psp::capture, psp::cancel, psp::look_up, psp::refund>(
-          c))
-    return sent_by::runtime;
-  if (is_one_of<start_refund, set_chargeback>(c)) return sent_by::operator_;
-  if (is_one_of<end_delay>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(
+    sent<psp::authorize, psp::confirm, psp::capture, psp::cancel, psp::look_up, psp::refund>{
+        sent_by::runtime},
+    sent<start_refund, set_chargeback>{sent_by::operator_}, sent<end_delay>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   const bool may_create =
@@ -290,13 +282,11 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
 
 // -- ask, show, index -----------------------------------------------------------------------------
 
-std::string view_json(const state& s, const entity_id&) {
-  return s.id.is_none() ? std::string{} : to_json(make_report(s, s.id));
-}
+psp::report view_of(const state& s, const entity_id&) { return make_report(s, s.id); }
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<reply_value> ask(const state& s, const query&, const context& ctx) {
   if (s.id.is_none()) return entity_not_found();
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  return reply_value{view_of(s, ctx.caller)};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
@@ -311,14 +301,8 @@ void add_index_rows(const state& s, std::vector<index_row>& rows) {
 
 // -- kind -----------------------------------------------------------------------------------------
 
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = charge_id::kind,
-                                .name = "sandbox_charge",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .personal_data = personal_data_use::none,
-                                .indexes = {{"captures", row_slot::id_ends_key}}};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("sandbox_charge", .transitions = table.describe(),
+                      .personal_data = personal_data_use::none,
+                      .indexes = {{"captures", row_slot::id_ends_key}})
 
 }  // namespace resalehub::sandbox_charge

@@ -4,7 +4,6 @@
 /// commands, and sends its webhooks directly to the entities that store them. The payment method
 /// chooses its behaviour.
 
-#include <string>
 #include <string_view>
 #include <variant>
 
@@ -31,32 +30,15 @@ RESALEHUB_DESCRIBE_GROUP(capture_row, amount, checkout_id, returned)
 
 /// The payment method "pm_sandbox_<name>" chooses a behaviour; docs/market/payments.md describes
 /// them.
-enum class behaviour {
-  success,
-  declined,
-  second_step,
-  capture_declined,
-  timeout,
-  delayed,
-  lost_webhook,
-  answers_twice,
-  webhook_first,
-  webhooks_reversed,
-  webhooks_thrice,
-  failure_after_success,
-  late_success,
-  refund_fails,
-  refund_reversed,
-};
-BOOST_DESCRIBE_ENUM(behaviour, success, declined, second_step, capture_declined, timeout, delayed,
-                    lost_webhook, answers_twice, webhook_first, webhooks_reversed, webhooks_thrice,
-                    failure_after_success, late_success, refund_fails, refund_reversed)
+BOOST_DEFINE_ENUM_CLASS(behaviour, success, declined, second_step, capture_declined, timeout,
+                        delayed, lost_webhook, answers_twice, webhook_first, webhooks_reversed,
+                        webhooks_thrice, failure_after_success, late_success, refund_fails,
+                        refund_reversed)
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { absent, processing, requires_action, authorized, captured, failed, cancelled };
-BOOST_DESCRIBE_ENUM(phase, absent, processing, requires_action, authorized, captured, failed,
-                    cancelled)
+BOOST_DEFINE_ENUM_CLASS(phase, absent, processing, requires_action, authorized, captured, failed,
+                        cancelled)
 
 struct state {
   charge_id id;
@@ -71,8 +53,8 @@ RESALEHUB_DESCRIBE(state, id, phase, charge, waiting, refunds, chargeback, versi
 
 // -- commands: the reply to a request of the port is a packed psp::report -------------------------
 
-/// Sent by an operator, like the next one; the reply is the report as JSON. Without an amount, both
-/// take all that is left.
+/// Sent by an operator, like the next one; the reply is the report. Without an amount, both take
+/// all that is left.
 struct start_refund {
   std::optional<bounded_integer<1, money_amount_max>> amount = {};
 };
@@ -82,8 +64,6 @@ struct set_chargeback {
   std::optional<bounded_integer<1, money_amount_max>> amount = {};
 };
 struct end_delay {};
-using command = std::variant<psp::authorize, psp::confirm, psp::capture, psp::cancel, psp::look_up,
-                             psp::refund, start_refund, set_chargeback, end_delay>;
 RESALEHUB_DESCRIBE(start_refund, amount)
 RESALEHUB_DESCRIBE(set_chargeback, status, amount)
 
@@ -116,7 +96,13 @@ RESALEHUB_DESCRIBE(chargeback_changed, chargeback)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< The reply is the psp::report as JSON.
-using query = std::variant<read>;
+struct read {};
+
+RESALEHUB_PROTOCOL(
+    charge_id, psp::report,
+    command_list<internal_reply<psp::report, psp::authorize, psp::confirm, psp::capture,
+                                psp::cancel, psp::look_up, psp::refund, end_delay>,
+                 client_reply<psp::report, start_refund, set_chargeback>>,
+    query_list<client_reply<psp::report, read>>)
 
 }  // namespace resalehub::sandbox_charge

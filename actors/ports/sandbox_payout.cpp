@@ -4,7 +4,6 @@
 
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"
-#include "base/json.hpp"
 
 namespace resalehub::sandbox_bank {
 
@@ -52,7 +51,7 @@ send webhook_about(const entity_id& object) {
 }
 
 decision<event> answer_with(const payout_port::outcome& outcome, std::vector<event> events = {}) {
-  return {.events = std::move(events), .reply = {.content = reply_bytes{packed(outcome)}}};
+  return {.events = std::move(events), .reply = {.content = reply_value{outcome}}};
 }
 
 payout_port::outcome report_of(const movement& one) {
@@ -151,15 +150,9 @@ result<decision<event>> handle(const state& s, const choose& c, const context& c
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<call>(c)) return sent_by::runtime;
-  if (is_one_of<choose>(c)) return sent_by::person;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<call>{sent_by::runtime}, sent<choose>{sent_by::person})
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
-}
+RESALEHUB_DECIDE_BY_HANDLE()
 
 // -- apply ----------------------------------------------------------------------------------------
 
@@ -179,29 +172,20 @@ void apply_event(state& s, const moved& e) {
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- ask, show ------------------------------------------------------------------------------------
 
-std::string view_json(const state& s, const entity_id&) {
-  return to_json(view{.behaviour = s.behaviour, .movements = s.movements});
+view view_of(const state& s, const entity_id&) {
+  return {.behaviour = s.behaviour, .movements = s.movements};
 }
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<reply_value> ask(const state& s, const query&, const context& ctx) {
   if (!is_owner(s, ctx)) return entity_not_found();
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  return reply_value{view_of(s, ctx.caller)};
 }
 
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = bank_id::kind,
-                                .name = "sandbox_bank",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .personal_data = personal_data_use::none};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("sandbox_bank", .transitions = table.describe(),
+                      .personal_data = personal_data_use::none)
 
 }  // namespace resalehub::sandbox_bank

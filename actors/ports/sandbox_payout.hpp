@@ -16,7 +16,7 @@ using bank_id = id<kind_prefix{"sbk"}.packed>;
 /// `owner` is the seller or their payout account.
 inline bank_id derive_id(const entity_id& owner) { return {owner.slot, owner.unique}; }
 
-/// Returns the command that carries out a call of the port "payout". The reply is a packed
+/// Returns the command that carries out a call of the port "payout". The reply is the
 /// `payout_port::outcome`, or empty if the answer is lost and the caller must retry.
 send command_for_call(const std::string& key, const std::string& request);
 
@@ -38,11 +38,9 @@ BOOST_DESCRIBE_ENUM(behaviour, pays, delays, times_out, refuses, fails, returns,
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { absent, open };
-BOOST_DESCRIBE_ENUM(phase, absent, open)
+BOOST_DEFINE_ENUM_CLASS(phase, absent, open)
 
-enum class movement_kind { transfer, reversed_transfer, payout, refusal };
-BOOST_DESCRIBE_ENUM(movement_kind, transfer, reversed_transfer, payout, refusal)
+BOOST_DEFINE_ENUM_CLASS(movement_kind, transfer, reversed_transfer, payout, refusal)
 
 struct movement {
   std::string key;  ///< of the call that made it; also its ref
@@ -66,11 +64,10 @@ struct call {
   std::string key;
   payout_port::request request;
 };
-/// Sent by the seller, in place of the provider's onboarding form. The reply is the `view`.
+/// Sent by the seller, in place of the provider's onboarding form.
 struct choose {
   sandbox_bank::behaviour behaviour;
 };
-using command = std::variant<call, choose>;
 RESALEHUB_DESCRIBE(call, key, request)
 RESALEHUB_DESCRIBE(choose, behaviour)
 
@@ -88,13 +85,17 @@ RESALEHUB_DESCRIBE(moved, movement)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< Sent by the seller. The reply is the `view`.
-using query = std::variant<read>;
+struct read {};  ///< Sent by the seller.
 
 struct view {
   sandbox_bank::behaviour behaviour;
   std::vector<movement> movements;
 };
 RESALEHUB_DESCRIBE(view, behaviour, movements)
+
+RESALEHUB_PROTOCOL(
+    bank_id, view,
+    command_list<internal_reply<payout_port::outcome, call>, client_reply<view, choose>>,
+    query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::sandbox_bank

@@ -9,7 +9,6 @@
 #include "actors/entity/typed_entity.hpp"
 #include "actors/money/balance.hpp"
 #include "actors/money/ledger.hpp"
-#include "base/json.hpp"
 
 namespace resalehub::campaign {
 
@@ -181,9 +180,7 @@ std::optional<problem> check_settings(const settings& wanted, const terms& marke
 
 decision_result handle(const state& s, const create& c, const context& ctx) {
   if (s.phase != phase::absent) return decision<event>{};  // a retry
-  if (auto refusal =
-          check_settings(c.settings, c.terms, {0, c.terms.bid_min.currency}, c.owns_listings))
-    return *refusal;
+  TRY_VOID(check_settings(c.settings, c.terms, {0, c.terms.bid_min.currency}, c.owns_listings));
   return decision<event>{.events = {created{.id = campaign_id{ctx.self},
                                             .seller = user_id{ctx.caller},
                                             .settings = c.settings,
@@ -193,11 +190,10 @@ decision_result handle(const state& s, const create& c, const context& ctx) {
 }
 
 decision_result handle(const state& s, const edit& c, const context& ctx) {
-  if (auto to = table.next(s.phase, c, role::seller); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::seller));
   edited e{.settings = s.settings, .credit = c.terms.credit};
   c.changes.apply_to(e.settings);
-  if (auto refusal = check_settings(e.settings, c.terms, s.totals.spent, c.owns_listings))
-    return *refusal;
+  TRY_VOID(check_settings(e.settings, c.terms, s.totals.spent, c.owns_listings));
   return with_due_phase(s, {.events = {std::move(e)}}, ctx);
 }
 
@@ -205,7 +201,7 @@ decision_result handle(const state& s, const edit& c, const context& ctx) {
 decision_result change_phase(const state& s, std::string_view name, bool is_done, const event& e,
                              const context& ctx) {
   if (is_done) return decision<event>{};
-  if (auto to = table.next_phase(s.phase, name, role::seller); !to) return to.problem();
+  TRY_VOID(table.next_phase(s.phase, name, role::seller));
   return with_due_phase(s, {.events = {e}}, ctx);
 }
 decision_result handle(const state& s, const start&, const context& ctx) {
@@ -228,7 +224,7 @@ decision_result handle(const state& s, const erase_person&, const context& ctx) 
 decision_result handle(const state& s, const record& c, const context& ctx) {
   const bool counts =
       s.phase == phase::active && due_phase(s, ctx.now) == phase::active && ctx.caller != s.seller;
-  decision<event> d{.reply = {.content = reply_bytes{to_json(receipt{counts})}}};
+  decision<event> d{.reply = {.content = reply_value{receipt{counts}}}};
   if (!counts) return d;
   counted e{.type = c.type, .cost = 0, .day = current_day(s, ctx.now)};
   if (c.type == interaction::click) {
@@ -241,21 +237,20 @@ decision_result handle(const state& s, const record& c, const context& ctx) {
   apply_event(after, e);
   d.effects.emplace_back(store_row{.index = days_index(s.id),
                                    .key = row_key::newest_first(e.day),
-                                   .value = to_json(*after.latest_day)});
+                                   .value = encode_in_format(*after.latest_day, ctx.format)});
   if (budget_left(after, ctx.now) > 0) return d;
   return with_due_phase(s, std::move(d), ctx);
 }
 
 decision_result handle(const state& s, const check_schedule&, const context& ctx) {
-  return with_due_phase(s, {.reply = empty_reply()}, ctx);
+  return with_due_phase(s, {}, ctx);
 }
 
 decision_result handle(const state& s, const receive_answer& c, const context& ctx) {
   std::int64_t funds = 0;
   if (s.phase != phase::active || !unpack(c.value, funds) || funds + s.credit > 0)
-    return decision<event>{.reply = empty_reply()};
-  return with_due_phase(s, {.events = {paused{.is_out_of_credit = true}}, .reply = empty_reply()},
-                        ctx);
+    return decision<event>{};
+  return with_due_phase(s, {.events = {paused{.is_out_of_credit = true}}}, ctx);
 }
 
 bool may_send(const state& s, const command& c, const context& ctx) {
@@ -265,12 +260,9 @@ bool may_send(const state& s, const command& c, const context& ctx) {
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<create, edit, start, pause, resume, end>(c)) return sent_by::person;
-  if (is_one_of<record>(c)) return sent_by::person | sent_by::visitor;
-  if (is_one_of<check_schedule, receive_answer, erase_person>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<create, edit, start, pause, resume, end>{sent_by::person},
+                  sent<record>{sent_by::person | sent_by::visitor},
+                  sent<check_schedule, receive_answer, erase_person>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   if (!may_send(s, c, ctx)) return entity_not_found();
@@ -279,20 +271,20 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
 
 // -- ask, show, index -----------------------------------------------------------------------------
 
-std::string view_json(const state& s, const entity_id&) {
-  return to_json(view{.id = s.id,
-                      .settings = s.settings,
-                      .totals = s.totals,
-                      .status = s.phase,
-                      .is_out_of_credit = s.is_out_of_credit,
-                      .created_at = s.created_at,
-                      .version = s.version_for_clients,
-                      .allowed_actions = table.allowed_actions(s.phase, role::seller)});
+view view_of(const state& s, const entity_id&) {
+  return {.id = s.id,
+          .settings = s.settings,
+          .totals = s.totals,
+          .status = s.phase,
+          .is_out_of_credit = s.is_out_of_credit,
+          .created_at = s.created_at,
+          .version = s.version_for_clients,
+          .allowed_actions = table.allowed_actions(s.phase, role::seller)};
 }
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<reply_value> ask(const state& s, const query&, const context& ctx) {
   if (s.phase == phase::absent || ctx.caller != s.seller) return entity_not_found();
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  return reply_value{view_of(s, ctx.caller)};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
@@ -335,18 +327,12 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
 
 std::vector<user_id> data_owners(const state& s) { return {s.seller}; }
 
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = campaign_id::kind,
-                                .name = "campaign",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .event_types = describe_events(campaign_events),
-                                .personal_data = personal_data_use::exported_view,
-                                .indexes = {{"ad_bids", row_slot::id_starts_key},
-                                            {"campaigns", row_slot::id_ends_key},
-                                            {"days", row_slot::id_in_index_name},
-                                            {"ledger", row_slot::id_text_starts_key}}};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("campaign", .transitions = table.describe(),
+                      .event_types = describe_events(campaign_events),
+                      .personal_data = personal_data_use::exported_view,
+                      .indexes = {{"ad_bids", row_slot::id_starts_key},
+                                  {"campaigns", row_slot::id_ends_key},
+                                  {"days", row_slot::id_in_index_name},
+                                  {"ledger", row_slot::id_text_starts_key}})
 
 }  // namespace resalehub::campaign

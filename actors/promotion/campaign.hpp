@@ -63,8 +63,7 @@ std::string days_index(const entity_id& campaign);
 // -- state ----------------------------------------------------------------------------------------
 
 /// A campaign is `exhausted` while its budget or its daily budget is spent.
-enum class phase { absent, draft, scheduled, active, exhausted, paused, ended };
-BOOST_DESCRIBE_ENUM(phase, absent, draft, scheduled, active, exhausted, paused, ended)
+BOOST_DEFINE_ENUM_CLASS(phase, absent, draft, scheduled, active, exhausted, paused, ended)
 
 struct state {
   campaign_id id;  ///< has the slot of the seller
@@ -101,11 +100,10 @@ struct pause {};
 struct resume {};
 struct end {};
 
-enum class interaction { impression, click };
-BOOST_DESCRIBE_ENUM(interaction, impression, click)
+BOOST_DEFINE_ENUM_CLASS(interaction, impression, click)
 
 /// Sent by the gateway for a valid token. Repetitions have the same request id, so the runtime
-/// keeps them away. The reply is the JSON of a `receipt`.
+/// keeps them away.
 struct record {
   interaction type;
   std::int64_t click_price;  ///< the result of the auction
@@ -114,8 +112,6 @@ struct receipt {
   bool counted;
 };
 struct check_schedule {};  ///< Sent by the timer.
-using command = std::variant<create, edit, start, pause, resume, end, record, check_schedule,
-                             receive_answer, erase_person>;
 RESALEHUB_DESCRIBE(create, settings, terms, owns_listings)
 RESALEHUB_DESCRIBE(edit, changes, terms, owns_listings)
 RESALEHUB_DESCRIBE(record, type, click_price)
@@ -162,8 +158,7 @@ RESALEHUB_DESCRIBE(event_data, seller_id, spent)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< Sent by the seller. The reply is the `view`.
-using query = std::variant<read>;
+struct read {};  ///< Sent by the seller.
 
 struct view {
   campaign_id id;
@@ -177,5 +172,11 @@ struct view {
 };
 RESALEHUB_DESCRIBE(view, id, settings, totals, status, is_out_of_credit, created_at, version,
                    allowed_actions)
+
+RESALEHUB_PROTOCOL(campaign_id, view,
+                   command_list<client_reply<view, create, edit, start, pause, resume, end>,
+                                client_reply<receipt, record>,
+                                no_reply<check_schedule, receive_answer, erase_person>>,
+                   query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::campaign

@@ -68,11 +68,11 @@ enum class request_mode : std::uint8_t {
 /// A request to one entity. Exactly one response arrives at `sink`: the entity's reply, its
 /// refusal, or a problem of the runtime such as deadline_exceeded, overloaded or shard_unavailable.
 struct request_envelope {
-  entity_id to;
-  entity_id by;  ///< the caller (actors/entity/caller.hpp); empty for a visitor
+  entity_id to = {};
+  entity_id by = {};  ///< the caller (actors/entity/caller.hpp); empty for a visitor
   request_mode mode = request_mode::command;
   /// Identifies the request and its retries; if empty, the entity host chooses a random id.
-  request_id id;
+  request_id id = {};
   /// Hash of the body that the client sent; a retry with another hash is refused; 0 turns the check
   /// off.
   std::uint64_t fingerprint = 0;
@@ -80,23 +80,26 @@ struct request_envelope {
   /// sender acts on the first outcome that it receives, so a late duplicate must not get another
   /// outcome.
   bool record_refusal = false;
-  std::string body;  ///< command or query of the receiver, encoded with `packed`
-  steady_instant deadline;
-  std::optional<std::uint64_t> expected_version;  ///< from the If-Match header
-  std::string trace;                              ///< traceparent or request id, for logs
+  std::string body = {};  ///< command or query of the receiver, encoded with `packed`
+  steady_instant deadline = {};
+  std::optional<std::uint64_t> expected_version = {};  ///< from the If-Match header
+  std::string trace = {};                              ///< traceparent or request id, for logs
   /// A packed `audit_log::staff_request` if staff or an operator sends this command; else empty.
-  std::string staff_request;
+  std::string staff_request = {};
   /// The sender chooses this number to recognise the response, which repeats it.
   std::uint64_t ticket = 0;
-  std::shared_ptr<response_sink> sink;  ///< receives the response; null if nobody waits for it
+  std::shared_ptr<response_sink> sink = {};  ///< receives the response; null if nobody waits for it
   /// The node that forwarded this request, or 0. If this node does not lead the partition either,
   /// it answers with a leader hint instead of forwarding again.
   std::uint32_t from_node = 0;
   /// The timer or outbox row that caused this request. The commit of its decision deletes the row.
   /// Only the partition's own host sets this.
-  std::string trigger_key;
+  std::string trigger_key = {};
   /// If set, the request goes to this partition, whichever slots it has.
   std::optional<keys::partition_number> partition = {};
+  /// The sender of a query takes the reply as `answer::value`, which saves encoding it. Another
+  /// node answers with bytes nevertheless.
+  bool takes_reply_value = false;
 };
 
 /// A query that any replica can answer from its rows. The fields are those of `request_envelope`.
@@ -110,16 +113,16 @@ struct replica_query {
 /// everything acknowledged before; without one it merges the rows of all partitions in the order of
 /// their keys, and may miss changes of the last second.
 struct scan {
-  std::string index;
-  std::string from;  ///< the scan covers the keys from `from` up to, but not including, `to`
-  std::string to;    ///< if empty, the range goes to the end of the index
+  std::string index = {};
+  std::string from = {};  ///< the scan covers the keys from `from` up to, but not including, `to`
+  std::string to = {};    ///< if empty, the range goes to the end of the index
   bool descending = false;
   std::uint32_t limit = 100;
-  std::optional<slot_number> slot;
-  steady_instant deadline;
+  std::optional<slot_number> slot = {};
+  steady_instant deadline = {};
   /// The sender chooses this number to recognise the response, which repeats it.
   std::uint64_t ticket = 0;
-  std::shared_ptr<scan_sink> sink;
+  std::shared_ptr<scan_sink> sink = {};
   std::uint32_t from_node = 0;  ///< the node that forwarded this scan, or 0
   /// If not empty, the nodes answer from their search indexes instead (search/client.hpp).
   std::string search = {};

@@ -6,7 +6,6 @@
 #include "actors/money/payout.hpp"
 #include "actors/trade/dispute.hpp"
 #include "actors/trade/order.hpp"
-#include "base/json.hpp"
 
 namespace resalehub::approval {
 
@@ -63,7 +62,7 @@ result<send> delivery_of(const details& wanted) {
 
 result<decision<event>> handle(const state& s, const submit& c, const context& ctx) {
   if (s.phase != phase::absent) return decision<event>{.reply = {.created = true}};
-  if (const auto delivery = delivery_of(c.details); !delivery) return delivery.problem();
+  TRY_VOID(delivery_of(c.details));
   return decision<event>{
       .events =
           {submitted{.id = approval_id{ctx.self}, .details = c.details, .by = c.by, .at = ctx.now}},
@@ -75,17 +74,15 @@ result<decision<event>> handle(const state& s, const approve& c, const context&)
   if (c.by == s.requested_by)
     return problem{code::forbidden, "another person must approve your request"};
   if (s.decided_by == c.by && s.phase != phase::rejected) return decision<event>{};
-  const auto to = table.next(s.phase, c, role::staff);
-  if (!to) return to.problem();
-  return decision<event>{.events = {decided{.to = *to, .by = c.by}},
+  TRY(to, table.next(s.phase, c, role::staff));
+  return decision<event>{.events = {decided{.to = to, .by = c.by}},
                          .effects = {cancel_timer{expiry_timer}, *delivery_of(s.details)}};
 }
 
 result<decision<event>> handle(const state& s, const reject& c, const context&) {
   if (s.phase == phase::rejected) return decision<event>{};
-  const auto to = table.next(s.phase, c, role::staff);
-  if (!to) return to.problem();
-  return decision<event>{.events = {decided{.to = *to, .by = c.by}},
+  TRY(to, table.next(s.phase, c, role::staff));
+  return decision<event>{.events = {decided{.to = to, .by = c.by}},
                          .effects = {cancel_timer{expiry_timer}}};
 }
 
@@ -103,11 +100,8 @@ result<decision<event>> handle(const state& s, const receive_answer& c, const co
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<submit, approve, reject>(c)) return sent_by::staff;
-  if (is_one_of<expire, receive_answer>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<submit, approve, reject>{sent_by::staff},
+                  sent<expire, receive_answer>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   if (s.phase == phase::absent && !std::holds_alternative<submit>(c)) return entity_not_found();
@@ -137,28 +131,24 @@ void apply_event(state& s, const refused& e) {
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- ask, show, index -----------------------------------------------------------------------------
 
-std::string view_json(const state& s, const entity_id&) {
-  return to_json(
-      view{.id = s.id,
-           .status = s.phase,
-           .details = s.details,
-           .requested_by = {s.requested_by},
-           .decided_by = s.decided_by ? std::optional{person{*s.decided_by}} : std::nullopt,
-           .failure = s.failure,
-           .created_at = s.created_at,
-           .version = s.version});
+view view_of(const state& s, const entity_id&) {
+  return {.id = s.id,
+          .status = s.phase,
+          .details = s.details,
+          .requested_by = {s.requested_by},
+          .decided_by = s.decided_by ? std::optional{person{*s.decided_by}} : std::nullopt,
+          .failure = s.failure,
+          .created_at = s.created_at,
+          .version = s.version};
 }
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<reply_value> ask(const state& s, const query&, const context& ctx) {
   if (s.phase == phase::absent || !ctx.is_from(sent_by::staff)) return entity_not_found();
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  return reply_value{view_of(s, ctx.caller)};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
@@ -178,14 +168,8 @@ std::string submitted::audit_detail() const {
 
 std::vector<user_id> data_owners(const state& s) { return {s.requested_by}; }
 
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = approval_id::kind,
-                                .name = "approval",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .personal_data = personal_data_use::exported_fields,
-                                .indexes = {{"approvals", row_slot::id_ends_key}}};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("approval", .transitions = table.describe(),
+                      .personal_data = personal_data_use::exported_fields,
+                      .indexes = {{"approvals", row_slot::id_ends_key}})
 
 }  // namespace resalehub::approval

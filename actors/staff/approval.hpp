@@ -13,17 +13,8 @@ inline constexpr milliseconds lifetime = std::chrono::hours{72};
 inline constexpr std::string_view pending_index = "approvals/pending";
 inline constexpr std::string_view decided_index = "approvals/decided";
 
-enum class operation {
-  refund_order,
-  cancel_order,
-  mark_delivered,
-  resolve_dispute,
-  retry_payout,
-  mark_payout_paid,
-  cancel_payout
-};
-BOOST_DESCRIBE_ENUM(operation, refund_order, cancel_order, mark_delivered, resolve_dispute,
-                    retry_payout, mark_payout_paid, cancel_payout)
+BOOST_DEFINE_ENUM_CLASS(operation, refund_order, cancel_order, mark_delivered, resolve_dispute,
+                        retry_payout, mark_payout_paid, cancel_payout)
 
 struct details {
   approval::operation operation;
@@ -36,8 +27,7 @@ RESALEHUB_DESCRIBE_GROUP(details, operation, subject_id, reason, amount, outcome
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { absent, pending, approved, done, failed, rejected, expired };
-BOOST_DESCRIBE_ENUM(phase, absent, pending, approved, done, failed, rejected, expired)
+BOOST_DEFINE_ENUM_CLASS(phase, absent, pending, approved, done, failed, rejected, expired)
 
 struct state {
   approval_id id;
@@ -65,7 +55,6 @@ struct reject {
   user_id by;
 };
 struct expire {};
-using command = std::variant<submit, approve, reject, expire, receive_answer>;
 RESALEHUB_DESCRIBE(submit, details, by)
 RESALEHUB_DESCRIBE(approve, by)
 RESALEHUB_DESCRIBE(reject, by)
@@ -96,7 +85,6 @@ RESALEHUB_DESCRIBE(refused, failure)
 // -- queries --------------------------------------------------------------------------------------
 
 struct read {};
-using query = std::variant<read>;
 
 struct view {
   approval_id id;
@@ -110,5 +98,10 @@ struct view {
 };
 RESALEHUB_DESCRIBE(view, id, status, details, requested_by, decided_by, failure, created_at,
                    version)
+
+RESALEHUB_PROTOCOL(
+    approval_id, view,
+    command_list<client_reply<view, submit, approve, reject>, no_reply<expire, receive_answer>>,
+    query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::approval

@@ -7,7 +7,6 @@
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/staff/rule_matcher.hpp"
-#include "base/json.hpp"
 
 namespace resalehub::moderation_case {
 
@@ -136,12 +135,12 @@ void enqueue(const state& s, const moderation::submission& seen, const context& 
                                  .replaced_at = ctx.now};
   d.effects.push_back(store_row{.index = earlier_contents_index(ctx.self),
                                 .key = row_key::ascending(s.version),
-                                .value = to_json(replaced)});
+                                .value = encode_in_format(replaced, ctx.format)});
 }
 
 decision_result handle(const state& s, const moderation::submission& c, const context& ctx) {
   if (ctx.self != moderation::case_of(ctx.caller, c.content.item)) return entity_not_found();
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (is_outdated(s, c)) return d;
   enqueue(s, c, ctx, d);
   if (c.standing.status == content_status::rejected) d.events.push_back(auto_blocked{ctx.now});
@@ -152,7 +151,7 @@ decision_result handle(const state& s, const report& c, const context& ctx) {
   if (ctx.caller != c.complaint.reporter.id) return entity_not_found();
   if (ctx.caller == c.seen.content.author)
     return problem{code::forbidden, "you cannot report your own content"};
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (is_outdated(s, c.seen)) return d;
   const bool is_new =
       std::ranges::count(s.reports, c.complaint.reporter, &complaint::reporter) == 0;
@@ -166,8 +165,8 @@ decision_result handle(const state& s, const report& c, const context& ctx) {
 
 decision_result handle(const state& s, const claim& c, const context& ctx) {
   if (!is_staff(s, ctx.caller)) return entity_not_found();
-  if (auto to = table.next(s.phase, c, role::staff); !to) return to.problem();
-  if (auto refusal = check_claim(assignment_of(s), c.by, ctx.now)) return *refusal;
+  TRY_VOID(table.next(s.phase, c, role::staff));
+  TRY_VOID(check_claim(assignment_of(s), c.by, ctx.now));
   return decision<event>{.events = {lease_changed{
                              case_lease{.moderator_id = c.by.id, .until = ctx.now + c.lease_ms}}}};
 }
@@ -182,7 +181,7 @@ decision_result handle(const state& s, const release& c, const context& ctx) {
 /// An expired lease still counts until another moderator claims the case.
 decision_result handle(const state& s, const decide_& c, const context& ctx) {
   if (!is_staff(s, ctx.caller)) return entity_not_found();
-  if (auto to = table.next(s.phase, c, role::staff); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::staff));
   if (!has_lease(s, c.by)) return problem{code::lease_lost, "claim this case and read it again"};
   const auto chosen = c.body.decision;
   if (std::ranges::count(allowed_decisions(s), chosen) == 0)
@@ -203,14 +202,14 @@ decision_result handle(const state& s, const decide_& c, const context& ctx) {
 decision_result handle(const state& s, const appeal& c, const context& ctx) {
   if (!is_informed_author(s, ctx.caller)) return entity_not_found();
   if (s.appeal_text == c.body.text && s.phase == phase::appealed) return decision<event>{};
-  if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::owner));
   if (const auto deadline = appeal_deadline(s); !deadline || ctx.now > *deadline)
     return invalid_transition_problem(action<appeal>, name_of(s.phase), {});
   return decision<event>{.events = {appealed{.text = c.body.text, .at = ctx.now}}};
 }
 
 decision_result handle(const state& s, const receive_answer&, const context&) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (!s.verdict_under_way) return d;
   d.events.push_back(verdict_arrived{});
   if (s.verdict_under_way != s.standing && s.standing.status != content_status::pending)
@@ -219,7 +218,7 @@ decision_result handle(const state& s, const receive_answer&, const context&) {
 }
 
 decision_result handle(const state& s, const erase_person& c, const context&) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (c.person == s.content.author && is_open(s)) d.events.push_back(closed{});
   return d;
 }
@@ -278,26 +277,18 @@ void apply_event(state& s, const closed&) { enter(s, phase::closed, s.changed_at
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<report, appeal>(c)) return sent_by::person;
-  if (is_one_of<claim, release, decide_>(c)) return sent_by::staff;
-  if (is_one_of<moderation::submission>(c)) return sent_by::person | sent_by::any_entity;
-  if (is_one_of<receive_answer, erase_person>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<report, appeal>{sent_by::person},
+                  sent<claim, release, decide_>{sent_by::staff},
+                  sent<moderation::submission>{sent_by::person | sent_by::any_entity},
+                  sent<receive_answer, erase_person>{sent_by::self})
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
-}
+RESALEHUB_DECIDE_BY_HANDLE()
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- ask, show, index -----------------------------------------------------------------------------
 
-std::string view_json(const state& s, const entity_id& viewer) {
+view view_of(const state& s, const entity_id& viewer) {
   const target_view target{.kind = s.content.kind,
                            .id = s.content.entity,
                            .item = s.content.item,
@@ -322,7 +313,7 @@ std::string view_json(const state& s, const entity_id& viewer) {
   if (!is_staff(s, viewer)) {
     if (v.ruling) v.ruling->moderator_id.reset();
     if (v.appeal_ruling) v.appeal_ruling->moderator_id.reset();
-    return to_json(v);
+    return v;
   }
   v.evidence.has_changed = s.earlier_text.has_value();
   if (s.earlier_text && *s.earlier_text != s.content.text)
@@ -334,13 +325,13 @@ std::string view_json(const state& s, const entity_id& viewer) {
   v.score = score_of(s);
   v.lease = s.lease;
   v.allowed_decisions = allowed_decisions(s);
-  return to_json(v);
+  return v;
 }
 
-result<answer> ask(const state& s, const query& q, const context& ctx) {
+result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   if (std::get<read>(q).moderator_id == s.content.author) return entity_not_found();
   if (!is_staff(s, ctx.caller) && !is_informed_author(s, ctx.caller)) return entity_not_found();
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  return reply_value{view_of(s, ctx.caller)};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
@@ -389,20 +380,13 @@ std::vector<user_id> data_owners(const state& s) {
 }
 user_id data_owner(const state&, const complaint& one) { return one.reporter.id; }
 std::vector<personal_rows> personal_rows_of(const state& s) {
-  return {owned_rows(s.content.author, earlier_contents_index(id_of(s)))};
+  return {owned_rows<earlier_content>(s.content.author, earlier_contents_index(id_of(s)))};
 }
 
-const entity_kind& kind() {
-  static const entity_kind made{
-      .prefix = case_id::kind,
-      .name = "moderation_case",
-      .make_entity = make_entity<state, command, event, query>,
-      .transitions = table.describe(),
-      .event_types = describe_events(case_events),
-      .hidden = {"origin"},
-      .personal_data = personal_data_use::exported_fields,
-      .indexes = {{"cases", row_slot::id_ends_key}, {"evidence", row_slot::id_in_index_name}}};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("moderation_case", .transitions = table.describe(),
+                      .event_types = describe_events(case_events), .hidden = {"origin"},
+                      .personal_data = personal_data_use::exported_fields,
+                      .indexes = {{"cases", row_slot::id_ends_key},
+                                  {"evidence", row_slot::id_in_index_name}})
 
 }  // namespace resalehub::moderation_case

@@ -25,11 +25,10 @@ inline constexpr std::size_t reports_max = 100;
 inline constexpr std::string_view queue_index = "cases/open";
 inline constexpr std::string_view decided_index = "cases/decided";  ///< newest first
 std::string author_cases_index(const user_id& author);              ///< newest first
-/// The value of a row is an `earlier_content` as JSON, oldest first.
+/// The value of a row is an `earlier_content`, oldest first.
 std::string earlier_contents_index(const entity_id& of_case);
 
-enum class policy { spam, fraud, abuse, prohibited_items, contact_details, other };
-BOOST_DESCRIBE_ENUM(policy, spam, fraud, abuse, prohibited_items, contact_details, other)
+BOOST_DEFINE_ENUM_CLASS(policy, spam, fraud, abuse, prohibited_items, contact_details, other)
 
 enum class outcome {
   approve,          ///< on an appeal: overturns the decision
@@ -65,9 +64,8 @@ RESALEHUB_DESCRIBE(appeal_body, text)
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { absent, queued, auto_blocked, decided, appealed, upheld, overturned, closed };
-BOOST_DESCRIBE_ENUM(phase, absent, queued, auto_blocked, decided, appealed, upheld, overturned,
-                    closed)
+BOOST_DEFINE_ENUM_CLASS(phase, absent, queued, auto_blocked, decided, appealed, upheld, overturned,
+                        closed)
 
 struct complaint {
   person reporter;
@@ -126,7 +124,7 @@ RESALEHUB_DESCRIBE(state, phase, content, standing, earlier_text, rules, reports
 
 // -- commands -------------------------------------------------------------------------------------
 
-/// Sent by the gateway for a person who has seen this content. The reply is empty.
+/// Sent by the gateway for a person who has seen this content.
 struct report {
   moderation::submission seen;
   moderation_case::complaint complaint;
@@ -146,8 +144,6 @@ struct decide_ {
 struct appeal {  ///< Sent by the author.
   appeal_body body;
 };
-using command = std::variant<moderation::submission, report, claim, release, decide_, appeal,
-                             receive_answer, erase_person>;
 RESALEHUB_DESCRIBE(report, seen, complaint)
 RESALEHUB_DESCRIBE(claim, by, lease_ms)
 RESALEHUB_DESCRIBE(release, by)
@@ -207,13 +203,12 @@ RESALEHUB_DESCRIBE(event_data, kind, target_id, content_status)
 
 // -- queries --------------------------------------------------------------------------------------
 
-/// Sent by staff or the author. The reply is the `view`.
+/// Sent by staff or the author.
 struct read {
   /// Refused with not_found if this is the author, because the view for staff names the reporters.
   std::optional<user_id> moderator_id = {};
 };
 RESALEHUB_DESCRIBE(read, moderator_id)
-using query = std::variant<read>;
 
 struct target_view {
   moderation::content_kind kind;
@@ -260,5 +255,11 @@ RESALEHUB_DESCRIBE(earlier_content, text, picture_url, replaced_at)
 RESALEHUB_DESCRIBE(view, id, status, target, author, evidence, ruling, appeal_text, appeal_ruling,
                    appeal_until, changed_at, version, reasons, reports, score, lease,
                    allowed_decisions)
+
+RESALEHUB_PROTOCOL(
+    moderation::case_id, view,
+    command_list<client_reply<view, claim, release, decide_, appeal>,
+                 no_reply<moderation::submission, report, receive_answer, erase_person>>,
+    query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::moderation_case

@@ -5,11 +5,10 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/staff/rule_matcher.hpp"
-#include "base/json.hpp"
 
 namespace resalehub::rule_book {
 
-entity_id derive_id() { return {kind_prefix{"rbk"}, 0, derive_ulid("rule book")}; }
+rule_book_id derive_id() { return {0, derive_ulid("rule book")}; }
 
 namespace {
 
@@ -38,14 +37,14 @@ std::optional<problem> check_rule(const rule_details& rule) {
 }
 
 result<decision<event>> save(const state& s, const rule& saved, bool is_new) {
-  if (auto refusal = check_rule(saved.details)) return *refusal;
+  TRY_VOID(check_rule(saved.details));
   auto values = count_values(saved.details);
   for (const auto& other : s.rules)
     if (other.id != saved.id) values += count_values(other.details);
   if (values > values_max || (is_new && s.rules.size() >= rules_max))
     return problem{code::limit_exceeded, "there would be too many rules or values"};
   return decision<event>{.events = {rule_saved{saved}},
-                         .reply = {.content = reply_bytes{to_json(saved)}, .created = is_new}};
+                         .reply = {.content = reply_value{saved}, .created = is_new}};
 }
 
 result<decision<event>> handle(const state& s, const add& c, const context& ctx) {
@@ -63,7 +62,7 @@ result<decision<event>> handle(const state& s, const edit& c, const context&) {
 result<decision<event>> handle(const state& s, const remove& c, const context&) {
   const auto found = std::ranges::find(s.rules, c.id, &rule::id);
   if (found == s.rules.end()) return entity_not_found();
-  return decision<event>{.events = {rule_removed{c.id}}, .reply = {reply_bytes{to_json(*found)}}};
+  return decision<event>{.events = {rule_removed{c.id}}, .reply = {reply_value{*found}}};
 }
 
 void apply_event(state& s, const rule_saved& e) {
@@ -77,33 +76,19 @@ void apply_event(state& s, const rule_removed& e) {
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<add, edit, remove>(c)) return sent_by::staff;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<add, edit, remove>{sent_by::staff})
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
-}
+RESALEHUB_DECIDE_BY_HANDLE()
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
-result<answer> ask(const state& s, const query& q, const context& ctx) {
+result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   if (!ctx.is_from(sent_by::staff | sent_by::gateway)) return entity_not_found();
   const bool is_known = std::get<read>(q).known_version == s.version;
-  return answer{.bytes = is_known ? "" : to_json(view{s.rules}), .version = s.version};
+  return reply_value{is_known ? view{} : view{s.rules}};
 }
 
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = derive_id().kind,
-                                .name = "rule_book",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .personal_data = personal_data_use::none};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("rule_book", .transitions = table.describe(),
+                      .personal_data = personal_data_use::none)
 
 }  // namespace resalehub::rule_book

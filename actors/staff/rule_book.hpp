@@ -10,7 +10,8 @@
 namespace resalehub::rule_book {
 
 using rule_id = id<kind_prefix{"rule"}.packed>;
-entity_id derive_id();
+using rule_book_id = id<kind_prefix{"rbk"}.packed>;
+rule_book_id derive_id();
 
 inline constexpr std::size_t rules_max = 50;
 inline constexpr std::size_t values_max = 5'000;  ///< of all rules together
@@ -44,8 +45,7 @@ struct edit_body : partial<rule_details> {};
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { active };
-BOOST_DESCRIBE_ENUM(phase, active)
+BOOST_DEFINE_ENUM_CLASS(phase, active)
 
 struct state {
   std::vector<rule> rules;
@@ -65,7 +65,6 @@ struct edit {
 struct remove {
   rule_id id;
 };
-using command = std::variant<add, edit, remove>;
 RESALEHUB_DESCRIBE(add, details)
 RESALEHUB_DESCRIBE(edit, id, body)
 RESALEHUB_DESCRIBE(remove, id)
@@ -84,16 +83,18 @@ RESALEHUB_DESCRIBE(rule_removed, id)
 
 // -- queries --------------------------------------------------------------------------------------
 
-/// Sent by the gateway. The reply is the `view`, or empty if the version is the known one.
+/// Sent by the gateway. The reply is the `view`, without rules if the version is the known one.
 struct read {
   std::optional<std::uint64_t> known_version = {};
 };
-using query = std::variant<read>;
 RESALEHUB_DESCRIBE(read, known_version)
 
 struct view {
   std::vector<rule> data;
 };
 RESALEHUB_DESCRIBE(view, data)
+
+RESALEHUB_PROTOCOL(rule_book_id, void, command_list<client_reply<rule, add, edit, remove>>,
+                   query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::rule_book

@@ -3,7 +3,6 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
-#include "base/json.hpp"
 
 namespace resalehub::support_ticket {
 
@@ -47,8 +46,7 @@ result<decision<event>> handle(const state& s, const open& c, const context& ctx
 result<decision<event>> handle(const state& s, const post& c, const context& ctx) {
   if (!may_see(s, ctx.caller)) return entity_not_found();
   const bool is_staff = ctx.is_from(sent_by::staff);
-  if (auto to = table.next(s.status, c, is_staff ? role::staff : role::owner); !to)
-    return to.problem();
+  TRY_VOID(table.next(s.status, c, is_staff ? role::staff : role::owner));
   if (s.messages.size() >= (is_staff ? messages_max : messages_max - 1))
     return problem{code::limit_exceeded, "this ticket is full: open a new one"};
   return decision<event>{
@@ -62,7 +60,7 @@ result<decision<event>> handle(const state& s, const close&, const context& ctx)
 }
 
 result<decision<event>> handle(const state& s, const erase_person& c, const context& ctx) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (c.person == s.user.id && s.status != phase::closed) d.events.push_back(closed{ctx.now});
   return d;
 }
@@ -85,27 +83,18 @@ void apply_event(state& s, const closed& e) { enter(s, phase::closed, e.at); }
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<open>(c)) return sent_by::person;
-  if (is_one_of<post, close>(c)) return sent_by::person | sent_by::staff;
-  if (is_one_of<erase_person>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<open>{sent_by::person}, sent<post, close>{sent_by::person | sent_by::staff},
+                  sent<erase_person>{sent_by::self})
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
-}
+RESALEHUB_DECIDE_BY_HANDLE()
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
-std::string view_json(const state& s, const entity_id&) { return to_json(s); }
+state view_of(const state& s, const entity_id&) { return s; }
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<reply_value> ask(const state& s, const query&, const context& ctx) {
   if (!may_see(s, ctx.caller)) return entity_not_found();
-  return answer{.bytes = to_json(s), .version = s.version};
+  return reply_value{s};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
@@ -130,15 +119,9 @@ void add_feed_events(const state& s, const event&, feed_writer& feed) {
 
 std::vector<user_id> data_owners(const state& s) { return {s.user.id}; }
 
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = support_ticket_id::kind,
-                                .name = "support_ticket",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .event_types = describe_events(ticket_events),
-                                .personal_data = personal_data_use::exported_view,
-                                .indexes = {{"tickets", row_slot::id_ends_key}}};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("support_ticket", .transitions = table.describe(),
+                      .event_types = describe_events(ticket_events),
+                      .personal_data = personal_data_use::exported_view,
+                      .indexes = {{"tickets", row_slot::id_ends_key}})
 
 }  // namespace resalehub::support_ticket

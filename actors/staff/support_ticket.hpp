@@ -16,8 +16,7 @@ using support_ticket_id = id<kind_prefix{"tkt"}.packed>;
 /// The last message is reserved for support, so that every ticket can be answered.
 inline constexpr std::size_t messages_max = 40;
 
-enum class phase { absent, open, answered, closed };
-BOOST_DESCRIBE_ENUM(phase, absent, open, answered, closed)
+BOOST_DEFINE_ENUM_CLASS(phase, absent, open, answered, closed)
 
 /// Both indexes have the ticket with the latest change of its phase first.
 std::string user_tickets_index(const user_id& user);
@@ -72,7 +71,6 @@ struct post {
   post_body body;
 };
 struct close {};
-using command = std::variant<open, post, close, erase_person>;
 RESALEHUB_DESCRIBE(open, body)
 RESALEHUB_DESCRIBE(post, body)
 
@@ -101,6 +99,9 @@ struct event_data {
 RESALEHUB_DESCRIBE(event_data, user_id)
 
 struct read {};
-using query = std::variant<read>;
+
+RESALEHUB_PROTOCOL(support_ticket_id, state,
+                   command_list<client_reply<state, open, post, close>, no_reply<erase_person>>,
+                   query_list<client_reply<state, read>>)
 
 }  // namespace resalehub::support_ticket

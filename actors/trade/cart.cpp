@@ -1,30 +1,24 @@
 #include "actors/trade/cart.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include "actors/entity/channels.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "base/json.hpp"
+#include "base/text.hpp"
 
 namespace resalehub::cart {
 
 std::optional<std::uint32_t> parse_line_number(std::string_view written) {
-  std::uint32_t number = 0;
-  const auto* end = written.data() + written.size();
-  const auto read = std::from_chars(written.data(), end, number);
-  if (read.ec != std::errc{} || read.ptr != end || written.front() == '0') return std::nullopt;
-  return number;
+  return written.starts_with('0') ? std::nullopt : parse_number<std::uint32_t>(written);
 }
 
 std::optional<problem> check_field_combination(const item_body& body) {
   if (body.quantity.has_value() != body.unit_price.has_value()) return std::nullopt;
   return invalid_field("", code::validation_failed, "either quantity or unit_price");
 }
-
-void apply(state& s, const event& e);
 
 // -- decide ---------------------------------------------------------------------------------------
 
@@ -107,7 +101,7 @@ contents contents_of(state s) {
 }
 
 void reprice_line(sale_line& line, const listing::quote* now, std::vector<line_problem>& problems);
-std::string to_view_json(const contents& cart, std::vector<line_problem> problems);
+view make_view(const contents& cart, std::vector<line_problem> problems);
 
 /// Returns the decision for `add_item`: the event, and as reply the cart at the prices quoted in
 /// the command. A line that was added since the gateway read the quotes is shown as it is.
@@ -123,16 +117,16 @@ decision_result make_add_item_decision(const state& s, const add_item& c, event 
     else if (other != c.others.end())
       reprice_line(line, other->quote ? &*other->quote : nullptr, problems);
   }
-  auto json = to_view_json(contents_of(std::move(after)), std::move(problems));
+  auto shown = make_view(contents_of(std::move(after)), std::move(problems));
   return decision<event>{.events = {std::move(added)},
-                         .reply = {.content = reply_bytes{std::move(json)}}};
+                         .reply = {.content = reply_value{std::move(shown)}}};
 }
 
 decision_result handle(const state& s, const open& c, const context& ctx) {
   if (s.phase == phase::merged || s.phase == phase::abandoned)
     return problem{code::session_revoked, "this guest token is used up: get a new one"};
   if (s.phase != phase::absent) return decision<event>{};
-  if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::owner));
   decision<event> d{.events = {opened{.id = cart_id{ctx.self},
                                       .owner = user_id{ctx.caller},
                                       .main_currency = c.main_currency,
@@ -144,7 +138,7 @@ decision_result handle(const state& s, const open& c, const context& ctx) {
 }
 
 decision_result handle(const state& s, const add_item& c, const context&) {
-  if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::owner));
   const auto& quote = c.listing;
   if (quote.seller_id == s.owner)
     return problem{code::forbidden, "sellers cannot buy their own listings"};
@@ -163,12 +157,12 @@ decision_result handle(const state& s, const add_item& c, const context&) {
                                 .unit_price = quote.unit_price}};
   if (!is_valid_quantity(line.item.quantity)) return line_quantity_limit_problem();
   if (present) return make_add_item_decision(s, c, item_repriced{line});
-  if (auto refusal = check_new_line(s, line.item)) return *refusal;
+  TRY_VOID(check_new_line(s, line.item));
   return make_add_item_decision(s, c, item_added{line});
 }
 
 decision_result handle(const state& s, const set_quantity& c, const context&) {
-  if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::owner));
   const auto* line = find_line(s.lines, c.line);
   if (!line) return entity_not_found();
   if (!is_valid_quantity(c.quantity)) return line_quantity_limit_problem();
@@ -177,7 +171,7 @@ decision_result handle(const state& s, const set_quantity& c, const context&) {
 }
 
 decision_result handle(const state& s, const accept_price& c, const context&) {
-  if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::owner));
   const auto* line = find_line(s.lines, c.line);
   if (!line || line->item.listing_id != c.listing.listing_id) return entity_not_found();
   const auto& now = c.listing.unit_price;
@@ -193,13 +187,13 @@ decision_result handle(const state& s, const accept_price& c, const context&) {
 }
 
 decision_result handle(const state& s, const remove_item& c, const context&) {
-  if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::owner));
   if (!find_line(s.lines, c.line) && !find_line(s.saved, c.line)) return entity_not_found();
   return decision<event>{.events = {item_removed{c.line}}};
 }
 
 decision_result handle(const state& s, const save_for_later& c, const context&) {
-  if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::owner));
   if (find_line(s.saved, c.line)) return decision<event>{};
   if (!find_line(s.lines, c.line)) return entity_not_found();
   if (s.saved.size() >= saved_lines_max)
@@ -209,16 +203,16 @@ decision_result handle(const state& s, const save_for_later& c, const context&) 
 }
 
 decision_result handle(const state& s, const move_to_cart& c, const context&) {
-  if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::owner));
   if (find_line(s.lines, c.line)) return decision<event>{};
   const auto* line = find_line(s.saved, c.line);
   if (!line) return entity_not_found();
-  if (auto refusal = check_new_line(s, line->item)) return *refusal;
+  TRY_VOID(check_new_line(s, line->item));
   return decision<event>{.events = {item_moved{c.line}}};
 }
 
 decision_result handle(const state& s, const add_coupon& c, const context&) {
-  if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::owner));
   if (std::count(s.coupons.begin(), s.coupons.end(), c.terms) > 0) return decision<event>{};
   coupons_changed e{s.coupons};
   std::erase_if(e.coupons, [&](const auto& one) { return one.seller_id == c.terms.seller_id; });
@@ -230,7 +224,7 @@ decision_result handle(const state& s, const add_coupon& c, const context&) {
 }
 
 decision_result handle(const state& s, const remove_coupon& c, const context&) {
-  if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::owner));
   coupons_changed e{s.coupons};
   if (std::erase_if(e.coupons, [&](const auto& one) { return one.rules.code.value == c.code; }) ==
       0)
@@ -239,7 +233,7 @@ decision_result handle(const state& s, const remove_coupon& c, const context&) {
 }
 
 decision_result handle(const state& s, const standing_notice& c, const context&) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (c.number > s.standing.number) d.events.push_back(c);
   return d;
 }
@@ -256,7 +250,7 @@ decision_result start_merge(const state& s, const cart_id& guest_cart, const req
 }
 
 decision_result handle(const state& s, const merge& c, const context& ctx) {
-  if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::owner));
   decision<event> d{.reply = {.content = reply_deferred{}}};
   for (const auto& [number, waiting] : s.merges)
     if (waiting == ctx.request) return d;
@@ -264,7 +258,7 @@ decision_result handle(const state& s, const merge& c, const context& ctx) {
 }
 
 decision_result handle(const state& s, const user::merge_guest_cart& c, const context& ctx) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (!table.next(s.phase, c, role::saga)) {
     d.effects.push_back(send_to<std::variant<user::merge_guest_cart>>(s.owner, c));
     return d;
@@ -277,8 +271,7 @@ decision_result handle(const state& s, const user::merge_guest_cart& c, const co
 }
 
 decision_result handle(const state& s, const hand_over& c, const context& ctx) {
-  decision<event> d{
-      .reply = {.content = reply_bytes{packed(items{.lines = s.lines, .saved = s.saved})}}};
+  decision<event> d{.reply = {.content = reply_value{items{.lines = s.lines, .saved = s.saved}}}};
   if (!table.next(s.phase, c, role::saga)) return d;
   d.events.push_back(handed_over{cart_id{ctx.caller}});
   d.effects.push_back(cancel_timer{abandon_timer});
@@ -304,7 +297,7 @@ decision_result handle(const state& s, const receive_answer& c, const context&) 
   items received;
   check(unpack(c.tag, number) && (c.refused || unpack(c.value, received)),
         "the cart of a guest answers a numbered merge with its items");
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   const auto pending = s.merges.find(number);
   if (pending == s.merges.end()) return d;
   state after = s;
@@ -320,7 +313,7 @@ decision_result handle(const state& s, const receive_answer& c, const context&) 
 }
 
 decision_result handle(const state& s, const abandon& c, const context&) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   if (table.next(s.phase, c, role::system)) d.events.push_back(abandoned{});
   return d;
 }
@@ -329,10 +322,10 @@ decision_result handle(const state& s, const abandon& c, const context&) {
 
 decision_result handle(const state& s, const complete& c, const context& ctx) {
   const auto reply = [](bool emptied) {
-    return resalehub::reply{.content = reply_bytes{packed(complete_response{emptied})}};
+    return resalehub::reply{.content = reply_value{complete_response{emptied}}};
   };
   if (s.phase == phase::completed) return decision<event>{.reply = reply(true)};
-  if (auto to = table.next(s.phase, c, role::saga); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::saga));
   const checkout_id by{ctx.caller};
   const event bought = lines_bought{.checkout = by, .lines = c.bought};
   state after = s;
@@ -354,7 +347,7 @@ decision_result handle(const state& s, const claim& c, const context& ctx) {
   if (s.standing.is_restricted) return account_suspended_problem();
   if (s.phase == phase::completed)
     return problem{code::checkout_completed, "this cart was bought already"};
-  if (auto to = table.next(s.phase, c, role::saga); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::saga));
   const payment_claim wanted{.checkout = checkout_id{ctx.caller}, .attempt = c.attempt};
   if (s.claim && s.claim->checkout != wanted.checkout)
     return problem{code::invalid_transition, "another checkout of this cart is being paid"};
@@ -362,14 +355,14 @@ decision_result handle(const state& s, const claim& c, const context& ctx) {
     return problem{code::invalid_transition, "the cart has changed: start another checkout"}.with(
         "next_step", std::string{start_another_checkout});
   // A late claim must not replace a newer one, because the checkout will end the late one.
-  if (s.claim && s.claim->attempt > c.attempt) return decision<event>{.reply = empty_reply()};
-  return decision<event>{.events = {claimed{wanted}}, .reply = empty_reply()};
+  if (s.claim && s.claim->attempt > c.attempt) return decision<event>{};
+  return decision<event>{.events = {claimed{wanted}}};
 }
 
 decision_result handle(const state& s, const unclaim& c, const context& ctx) {
   const payment_claim ended{.checkout = checkout_id{ctx.caller}, .attempt = c.attempt};
-  if (s.claim != ended) return decision<event>{.reply = empty_reply()};
-  return decision<event>{.events = {unclaimed{}}, .reply = empty_reply()};
+  if (s.claim != ended) return decision<event>{};
+  return decision<event>{.events = {unclaimed{}}};
 }
 
 template <class Command>
@@ -389,16 +382,12 @@ bool is_event_visible_to_owner(const event& e) {
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<open, add_item, set_quantity, accept_price, remove_item, save_for_later,
-                move_to_cart, add_coupon, remove_coupon, merge, user::merge_guest_cart,
-                standing_notice>(c))
-    return sent_by::person;
-  if (is_one_of<complete, claim, unclaim>(c)) return sent_by::entity<checkout_id>;
-  if (is_one_of<hand_over>(c)) return sent_by::entity<cart_id>;
-  if (is_one_of<abandon, receive_answer>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(
+    sent<open, add_item, set_quantity, accept_price, remove_item, save_for_later, move_to_cart,
+         add_coupon, remove_coupon, merge, user::merge_guest_cart, standing_notice>{
+        sent_by::person},
+    sent<complete, claim, unclaim>{sent_by::entity<checkout_id>},
+    sent<hand_over>{sent_by::entity<cart_id>}, sent<abandon, receive_answer>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   auto made = std::visit(
@@ -486,10 +475,7 @@ void apply_event(state& s, const lines_bought& e) {
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- show -----------------------------------------------------------------------------------------
 
@@ -530,7 +516,7 @@ bool is_purchasable(const line_view& line, const std::vector<line_problem>& prob
   });
 }
 
-std::string to_view_json(const contents& cart, std::vector<line_problem> problems) {
+view make_view(const contents& cart, std::vector<line_problem> problems) {
   const auto currency =
       cart.lines.empty() ? cart.main_currency : cart.lines[0].item.unit_price.currency;
   auto lines = make_line_views(cart.lines);
@@ -542,48 +528,37 @@ std::string to_view_json(const contents& cart, std::vector<line_problem> problem
   if (cart.is_of_guest)
     for (const auto needs_account : {action<add_coupon>, action<remove_coupon>, action<merge>})
       std::erase(actions, needs_account);
-  return to_json(view{.id = cart.id,
-                      .status = cart.phase,
-                      .lines = std::move(lines),
-                      .saved_for_later = make_line_views(cart.saved),
-                      .coupons = std::move(priced.coupons),
-                      .problems = std::move(problems),
-                      .totals = {.items = priced.totals.items,
-                                 .discount = priced.totals.discount,
-                                 .total = priced.totals.total},
-                      .version = cart.version,
-                      .allowed_actions = std::move(actions)});
+  return {.id = cart.id,
+          .status = cart.phase,
+          .lines = std::move(lines),
+          .saved_for_later = make_line_views(cart.saved),
+          .coupons = std::move(priced.coupons),
+          .problems = std::move(problems),
+          .totals = {.items = priced.totals.items,
+                     .discount = priced.totals.discount,
+                     .total = priced.totals.total},
+          .version = cart.version,
+          .allowed_actions = std::move(actions)};
 }
 
 }  // namespace
 
-std::string view_json(const state& s, const entity_id&) { return to_view_json(contents_of(s), {}); }
+view view_of(const state& s, const entity_id&) { return make_view(contents_of(s), {}); }
 
-std::string view_json_at_current_prices(contents cart,
-                                        const std::vector<std::optional<listing::quote>>& quotes) {
+view view_at_current_prices(contents cart,
+                            const std::vector<std::optional<listing::quote>>& quotes) {
   check(quotes.size() == cart.lines.size(), "every line has a quote");
   std::vector<line_problem> problems;
   for (std::size_t i = 0; i < quotes.size() && cart.phase == phase::open; ++i)
     reprice_line(cart.lines[i], quotes[i] ? &*quotes[i] : nullptr, problems);
-  return to_view_json(cart, std::move(problems));
+  return make_view(cart, std::move(problems));
 }
 
 // -- ask ------------------------------------------------------------------------------------------
 
-namespace {
-
-result<answer> answer_query(const state& s, const read&, const context& ctx) {
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
-}
-result<answer> answer_query(const state& s, const read_contents&, const context&) {
-  return answer{.bytes = packed(contents_of(s)), .version = s.version};
-}
-
-}  // namespace
-
-result<answer> ask(const state& s, const query& q, const context& ctx) {
+result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   if (s.phase == phase::absent || ctx.caller != s.owner) return entity_not_found();
-  return std::visit([&](const auto& one) { return answer_query(s, one, ctx); }, q);
+  return is_one_of<read>(q) ? reply_value{view_of(s, ctx.caller)} : reply_value{contents_of(s)};
 }
 
 // -- feed -----------------------------------------------------------------------------------------
@@ -610,7 +585,7 @@ namespace {
 /// The guest's token could open the cart again, so a merged cart stays until the token has expired.
 /// The token of an abandoned cart has expired already.
 std::optional<disposable_entity> as_disposable_cart(std::string_view bytes, instant changed_at) {
-  const auto at = decode_retained<state>(bytes).phase;
+  const auto at = unpack_trusted<state>(bytes).phase;
   if (at == phase::merged) return disposable_entity{.not_before = changed_at + guest_lifetime};
   if (at == phase::abandoned) return disposable_entity{};
   return std::nullopt;
@@ -618,21 +593,14 @@ std::optional<disposable_entity> as_disposable_cart(std::string_view bytes, inst
 
 }  // namespace
 
-const entity_kind& kind() {
-  static const retention_rule retention{
-      .time = &retention_times::guest_carts,
-      .events = event_names<item_added, quantity_set, item_repriced, item_removed, item_moved,
-                            coupons_changed, merge_started, merge_finished, claimed, unclaimed>(),
-      .first_decisions_min = decisions_worth_a_snapshot,
-      .as_disposable = as_disposable_cart};
-  static const entity_kind made{.prefix = cart_id::kind,
-                                .name = "cart",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .event_types = describe_events(cart_events),
-                                .personal_data = personal_data_use::exported_view,
-                                .retention = &retention};
-  return made;
-}
+static const retention_rule retention{
+    .time = &retention_times::guest_carts,
+    .events = event_names<item_added, quantity_set, item_repriced, item_removed, item_moved,
+                          coupons_changed, merge_started, merge_finished, claimed, unclaimed>(),
+    .first_decisions_min = decisions_worth_a_snapshot,
+    .as_disposable = as_disposable_cart};
+RESALEHUB_ENTITY_KIND("cart", .transitions = table.describe(),
+                      .event_types = describe_events(cart_events),
+                      .personal_data = personal_data_use::exported_view, .retention = &retention)
 
 }  // namespace resalehub::cart

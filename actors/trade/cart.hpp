@@ -3,7 +3,7 @@
 /// when it was added; a cart reserves no stock. The owner changes the lines; a checkout claims the
 /// cart while it is being paid and removes what was bought. The gateway shows a cart at current
 /// prices: it reads the contents and a quote of each listing, and calls
-/// `view_json_at_current_prices`.
+/// `view_at_current_prices`.
 ///
 /// When a guest signs in, the cart of the account asks the guest's cart for its items. The guest's
 /// cart hands them over once and ends. A cart with saved items or with a merge under way stays open
@@ -59,8 +59,7 @@ std::optional<std::uint32_t> parse_line_number(std::string_view written);
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { absent, open, completed, merged, abandoned };
-BOOST_DESCRIBE_ENUM(phase, absent, open, completed, merged, abandoned)
+BOOST_DEFINE_ENUM_CLASS(phase, absent, open, completed, merged, abandoned)
 
 /// The claim of the one checkout that may currently pay for the cart.
 struct payment_claim {
@@ -141,7 +140,7 @@ struct merge {
 
 // -- commands to the cart of a guest --------------------------------------------------------------
 
-/// Sent by the cart of an account. The reply is an encoded `items`, empty after the first time.
+/// Sent by the cart of an account. The reply is the `items`, empty after the first time.
 struct hand_over {};
 struct abandon {};  ///< Sent by the timer.
 
@@ -158,28 +157,24 @@ struct bought_line {
   std::int64_t quantity;
 };
 /// Sent by a checkout after the payment, to remove the bought quantities. Lines that were added in
-/// the meantime stay. The reply is an encoded `complete_response`.
+/// the meantime stay.
 struct complete {
   std::vector<bought_line> bought;
 };
 /// Sent by a checkout before the payment, so that only one checkout of a cart is paid at a time,
-/// and only for lines that are still in the cart. The reply is empty. Refused with
-/// checkout_completed or invalid_transition; if a retry can never succeed, the `next_step` of the
-/// problem is `start_another_checkout`.
+/// and only for lines that are still in the cart. Refused with checkout_completed or
+/// invalid_transition; if a retry can never succeed, the `next_step` of the problem is
+/// `start_another_checkout`.
 struct claim {
   std::uint32_t attempt;
   std::vector<bought_line> wanted;
 };
-/// Sent by a checkout after a failed payment attempt, to end its claim. The reply is empty.
+/// Sent by a checkout after a failed payment attempt, to end its claim.
 struct unclaim {
   std::uint32_t attempt;
 };
 inline constexpr std::string_view start_another_checkout = "start_another_checkout";
 
-using command =
-    std::variant<open, add_item, set_quantity, accept_price, remove_item, complete, claim, unclaim,
-                 save_for_later, move_to_cart, add_coupon, remove_coupon, merge,
-                 user::merge_guest_cart, hand_over, abandon, receive_answer, standing_notice>;
 RESALEHUB_DESCRIBE(open, main_currency, is_of_guest)
 RESALEHUB_DESCRIBE(line_quote, listing_id, quote)
 RESALEHUB_DESCRIBE(add_item, listing, quantity, others)
@@ -268,8 +263,7 @@ RESALEHUB_DESCRIBE(handed_over, to)
 
 /// Sent by the owner. The reply is the `view` with the prices at which the lines were added.
 struct read {};
-struct read_contents {};  ///< Sent by the owner. The reply is an encoded `contents`.
-using query = std::variant<read, read_contents>;
+struct read_contents {};  ///< Sent by the owner.
 
 // -- answers --------------------------------------------------------------------------------------
 
@@ -329,12 +323,21 @@ RESALEHUB_DESCRIBE(cart_updated, cart_id)
 RESALEHUB_DESCRIBE(view, id, status, lines, saved_for_later, coupons, problems, totals, version,
                    allowed_actions)
 
-/// Returns the view as JSON, with current prices and titles. `quotes[i]` belongs to `lines[i]` and
+/// Returns the view, with current prices and titles. `quotes[i]` belongs to `lines[i]` and
 /// is empty if the listing does not exist any more. The problems in the view list what prevents the
 /// purchase: price_changed (meta: old, new), currency_mismatch, insufficient_stock (meta:
 /// available), gone, or invalid_transition if the listing is not on sale. A line with another
 /// problem than price_changed does not count in the totals.
-std::string view_json_at_current_prices(contents cart,
-                                        const std::vector<std::optional<listing::quote>>& quotes);
+view view_at_current_prices(contents cart,
+                            const std::vector<std::optional<listing::quote>>& quotes);
+
+RESALEHUB_PROTOCOL(
+    cart_id, view,
+    command_list<
+        client_reply<view, open, add_item, set_quantity, accept_price, remove_item, save_for_later,
+                     move_to_cart, add_coupon, remove_coupon, merge>,
+        internal_reply<complete_response, complete>, internal_reply<items, hand_over>,
+        no_reply<claim, unclaim, user::merge_guest_cart, abandon, receive_answer, standing_notice>>,
+    query_list<client_reply<view, read>, internal_reply<contents, read_contents>>)
 
 }  // namespace resalehub::cart

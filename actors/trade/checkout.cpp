@@ -7,7 +7,6 @@
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/trade/checkout_saga.hpp"
-#include "base/json.hpp"
 
 namespace resalehub::checkout {
 
@@ -138,13 +137,13 @@ decision_result handle(const state& s, const start& c, const context& ctx) {
     return problem{code::already_exists, "a checkout with this id exists already"};
   }
   const user_id buyer{ctx.caller};
-  if (auto refused = check_wanted_lines(c.lines, buyer)) return *refused;
+  TRY_VOID(check_wanted_lines(c.lines, buyer));
   auto lines = sale_lines_of(c.lines);
   const auto total = sum_line_totals(lines);
   // Without this limit, a hundred purchases could overflow a seller's balance.
   if (!total || total->amount > money_amount_max)
     return problem{code::out_of_range, "the total is out of range"};
-  if (auto to = table.next(s.phase, c, role::buyer); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::buyer));
   checkout::purchase contents{.buyer = buyer,
                               .creation_request = ctx.request,
                               .cart = c.cart,
@@ -153,7 +152,7 @@ decision_result handle(const state& s, const start& c, const context& ctx) {
                               .started_at = ctx.now,
                               .offer = c.offer,
                               .terms = c.terms};
-  if (auto refused = add_coupons(contents, c.coupons)) return *refused;
+  TRY_VOID(add_coupons(contents, c.coupons));
   add_shipments(contents, c.lines);
   contents.total = price_of(contents).totals.total;
   // The row never changes. With `add_index_rows`, every step of the saga would compute it twice.
@@ -198,11 +197,11 @@ bool lacks_address(const purchase& contents) {
 }
 
 decision_result handle(const state& s, const update& c, const context& ctx) {
-  if (auto refused = check_not_ended(s, ctx)) return *refused;
-  if (auto to = table.next(s.phase, c, role::buyer); !to) return to.problem();
+  TRY_VOID(check_not_ended(s, ctx));
+  TRY_VOID(table.next(s.phase, c, role::buyer));
   auto after = s.purchase;
   if (c.body.address) {
-    if (auto refused = user::check_address(*c.body.address, "/address")) return *refused;
+    TRY_VOID(user::check_address(*c.body.address, "/address"));
     after.address = c.body.address;
   }
   for (const auto& choice : c.body.shipments.value_or(std::vector<shipping_choice>{})) {
@@ -224,8 +223,8 @@ decision_result handle(const state& s, const update& c, const context& ctx) {
 }
 
 decision_result handle(const state& s, const extend& c, const context& ctx) {
-  if (auto refused = check_not_ended(s, ctx)) return *refused;
-  if (auto to = table.next(s.phase, c, role::buyer); !to) return to.problem();
+  TRY_VOID(check_not_ended(s, ctx));
+  TRY_VOID(table.next(s.phase, c, role::buyer));
   const auto until = std::min(ctx.now, s.reserving_since + c.reservation_ms) + c.reservation_ms;
   if (until <= *s.expires_at) return decision<event>{};
   saga d{s, ctx};
@@ -235,9 +234,9 @@ decision_result handle(const state& s, const extend& c, const context& ctx) {
 
 decision_result handle(const state& s, const reserve& c, const context& ctx) {
   if (is_request_in_progress(s, ctx.request)) return decision<event>{.reply = reply_later};
-  if (auto refused = check_not_ended(s, ctx)) return *refused;
+  TRY_VOID(check_not_ended(s, ctx));
   if (s.phase == phase::reserved) return decision<event>{};
-  if (auto to = table.next(s.phase, c, role::buyer); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::buyer));
   saga d{s, ctx};
   d.reserve({.request = ctx.request, .by = ctx.caller}, c.reservation_ms, {});
   d.set_reply(reply_later);
@@ -249,7 +248,7 @@ constexpr std::int64_t payment_attempts_max = 10;
 
 decision_result handle(const state& s, const complete& c, const context& ctx) {
   if (is_request_in_progress(s, ctx.request)) return decision<event>{.reply = reply_later};
-  if (auto refused = check_not_ended(s, ctx)) return *refused;
+  TRY_VOID(check_not_ended(s, ctx));
   if (!c.payment_method && s.purchase.total.amount > 0)
     return invalid_field("/payment_method", code::validation_failed, "is required");
   if (c.needs_payment && s.purchase.total.amount == 0)
@@ -257,7 +256,7 @@ decision_result handle(const state& s, const complete& c, const context& ctx) {
   const auto method = c.payment_method.value_or("");
   if (auto refused = psp::check_payment_method(method); refused && c.payment_method)
     return *refused;
-  if (auto to = table.next(s.phase, c, role::buyer); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::buyer));
   if (s.attempt >= payment_attempts_max)
     return problem{code::limit_exceeded, "this checkout cannot have more payment attempts"}.with(
         "max", payment_attempts_max);
@@ -278,7 +277,7 @@ decision_result handle(const state& s, const cancel& c, const context& ctx) {
   if (s.phase == phase::completing || s.phase == phase::completed)
     return checkout_completed_problem();
   if (s.phase == phase::expired) return reservation_expired_problem();
-  if (auto to = table.next(s.phase, c, role::buyer); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::buyer));
   if (s.phase == phase::open) return decision<event>{.events = {cancelled{}}};
   if (s.cancelling.size() >= cancelling_max)
     return problem{code::idempotency_in_progress, "this checkout is being cancelled"};
@@ -296,7 +295,7 @@ decision_result handle(const state& s, const give_way& c, const context& ctx) {
   if (began > std::pair{c.reserving_since, ctx.caller})
     return problem{code::invalid_transition, "a later checkout has reserved this"};
   if (s.phase == phase::open || s.phase == phase::cancelled || s.phase == phase::expired)
-    return decision<event>{.reply = empty_reply()};
+    return decision<event>{};
   return handle(s, cancel{}, ctx);
 }
 
@@ -319,13 +318,10 @@ bool may_send_checkout_command(const state& s, const Command& c, const entity_id
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<start, update, reserve, extend, complete, cancel>(c)) return sent_by::person;
-  if (is_one_of<give_way>(c)) return sent_by::entity<checkout_id>;
-  if (is_one_of<report_payment>(c)) return sent_by::entity<payment_id>;
-  if (is_one_of<expire_reservation, retry_step, receive_answer>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<start, update, reserve, extend, complete, cancel>{sent_by::person},
+                  sent<give_way>{sent_by::entity<checkout_id>},
+                  sent<report_payment>{sent_by::entity<payment_id>},
+                  sent<expire_reservation, retry_step, receive_answer>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   return std::visit(
@@ -487,14 +483,11 @@ void apply_event(state& s, const completed&) {
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- ask, show ------------------------------------------------------------------------------------
 
-std::string view_json(const state& s, const entity_id&) {
+view view_of(const state& s, const entity_id&) {
   auto priced = price_of(s.purchase);
   view v{.id = s.id,
          .status = s.phase,
@@ -514,12 +507,12 @@ std::string view_json(const state& s, const entity_id&) {
          .allowed_actions = table.allowed_actions(s.phase, role::buyer)};
   for (const auto& one : s.orders) v.order_ids.push_back(one.order_id);
   if (lacks_address(s.purchase)) v.requirements.emplace_back("address");
-  return to_json(v);
+  return v;
 }
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<reply_value> ask(const state& s, const query&, const context& ctx) {
   if (s.phase == phase::absent || ctx.caller != s.purchase.buyer) return entity_not_found();
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  return reply_value{view_of(s, ctx.caller)};
 }
 
 // -- feed -----------------------------------------------------------------------------------------
@@ -567,7 +560,7 @@ namespace {
 
 /// Every payment, also a declined one, and every order follows a payment attempt.
 std::optional<disposable_entity> as_disposable_checkout(std::string_view bytes, instant) {
-  const auto s = decode_retained<state>(bytes);
+  const auto s = unpack_trusted<state>(bytes);
   const bool is_at_rest =
       s.phase == phase::open || s.phase == phase::expired || s.phase == phase::cancelled;
   if (!is_at_rest || s.attempt > 0) return std::nullopt;
@@ -578,18 +571,11 @@ std::optional<disposable_entity> as_disposable_checkout(std::string_view bytes, 
 
 }  // namespace
 
-const entity_kind& kind() {
-  static const retention_rule retention{.time = &retention_times::checkouts,
-                                        .as_disposable = as_disposable_checkout};
-  static const entity_kind made{.prefix = checkout_id::kind,
-                                .name = "checkout",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .event_types = describe_events(checkout_events, order_group_events),
-                                .personal_data = personal_data_use::exported_view,
-                                .retention = &retention,
-                                .indexes = {{"checkouts", row_slot::id_ends_key}}};
-  return made;
-}
+static const retention_rule retention{.time = &retention_times::checkouts,
+                                      .as_disposable = as_disposable_checkout};
+RESALEHUB_ENTITY_KIND("checkout", .transitions = table.describe(),
+                      .event_types = describe_events(checkout_events, order_group_events),
+                      .personal_data = personal_data_use::exported_view, .retention = &retention,
+                      .indexes = {{"checkouts", row_slot::id_ends_key}})
 
 }  // namespace resalehub::checkout

@@ -106,8 +106,7 @@ BOOST_DESCRIBE_ENUM(phase, absent, open, reserving, reserved, awaiting_payment, 
                     completing, completed, expired, cancelled)
 
 /// The phase that the checkout enters after its reserved stock is released.
-enum class release_target { open, expired, cancelled };
-BOOST_DESCRIBE_ENUM(release_target, open, expired, cancelled)
+BOOST_DEFINE_ENUM_CLASS(release_target, open, expired, cancelled)
 
 /// A request whose reply is deferred.
 struct deferred_request {
@@ -223,7 +222,7 @@ struct reserve {
 struct extend {
   milliseconds reservation_ms;
 };
-/// Sent by the buyer to pay. Reserves the stock first if necessary. The reply is the `view`.
+/// Sent by the buyer to pay. Reserves the stock first if necessary.
 struct complete {
   /// A payment method is required unless the checkout's total is 0.
   std::optional<std::string> payment_method;
@@ -250,8 +249,6 @@ struct expire_reservation {
 struct retry_step {
   checkout::step step;
 };
-using command = std::variant<start, update, reserve, extend, complete, cancel, give_way,
-                             expire_reservation, report_payment, retry_step, receive_answer>;
 RESALEHUB_DESCRIBE(wanted_line, listing, quantity)
 RESALEHUB_DESCRIBE(start, cart, lines, offer, coupons, terms)
 RESALEHUB_DESCRIBE(update, body)
@@ -383,8 +380,7 @@ RESALEHUB_DESCRIBE(orphan_reservation_released, round, line)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< Sent by the buyer. The reply is the `view` of the checkout.
-using query = std::variant<read>;
+struct read {};  ///< Sent by the buyer.
 
 // -- answers --------------------------------------------------------------------------------------
 
@@ -421,5 +417,12 @@ RESALEHUB_DESCRIBE(order_group_data, order_group_id, buyer_id, title, amount)
 RESALEHUB_DESCRIBE(view, id, status, lines, offer_id, coupons, shipments, address, requirements,
                    totals, reservation_expires_at, order_group_id, order_ids, payment_id,
                    created_at, version, allowed_actions)
+
+RESALEHUB_PROTOCOL(
+    checkout_id, view,
+    command_list<
+        client_reply<view, start, update, reserve, extend, complete, cancel>,
+        no_reply<give_way, expire_reservation, report_payment, retry_step, receive_answer>>,
+    query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::checkout

@@ -251,8 +251,7 @@ void saga::cancel(const deferred_request& asked) {
 // -- answers --------------------------------------------------------------------------------------
 
 void saga::handle(const receive_answer& c) {
-  step done{};
-  check(unpack(c.tag, done), "the tag of an answer is a packed step");
+  auto done = unpack_trusted<step>(c.tag, "the tag of an answer is a packed step");
   if (!current_.pending_steps.contains(done)) return on_unexpected_answer(done, c);
   switch (done.kind) {
     case step_kind::hold: return on_hold_answer(done, c);

@@ -62,8 +62,6 @@ inline constexpr auto table = make_state_machine<phase>({
     {phase::completing, action<completed>, role::system, phase::completed},
 });
 
-void apply(state& s, const event& e);
-
 problem reservation_expired_problem();
 problem checkout_completed_problem();
 

@@ -4,7 +4,6 @@
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
-#include "base/json.hpp"
 
 namespace resalehub::coupon {
 
@@ -69,7 +68,7 @@ result<decision<event>> handle(const state& s, const create& c, const context& c
   wanted.rules.code = normalize_code(c.body.code.value);
   if (ctx.is_from(sent_by::person)) wanted.seller_id = user_id{ctx.caller};
   if (s.phase == phase::active && s.terms == wanted) return decision<event>{};
-  if (auto refusal = check_rules(wanted.rules, ctx.now)) return *refusal;
+  TRY_VOID(check_rules(wanted.rules, ctx.now));
   if (!table.next(s.phase, c, role::owner))
     return problem{code::already_exists, "this code is taken"};
   return decision<event>{
@@ -80,18 +79,16 @@ result<decision<event>> handle(const state& s, const create& c, const context& c
 result<decision<event>> handle(const state& s, const disable& c, const context& ctx) {
   if (!is_issuer(s, ctx)) return entity_not_found();
   if (s.phase == phase::disabled) return decision<event>{};
-  if (auto to = table.next(s.phase, c, role::owner); !to) return to.problem();
+  TRY_VOID(table.next(s.phase, c, role::owner));
   return decision<event>{.events = {disabled{}}};
 }
 
 result<decision<event>> handle(const state& s, const coupon_counter::command& c,
                                const context& ctx) {
-  if (std::holds_alternative<coupon_counter::hold>(c))
-    if (auto refusal = check_usable(s, ctx.now)) return *refusal;
-  const auto made = coupon_counter::decide(s.uses, c, ctx);
-  if (!made) return made.problem();
+  if (std::holds_alternative<coupon_counter::hold>(c)) TRY_VOID(check_usable(s, ctx.now));
+  TRY(made, coupon_counter::decide(s.uses, c, ctx));
   decision<event> d{.reply = empty_reply()};
-  for (const auto& change : made->events) d.events.push_back(counted{change});
+  for (const auto& change : made.events) d.events.push_back(counted{change});
   return d;
 }
 
@@ -106,39 +103,31 @@ void apply_event(state& s, const counted& e) { coupon_counter::apply(s.uses, e.c
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<create, disable>(c)) return sent_by::person | sent_by::operator_;
-  if (is_one_of<coupon_counter::hold, listing::release, listing::convert>(c))
-    return sent_by::entity<checkout_id>;
-  return sent_by::nobody;
+RESALEHUB_SENDERS(sent<create, disable>{sent_by::person | sent_by::operator_},
+                  sent<coupon_counter::hold, listing::release, listing::convert>{
+                      sent_by::entity<checkout_id>})
+
+RESALEHUB_DECIDE_BY_HANDLE()
+
+RESALEHUB_APPLY_BY_EVENT()
+
+view view_of(const state& s, const entity_id&) {
+  return {.terms = s.terms,
+          .status = s.phase,
+          .used = s.uses.used,
+          .reserved = std::ssize(s.uses.holds),
+          .created_at = s.created_at,
+          .version = s.version,
+          .allowed_actions = table.allowed_actions(s.phase, role::owner)};
 }
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
-}
-
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
-
-std::string view_json(const state& s, const entity_id&) {
-  return to_json(view{.terms = s.terms,
-                      .status = s.phase,
-                      .used = s.uses.used,
-                      .reserved = std::ssize(s.uses.holds),
-                      .created_at = s.created_at,
-                      .version = s.version,
-                      .allowed_actions = table.allowed_actions(s.phase, role::owner)});
-}
-
-result<answer> ask(const state& s, const query& q, const context& ctx) {
+result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   if (std::holds_alternative<read_terms>(q)) {
-    if (auto refusal = check_usable(s, ctx.now)) return *refusal;
-    return answer{.bytes = packed(s.terms), .version = s.version};
+    TRY_VOID(check_usable(s, ctx.now));
+    return reply_value{s.terms};
   }
   if (!is_issuer(s, ctx)) return entity_not_found();
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  return reply_value{view_of(s, ctx.caller)};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
@@ -151,18 +140,11 @@ void add_index_rows(const state& s, std::vector<index_row>& rows) {
 
 std::vector<user_id> data_owners(const state& s) { return {s.terms.seller_id.value_or(user_id{})}; }
 
-const entity_kind& kind() {
-  static const retention_rule retention{.time = &retention_times::checkouts,
-                                        .events = event_names<counted>(),
-                                        .first_decisions_min = decisions_worth_a_snapshot};
-  static const entity_kind made{.prefix = coupon_id::kind,
-                                .name = "coupon",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .personal_data = personal_data_use::exported_view,
-                                .retention = &retention,
-                                .indexes = {{"coupons", row_slot::id_ends_key}}};
-  return made;
-}
+static const retention_rule retention{.time = &retention_times::checkouts,
+                                      .events = event_names<counted>(),
+                                      .first_decisions_min = decisions_worth_a_snapshot};
+RESALEHUB_ENTITY_KIND("coupon", .transitions = table.describe(),
+                      .personal_data = personal_data_use::exported_view, .retention = &retention,
+                      .indexes = {{"coupons", row_slot::id_ends_key}})
 
 }  // namespace resalehub::coupon

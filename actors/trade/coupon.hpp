@@ -48,8 +48,7 @@ RESALEHUB_DESCRIBE_GROUP(terms, rules, seller_id)
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase { absent, active, disabled };
-BOOST_DESCRIBE_ENUM(phase, absent, active, disabled)
+BOOST_DEFINE_ENUM_CLASS(phase, absent, active, disabled)
 
 struct state {
   coupon_id id;
@@ -63,15 +62,13 @@ RESALEHUB_DESCRIBE(state, id, terms, phase, uses, created_at, version)
 
 // -- commands -------------------------------------------------------------------------------------
 
-/// Sent by a seller, or by an operator for the marketplace. The reply is the `view`. A repetition
-/// with the same terms changes nothing.
+/// Sent by a seller, or by an operator for the marketplace. A repetition with the same terms
+/// changes nothing.
 struct create {
   create_body body;
 };
-/// Sent by the issuer. Checkouts that have reserved a use keep it. The reply is the `view`.
+/// Sent by the issuer. Checkouts that have reserved a use keep it.
 struct disable {};
-using command =
-    std::variant<create, disable, coupon_counter::hold, listing::release, listing::convert>;
 RESALEHUB_DESCRIBE(create, body)
 
 // -- events ---------------------------------------------------------------------------------------
@@ -92,10 +89,9 @@ RESALEHUB_DESCRIBE(counted, change)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< Sent by the issuer. The reply is the `view`.
-/// Sent by a buyer. The reply is the encoded `terms`, or coupon_unavailable.
+struct read {};  ///< Sent by the issuer.
+/// Sent by a buyer. The reply is the `terms`, or coupon_unavailable.
 struct read_terms {};
-using query = std::variant<read, read_terms>;
 
 struct view {
   coupon::terms terms;
@@ -107,5 +103,10 @@ struct view {
   std::vector<std::string> allowed_actions;
 };
 RESALEHUB_DESCRIBE(view, terms, status, used, reserved, created_at, version, allowed_actions)
+
+RESALEHUB_PROTOCOL(coupon_id, view,
+                   command_list<client_reply<view, create, disable>,
+                                no_reply<coupon_counter::hold, listing::release, listing::convert>>,
+                   query_list<client_reply<view, read>, internal_reply<terms, read_terms>>)
 
 }  // namespace resalehub::coupon

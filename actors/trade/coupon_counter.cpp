@@ -1,6 +1,5 @@
 #include "actors/trade/coupon_counter.hpp"
 
-#include "actors/entity/refusals.hpp"
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/typed_entity.hpp"
 
@@ -49,19 +48,18 @@ result<decision<event>> handle(const state& s, const hold& c, const context& ctx
   const checkout_id checkout{ctx.caller};
   // A reservation of an earlier round, made by a late retry, is replaced.
   if (const auto earlier = s.holds.find(checkout); earlier != s.holds.end()) {
-    if (earlier->second.round >= c.round) return decision<event>{.reply = empty_reply()};
+    if (earlier->second.round >= c.round) return decision<event>{};
   } else if (s.used + std::ssize(s.holds) >= c.limit || s.holds.size() >= holds_max) {
     return limit_reached_problem(s, c.buyer, ctx);
   }
   return decision<event>{
-      .events = {use_reserved{.checkout = checkout,
-                              .reservation = {.round = c.round, .buyer = c.buyer}}},
-      .reply = empty_reply()};
+      .events = {
+          use_reserved{.checkout = checkout, .reservation = {.round = c.round, .buyer = c.buyer}}}};
 }
 
 template <class ReleaseOrConvert>
 result<decision<event>> handle(const state& s, const ReleaseOrConvert& c, const context& ctx) {
-  decision<event> d{.reply = empty_reply()};
+  decision<event> d;
   const auto found = s.holds.find(checkout_id{ctx.caller});
   if (found != s.holds.end() && found->second.round == c.round)
     d.events.push_back(
@@ -77,35 +75,20 @@ void apply_event(state& s, const use_ended& e) {
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<hold, release, convert>(c)) return sent_by::entity<checkout_id>;
-  return sent_by::nobody;
+RESALEHUB_SENDERS(sent<hold, release, convert>{sent_by::entity<checkout_id>})
+
+RESALEHUB_DECIDE_BY_HANDLE()
+
+RESALEHUB_APPLY_BY_EVENT()
+
+result<reply_value> ask(const state& s, const query&, const context&) {
+  return reply_value{s.used};
 }
 
-result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
-}
-
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
-
-result<answer> ask(const state& s, const query&, const context&) {
-  return answer{.bytes = packed(s.used), .version = s.version};
-}
-
-const entity_kind& kind() {
-  static const retention_rule retention{.time = &retention_times::checkouts,
-                                        .events = event_names<use_reserved, use_ended>(),
-                                        .first_decisions_min = decisions_worth_a_snapshot};
-  static const entity_kind made{.prefix = coupon_counter_id::kind,
-                                .name = "coupon_counter",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .personal_data = personal_data_use::none,
-                                .retention = &retention};
-  return made;
-}
+static const retention_rule retention{.time = &retention_times::checkouts,
+                                      .events = event_names<use_reserved, use_ended>(),
+                                      .first_decisions_min = decisions_worth_a_snapshot};
+RESALEHUB_ENTITY_KIND("coupon_counter", .transitions = table.describe(),
+                      .personal_data = personal_data_use::none, .retention = &retention)
 
 }  // namespace resalehub::coupon_counter

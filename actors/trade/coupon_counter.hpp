@@ -5,15 +5,13 @@
 /// is an entity in that buyer's slot, so that the coupon does not grow with the number of buyers.
 
 #include <map>
-#include <string>
 #include <variant>
 
 #include "actors/catalog/listing.hpp"
 
 namespace resalehub {
 
-enum class coupon_refusal { ended, used_up, used_by_you, not_applicable };
-BOOST_DESCRIBE_ENUM(coupon_refusal, ended, used_up, used_by_you, not_applicable)
+BOOST_DEFINE_ENUM_CLASS(coupon_refusal, ended, used_up, used_by_you, not_applicable)
 
 /// Returns the problem coupon_unavailable with this `reason` in its meta.
 problem coupon_problem(coupon_refusal reason);
@@ -28,8 +26,7 @@ coupon_counter_id derive_id(std::string_view coupon_code, const user_id& buyer);
 /// Limit of the checkouts that reserve one coupon at the same time.
 inline constexpr std::size_t holds_max = 10'000;
 
-enum class phase { active };
-BOOST_DESCRIBE_ENUM(phase, active)
+BOOST_DEFINE_ENUM_CLASS(phase, active)
 
 struct use_reservation {
   std::uint32_t round;
@@ -54,7 +51,6 @@ struct hold {
 };
 using listing::convert;
 using listing::release;
-using command = std::variant<hold, release, convert>;
 RESALEHUB_DESCRIBE(hold, round, buyer, limit)
 
 // -- events ---------------------------------------------------------------------------------------
@@ -73,10 +69,10 @@ RESALEHUB_DESCRIBE(use_ended, checkout, is_paid)
 
 /// Sent by the gateway. The reply is the number of paid uses, as an encoded std::int64_t.
 struct read_used {};
-using query = std::variant<read_used>;
 
 // The coupon calls these rules for its own counter.
-result<decision<event>> decide(const state& s, const command& c, const context& ctx);
-void apply(state& s, const event& e);
+
+RESALEHUB_PROTOCOL(coupon_counter_id, void, command_list<no_reply<hold, release, convert>>,
+                   query_list<internal_reply<std::int64_t, read_used>>)
 
 }  // namespace resalehub::coupon_counter

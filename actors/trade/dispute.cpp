@@ -141,10 +141,7 @@ void apply_event(state& s, const order_reported& e) { s.reported = e.report; }
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- decide ---------------------------------------------------------------------------------------
 
@@ -168,7 +165,7 @@ struct draft : decision_draft<state, event, apply> {
     made.effects.push_back(
         store_row{.index = std::move(index),
                   .key = row_key::ascending(s.version) + row_key::ascending(made.effects.size()),
-                  .value = to_json(one)});
+                  .value = encode_in_format(one, ctx.format)});
   }
 };
 
@@ -317,16 +314,12 @@ void add_effects_of_change(const state& before, const state& s, std::vector<effe
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<add_evidence, propose, accept_proposal, escalate, withdraw, appeal,
-                accept_decision>(c))
-    return sent_by::person;
-  if (is_one_of<post_message>(c)) return sent_by::person | sent_by::operator_;
-  if (is_one_of<resolve>(c)) return sent_by::operator_ | sent_by::entity<approval_id>;
-  if (is_one_of<open, report_order>(c)) return sent_by::entity<order_id>;
-  if (is_one_of<expire>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(
+    sent<add_evidence, propose, accept_proposal, escalate, withdraw, appeal, accept_decision>{
+        sent_by::person},
+    sent<post_message>{sent_by::person | sent_by::operator_},
+    sent<resolve>{sent_by::operator_ | sent_by::entity<approval_id>},
+    sent<open, report_order>{sent_by::entity<order_id>}, sent<expire>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   draft d{{.s = s, .ctx = ctx}, role::system, action_of(c)};
@@ -355,23 +348,22 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
 
 // -- ask, show, index -----------------------------------------------------------------------------
 
-std::string view_json(const state& s, const entity_id& viewer) {
-  return to_json(
-      view{.details = s.details,
-           .status = s.phase,
-           .deadline_at = deadline_of(s),
-           .proposals = s.proposals,
-           .resolution = s.resolution,
-           .chargeback_open = s.reported.is_chargeback_open,
-           .version = s.version,
-           .allowed_actions = allowed_actions(s, role_of(s, viewer).value_or(role::anyone))});
+view view_of(const state& s, const entity_id& viewer) {
+  return {.details = s.details,
+          .status = s.phase,
+          .deadline_at = deadline_of(s),
+          .proposals = s.proposals,
+          .resolution = s.resolution,
+          .chargeback_open = s.reported.is_chargeback_open,
+          .version = s.version,
+          .allowed_actions = allowed_actions(s, role_of(s, viewer).value_or(role::anyone))};
 }
 
-std::string first_view_json(const open& c, const entity_id& viewer) {
+view first_view(const open& c, const entity_id& viewer) {
   const context unused{};
   draft d{{.s = {}, .ctx = unused}, role::saga, action<open>};
   handle(d, c);
-  return view_json(d.s, viewer);
+  return view_of(d.s, viewer);
 }
 
 std::string push_body_json(const state& s) {
@@ -380,9 +372,9 @@ std::string push_body_json(const state& s) {
                                  .status = s.phase});
 }
 
-result<answer> ask(const state& s, const query&, const context& ctx) {
+result<reply_value> ask(const state& s, const query&, const context& ctx) {
   if (!role_of(s, ctx.caller)) return entity_not_found();
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  return reply_value{view_of(s, ctx.caller)};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
@@ -448,22 +440,15 @@ user_id data_owner(const state& s, role author) {
 user_id data_owner(const state& s, const claim&) { return data_owner(s, s.details.opened_by); }
 user_id data_owner(const state& s, const statement& one) { return data_owner(s, one.by); }
 std::vector<personal_rows> personal_rows_of(const state& s) {
-  return {emptied_rows<statement, row_format::json>(s, messages_index(s.details.id)),
-          emptied_rows<statement, row_format::json>(s, evidence_index(s.details.id))};
+  return {emptied_rows<statement>(s, messages_index(s.details.id)),
+          emptied_rows<statement>(s, evidence_index(s.details.id))};
 }
 
-const entity_kind& kind() {
-  static const entity_kind made{.prefix = dispute_id::kind,
-                                .name = "dispute",
-                                .make_entity = make_entity<state, command, event, query>,
-                                .transitions = table.describe(),
-                                .event_types = describe_events(types),
-                                .personal_data = personal_data_use::exported_view,
-                                .timers_move_money = true,
-                                .indexes = {{"disputes", row_slot::id_ends_key},
-                                            {"evidence", row_slot::id_in_index_name},
-                                            {"messages", row_slot::id_in_index_name}}};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("dispute", .transitions = table.describe(),
+                      .event_types = describe_events(types),
+                      .personal_data = personal_data_use::exported_view, .timers_move_money = true,
+                      .indexes = {{"disputes", row_slot::id_ends_key},
+                                  {"evidence", row_slot::id_in_index_name},
+                                  {"messages", row_slot::id_in_index_name}})
 
 }  // namespace resalehub::dispute

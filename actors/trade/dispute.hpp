@@ -27,7 +27,7 @@ inline constexpr std::int64_t statements_max = 100;
 
 /// The disputes that wait for an operator, the most urgent first. The rows have no value.
 inline constexpr std::string_view review_index = "disputes/review";
-/// The rows of these indexes are `statement`s as JSON, oldest first.
+/// The rows of these indexes are `statement`s, oldest first.
 std::string messages_index(const dispute_id& id);
 std::string evidence_index(const dispute_id& id);
 
@@ -71,17 +71,8 @@ RESALEHUB_DESCRIBE(resolve_body, remedy, note, final)
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase {
-  absent,
-  awaiting_seller,
-  negotiating,
-  under_review,
-  resolved,
-  closed,
-  withdrawn
-};
-BOOST_DESCRIBE_ENUM(phase, absent, awaiting_seller, negotiating, under_review, resolved, closed,
-                    withdrawn)
+BOOST_DEFINE_ENUM_CLASS(phase, absent, awaiting_seller, negotiating, under_review, resolved, closed,
+                        withdrawn)
 
 struct proposal {
   std::int64_t number;  ///< 1, 2, 3, ...; only the last proposal can be accepted
@@ -92,8 +83,7 @@ struct proposal {
 RESALEHUB_DESCRIBE(proposal, number, by, remedy, created_at)
 
 /// `repaid`: a chargeback or the payment provider has returned all the money.
-enum class basis { agreement, decision, time_limit, repaid };
-BOOST_DESCRIBE_ENUM(basis, agreement, decision, time_limit, repaid)
+BOOST_DEFINE_ENUM_CLASS(basis, agreement, decision, time_limit, repaid)
 
 struct resolution {
   dispute::remedy remedy;
@@ -164,9 +154,6 @@ struct accept_decision {};
 struct expire {
   instant due;  ///< a timer for another time than the current one changes nothing
 };
-using command =
-    std::variant<open, report_order, post_message, add_evidence, propose, accept_proposal, escalate,
-                 withdraw, resolve, appeal, accept_decision, expire>;
 RESALEHUB_DESCRIBE(open, details, terms, report, conversation)
 RESALEHUB_DESCRIBE(post_message, body)
 RESALEHUB_DESCRIBE(add_evidence, body)
@@ -174,9 +161,6 @@ RESALEHUB_DESCRIBE(propose, body)
 RESALEHUB_DESCRIBE(accept_proposal, body)
 RESALEHUB_DESCRIBE(resolve, body)
 RESALEHUB_DESCRIBE(expire, due)
-
-/// Returns the `view` that the dispute has after this command, for the reply of the order.
-std::string first_view_json(const open& c, const entity_id& viewer);
 
 // -- events ---------------------------------------------------------------------------------------
 
@@ -221,8 +205,7 @@ RESALEHUB_DESCRIBE(order_reported, report)
 
 // -- queries and answers --------------------------------------------------------------------------
 
-struct read {};  ///< The reply is the `view` of the dispute.
-using query = std::variant<read>;
+struct read {};
 
 struct view {
   dispute::details details;
@@ -256,5 +239,15 @@ RESALEHUB_DESCRIBE(view, details, status, deadline_at, proposals, resolution, ch
 RESALEHUB_DESCRIBE(dispute_updated, dispute_id, order_id, status)
 RESALEHUB_DESCRIBE(event_data, order_id, buyer_id, seller_id, title, amount, by, deadline_at,
                    outcome)
+
+/// Returns the `view` that the dispute has after this command, for the reply of the order.
+view first_view(const open& c, const entity_id& viewer);
+
+RESALEHUB_PROTOCOL(
+    dispute_id, view,
+    command_list<client_reply<view, post_message, add_evidence, propose, accept_proposal, escalate,
+                              withdraw, resolve, appeal, accept_decision>,
+                 no_reply<open, report_order, expire>>,
+    query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::dispute

@@ -12,12 +12,11 @@
 
 namespace resalehub::dispute {
 
-enum class reason { not_received, not_as_described, damaged, counterfeit, other };
-BOOST_DESCRIBE_ENUM(reason, not_received, not_as_described, damaged, counterfeit, other)
+BOOST_DEFINE_ENUM_CLASS(reason, not_received, not_as_described, damaged, counterfeit, other)
 
 /// How a dispute ends. `release` means that the seller keeps the money.
-enum class outcome { refund_full, refund_partial, return_then_refund, replacement, release };
-BOOST_DESCRIBE_ENUM(outcome, refund_full, refund_partial, return_then_refund, replacement, release)
+BOOST_DEFINE_ENUM_CLASS(outcome, refund_full, refund_partial, return_then_refund, replacement,
+                        release)
 
 struct claim {
   dispute::reason reason;

@@ -111,7 +111,7 @@ decision_result handle(const state& s, const make& c, const context& ctx) {
   if (quote.seller_id == ctx.caller)
     return problem{code::forbidden, "sellers cannot make offers for their own listings"};
   if (!quote.allows_offers) return problem{code::forbidden, "this listing has a fixed price"};
-  if (auto refusal = check_amount(c.body.amount.value, quote.unit_price)) return *refusal;
+  TRY_VOID(check_amount(c.body.amount.value, quote.unit_price));
   const auto quantity = c.body.quantity.value_or(1).value;
   if (quote.available < quantity) return not_enough_stock(quote.available);
   const user_id buyer{ctx.caller};
@@ -134,11 +134,11 @@ decision_result handle(const state& s, const counter& c, const context& ctx) {
   const bool is_pending = s.phase == phase::pending_buyer || s.phase == phase::pending_seller;
   const auto& last = s.proposals.back();
   if (is_pending && last.by == next.by && last.amount == next.amount) return decision<event>{};
-  if (auto to = table.next(phase_at(s, ctx.now), c, next.by); !to) return to.problem();
+  TRY_VOID(table.next(phase_at(s, ctx.now), c, next.by));
   if (s.proposals.size() >= rounds_max)
     return problem{code::limit_exceeded, "this is the last round: accept or reject"}.with(
         "max", std::int64_t{rounds_max});
-  if (auto refusal = check_amount(next.amount, s.subject.listing.unit_price)) return *refusal;
+  TRY_VOID(check_amount(next.amount, s.subject.listing.unit_price));
   return decision<event>{.events = {countered{next}},
                          .effects = {expire_at(ctx.now + s.subject.durations.response_ms)}};
 }
@@ -151,7 +151,7 @@ decision_result handle(const state& s, const accept& c, const context& ctx) {
     if (ctx.request == s.waiting) return decision<event>{.reply = later};
     return problem{code::idempotency_in_progress, "this offer is being accepted"};
   }
-  if (auto to = table.next(phase_at(s, ctx.now), c, who); !to) return to.problem();
+  TRY_VOID(table.next(phase_at(s, ctx.now), c, who));
   const hold stock{.round = s.attempt + 1,
                    .buyer = s.subject.buyer,
                    .quantity = s.subject.quantity,
@@ -165,7 +165,7 @@ template <class Command>
 decision_result end_by_party(const state& s, const Command& c, phase target, const context& ctx) {
   if (s.phase == target) return decision<event>{};
   const auto who = role_of(s, ctx.caller);
-  if (auto to = table.next(phase_at(s, ctx.now), c, who); !to) return to.problem();
+  TRY_VOID(table.next(phase_at(s, ctx.now), c, who));
   return end_offer(s, target, who);
 }
 decision_result handle(const state& s, const reject& c, const context& ctx) {
@@ -190,8 +190,7 @@ decision_result handle(const state& s, const supersede& c, const context&) {
 /// Handles the listing's answer to `hold`. A retried hold may succeed after its first attempt was
 /// refused, or after the offer has ended; such a reservation is released.
 decision_result handle(const state& s, const receive_answer& c, const context& ctx) {
-  std::uint32_t round = 0;
-  check(unpack(c.tag, round), "the tag of an answer is a packed round");
+  auto round = unpack_trusted<std::uint32_t>(c.tag, "the tag of an answer is a packed round");
   if (s.phase != phase::accepting || round != s.attempt) {
     const bool is_needed = round == s.attempt && (s.phase == phase::accepted || s.checkout);
     if (c.refused || is_needed) return decision<event>{};
@@ -225,7 +224,7 @@ bool is_held_by_caller(const state& s, std::uint32_t round, const context& ctx) 
 decision_result handle(const state& s, const hold& c, const context& ctx) {
   const checkout_id checkout{ctx.caller};
   if (c.buyer != s.subject.buyer) return entity_not_found();
-  if (auto refusal = check_purchasable(s, ctx.now)) return *refusal;
+  TRY_VOID(check_purchasable(s, ctx.now));
   if (s.checkout == checkout && s.checkout_round >= c.round) return decision<event>{};
   if (s.checkout && s.checkout != checkout)
     return not_enough_stock(0).with("your_checkout_id", to_text(*s.checkout));
@@ -240,10 +239,9 @@ decision_result handle(const state& s, const release& c, const context& ctx) {
 }
 
 decision_result handle(const state& s, const convert& c, const context& ctx) {
-  const auto to = table.next(s.phase, c, role::saga);
-  if (!to) return to.problem();
+  TRY(to, table.next(s.phase, c, role::saga));
   if (!is_held_by_caller(s, c.round, ctx)) return entity_not_found();
-  return end_offer(s, *to, role::buyer);
+  return end_offer(s, to, role::buyer);
 }
 
 bool may_send(const command& c, role who) {
@@ -254,13 +252,10 @@ bool may_send(const command& c, role who) {
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<make, counter, accept, reject, withdraw>(c)) return sent_by::person;
-  if (is_one_of<hold, release, convert>(c)) return sent_by::entity<checkout_id>;
-  if (is_one_of<supersede>(c)) return sent_by::entity<listing_id>;
-  if (is_one_of<expire, receive_answer>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<make, counter, accept, reject, withdraw>{sent_by::person},
+                  sent<hold, release, convert>{sent_by::entity<checkout_id>},
+                  sent<supersede>{sent_by::entity<listing_id>},
+                  sent<expire, receive_answer>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   if (!may_send(c, role_of(s, ctx.caller))) return entity_not_found();
@@ -321,45 +316,40 @@ summary summary_of(const state& s) {
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- ask, show, index, feed -----------------------------------------------------------------------
 
-std::string view_json(const state& s, const entity_id& viewer) {
-  if (s.phase == phase::absent) return {};
+view view_of(const state& s, const entity_id& viewer) {
   const auto who = role_of(s, viewer);
   auto actions = table.allowed_actions(s.phase, who);
   if (s.proposals.size() >= rounds_max) std::erase(actions, action<counter>);
-  return to_json(view{.id = s.subject.id,
-                      .summary = summary_of(s),
-                      .buyer = {.id = s.subject.buyer},
-                      .seller = {.id = s.subject.listing.seller_id},
-                      .list_price = s.subject.listing.unit_price,
-                      .status = s.phase,
-                      .round = s.proposals.size(),
-                      .proposals = s.proposals,
-                      .checkout_id = who == role::buyer ? s.checkout : std::nullopt,
-                      .version = s.version,
-                      .allowed_actions = std::move(actions)});
+  return {.id = s.subject.id,
+          .summary = summary_of(s),
+          .buyer = {.id = s.subject.buyer},
+          .seller = {.id = s.subject.listing.seller_id},
+          .list_price = s.subject.listing.unit_price,
+          .status = s.phase,
+          .round = s.proposals.size(),
+          .proposals = s.proposals,
+          .checkout_id = who == role::buyer ? s.checkout : std::nullopt,
+          .version = s.version,
+          .allowed_actions = std::move(actions)};
 }
 
 std::string push_body_json(const state& s) {
   return to_json(offer_updated{.offer_id = s.subject.id, .status = s.phase});
 }
 
-result<answer> ask(const state& s, const query& q, const context& ctx) {
+result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   const auto who = role_of(s, ctx.caller);
-  if (std::holds_alternative<read>(q) && is_party(who))
-    return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  if (std::holds_alternative<read>(q) && is_party(who)) return reply_value{view_of(s, ctx.caller)};
   if (who != role::buyer) return entity_not_found();
-  if (auto refusal = check_purchasable(s, ctx.now)) return *refusal;
+  TRY_VOID(check_purchasable(s, ctx.now));
   auto quote = s.subject.listing;
   quote.unit_price = s.proposals.back().amount;
   quote.available = s.subject.quantity;
-  return answer{.bytes = packed(quote), .version = s.version};
+  return reply_value{quote};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
@@ -401,15 +391,9 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
 
 std::vector<user_id> data_owners(const state& s) { return {s.subject.buyer}; }
 
-const entity_kind& kind() {
-  static const entity_kind offers{.prefix = offer_id::kind,
-                                  .name = "offer",
-                                  .make_entity = make_entity<state, command, event, query>,
-                                  .transitions = table.describe(),
-                                  .event_types = describe_events(offer_events),
-                                  .personal_data = personal_data_use::exported_view,
-                                  .indexes = {{"offers", row_slot::id_ends_key}}};
-  return offers;
-}
+RESALEHUB_ENTITY_KIND("offer", .transitions = table.describe(),
+                      .event_types = describe_events(offer_events),
+                      .personal_data = personal_data_use::exported_view,
+                      .indexes = {{"offers", row_slot::id_ends_key}})
 
 }  // namespace resalehub::offer

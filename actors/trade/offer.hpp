@@ -116,8 +116,6 @@ using listing::hold;
 using listing::release;
 using listing::supersede;
 
-using command = std::variant<make, counter, accept, reject, withdraw, expire, supersede, hold,
-                             release, convert, receive_answer>;
 RESALEHUB_DESCRIBE(make, body, listing, durations)
 RESALEHUB_DESCRIBE(counter, body)
 RESALEHUB_DESCRIBE(expire, at)
@@ -159,11 +157,10 @@ RESALEHUB_DESCRIBE(ended, phase, by)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};  ///< Sent by the buyer or the seller. The reply is the `view`.
-/// Sent by the buyer of an accepted offer. The reply is an encoded `listing::quote` with the agreed
-/// price, in which the agreed quantity is available.
+struct read {};  ///< Sent by the buyer or the seller.
+/// Sent by the buyer of an accepted offer. The reply is the `listing::quote` with the agreed price,
+/// in which the agreed quantity is available.
 struct read_quote {};
-using query = std::variant<read, read_quote>;
 
 struct summary {
   resalehub::listing_id listing_id;
@@ -202,5 +199,11 @@ RESALEHUB_DESCRIBE(view, id, summary, buyer, seller, list_price, status, round, 
                    checkout_id, version, allowed_actions)
 RESALEHUB_DESCRIBE(offer_updated, offer_id, status)
 RESALEHUB_DESCRIBE(event_data, summary, by)
+
+RESALEHUB_PROTOCOL(
+    offer_id, view,
+    command_list<client_reply<view, make, counter, accept, reject, withdraw>,
+                 no_reply<expire, supersede, hold, release, convert, receive_answer>>,
+    query_list<client_reply<view, read>, internal_reply<listing::quote, read_quote>>)
 
 }  // namespace resalehub::offer

@@ -250,10 +250,7 @@ void apply_event(state& s, const chargeback_opened&) { s.reported.is_chargeback_
 
 }  // namespace
 
-void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
-  ++s.version;
-}
+RESALEHUB_APPLY_BY_EVENT()
 
 // -- decide: the parts of a decision --------------------------------------------------------------
 
@@ -358,9 +355,8 @@ refusal handle(draft& d, const cancel&) {
 // -- decide: returns and refunds ------------------------------------------------------------------
 
 refusal handle(draft& d, const request_return& c) {
-  auto items = choose_items(d.s, c.body.lines);
-  if (!items) return std::move(items).problem();
-  d.add(return_changed{{.items = *std::move(items), .reason = c.body.reason.value}});
+  TRY(items, choose_items(d.s, c.body.lines));
+  d.add(return_changed{{.items = std::move(items), .reason = c.body.reason.value}});
   return d.advance(milestone::return_requested);
 }
 
@@ -391,10 +387,9 @@ refusal handle(draft& d, const refund& c) {
   const money left{refundable(d.s), d.s.details.total.currency};
   if (c.body.amount && c.body.lines)
     return invalid_field("/amount", code::validation_failed, "send either an amount or lines");
-  const auto items = choose_items(d.s, c.body.lines);
-  if (!items) return items.problem();
+  TRY(items, choose_items(d.s, c.body.lines));
   const auto wanted =
-      c.body.amount ? c.body.amount->value : money{refund_for_items(d.s, *items), left.currency};
+      c.body.amount ? c.body.amount->value : money{refund_for_items(d.s, items), left.currency};
   if (wanted.currency != left.currency)
     return problem{code::currency_mismatch, "the order was paid in another currency"};
   if (wanted.amount > left.amount)
@@ -412,7 +407,7 @@ refusal handle(draft& d, const refund& c) {
   const auto* reason = d.who == role::seller ? "by_seller" : "by_operator";
   refund_amount(d, wanted.amount, reason);
   if (c.body.lines || wanted == left)
-    mark_refunded(d, *items, c.body.restock.value_or(!was_sent(d.s)));
+    mark_refunded(d, items, c.body.restock.value_or(!was_sent(d.s)));
   const payment::refund_view created{.id = *d.s.history.back().refund_id,
                                      .payment_id = *d.s.details.payment,
                                      .order_id = d.s.id,
@@ -420,7 +415,7 @@ refusal handle(draft& d, const refund& c) {
                                      .amount = wanted,
                                      .reason = reason,
                                      .created_at = d.ctx.now};
-  d.made.reply = {.content = reply_bytes{to_json(created)}, .created = true};
+  d.made.reply = {.content = reply_value{created}, .created = true};
   return {};
 }
 
@@ -458,7 +453,7 @@ refusal handle(draft& d, const open_dispute& c) {
                               .report = report_for_dispute(d.s),
                               .conversation = c.conversation};
   d.made.effects.push_back(send_to<dispute::command>(opening.details.id, opening));
-  d.made.reply = {.content = reply_bytes{dispute::first_view_json(opening, d.ctx.caller)},
+  d.made.reply = {.content = reply_value{dispute::first_view(opening, d.ctx.caller)},
                   .created = true};
   return d.advance(milestone::disputed);
 }
@@ -590,20 +585,16 @@ void add_effects_of_change(const state& before, const state& s, const context& c
 
 }  // namespace
 
-senders senders_of(const state&, const command& c) {
-  if (is_one_of<accept, ship, hand_over, confirm_receipt, request_return, approve_return,
-                reject_return, cancel_return, ship_return, receive_return>(c))
-    return sent_by::person;
-  if (is_one_of<mark_delivered, cancel, refund>(c))
-    return sent_by::person | sent_by::operator_ | sent_by::entity<approval_id>;
-  if (is_one_of<open_dispute>(c)) return sent_by::person | sent_by::operator_;
-  if (is_one_of<place>(c)) return sent_by::entity<checkout_id>;
-  if (is_one_of<report_payment>(c)) return sent_by::entity<payment_id>;
-  if (is_one_of<end_dispute, demand_refund, demand_return, demand_replacement>(c))
-    return sent_by::entity<dispute_id>;
-  if (is_one_of<remind, expire>(c)) return sent_by::self;
-  return sent_by::nobody;
-}
+RESALEHUB_SENDERS(sent<accept, ship, hand_over, confirm_receipt, request_return, approve_return,
+                       reject_return, cancel_return, ship_return, receive_return>{sent_by::person},
+                  sent<mark_delivered, cancel, refund>{sent_by::person | sent_by::operator_ |
+                                                       sent_by::entity<approval_id>},
+                  sent<open_dispute>{sent_by::person | sent_by::operator_},
+                  sent<place>{sent_by::entity<checkout_id>},
+                  sent<report_payment>{sent_by::entity<payment_id>},
+                  sent<end_dispute, demand_refund, demand_return, demand_replacement>{
+                      sent_by::entity<dispute_id>},
+                  sent<remind, expire>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   const auto who = sender_role(s, c, ctx);
@@ -651,7 +642,7 @@ std::vector<sold_line> lines_of(const state& s) {
 
 }  // namespace
 
-std::string view_json(const state& s, const entity_id& viewer) {
+view view_of(const state& s, const entity_id& viewer) {
   const auto who = role_of(s, viewer).value_or(role::anyone);
   const auto& sold = s.details;
   view out{.id = s.id,
@@ -685,13 +676,13 @@ std::string view_json(const state& s, const entity_id& viewer) {
                               .shipment = latest->shipment};
   if (!s.disputes.empty()) out.dispute_id = s.disputes.back();
   if (s.deadline) out.timers = {{.type = milestone_at_deadline(s.phase), .due_at = *s.deadline}};
-  return to_json(out);
+  return out;
 }
 
-result<answer> ask(const state& s, const query& q, const context& ctx) {
+result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   if (!role_of(s, ctx.caller)) return entity_not_found();
-  if (std::holds_alternative<read_history>(q)) return answer{.bytes = packed(s.history)};
-  return answer{.bytes = view_json(s, ctx.caller), .version = s.version};
+  if (std::holds_alternative<read_history>(q)) return reply_value{s.history};
+  return reply_value{view_of(s, ctx.caller)};
 }
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
@@ -781,18 +772,11 @@ bool has_open_money(const state& s) {
          s.phase != phase::refunded;
 }
 
-const entity_kind& kind() {
-  static const entity_kind made{
-      .prefix = order_id::kind,
-      .name = "order",
-      .make_entity = make_entity<state, command, event, query>,
-      .transitions = table.describe(),
-      .event_types = describe_events(types, shipment_types),
-      .hidden = {"pickup_code"},
-      .personal_data = personal_data_use::exported_view,
-      .timers_move_money = true,
-      .indexes = {{"orders", row_slot::id_ends_key}, {"ledger", row_slot::id_text_starts_key}}};
-  return made;
-}
+RESALEHUB_ENTITY_KIND("order", .transitions = table.describe(),
+                      .event_types = describe_events(types, shipment_types),
+                      .hidden = {"pickup_code"}, .personal_data = personal_data_use::exported_view,
+                      .timers_move_money = true,
+                      .indexes = {{"orders", row_slot::id_ends_key},
+                                  {"ledger", row_slot::id_text_starts_key}})
 
 }  // namespace resalehub::order

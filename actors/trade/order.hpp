@@ -20,7 +20,9 @@
 #include "actors/entity/ids.hpp"
 #include "actors/entity/state_machine.hpp"
 #include "actors/money/ledger.hpp"
+#include "actors/money/payment.hpp"
 #include "actors/money/payment_reports.hpp"
+#include "actors/trade/dispute.hpp"
 #include "actors/trade/dispute_claim.hpp"
 #include "actors/trade/order_terms.hpp"
 #include "actors/trade/sale_line.hpp"
@@ -105,54 +107,15 @@ RESALEHUB_DESCRIBE(refund_body, order_id, amount, lines, restock)
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class phase {
-  absent,
-  paid,
-  accepted,
-  shipped,
-  delivered,
-  received,
-  completed,
-  closed,
-  cancelled,
-  refunded,
-  disputed,
-  return_requested,
-  return_rejected,
-  returning,
-  return_shipped,
-};
-BOOST_DESCRIBE_ENUM(phase, absent, paid, accepted, shipped, delivered, received, completed, closed,
-                    cancelled, refunded, disputed, return_requested, return_rejected, returning,
-                    return_shipped)
+BOOST_DEFINE_ENUM_CLASS(phase, absent, paid, accepted, shipped, delivered, received, completed,
+                        closed, cancelled, refunded, disputed, return_requested, return_rejected,
+                        returning, return_shipped)
 
 /// The entries of an order's history. Each is also the public event "order.<name>".
-enum class milestone {
-  placed,
-  accepted,
-  shipped,
-  delivered,
-  received,
-  completed,
-  closed,
-  cancelled,
-  refunded,
-  disputed,
-  dispute_ended,
-  return_requested,
-  return_rejected,
-  return_approved,
-  return_shipped,
-  return_cancelled,
-  returned,
-  refund_requested,
-  ship_reminded,
-  receipt_reminded,
-};
-BOOST_DESCRIBE_ENUM(milestone, placed, accepted, shipped, delivered, received, completed, closed,
-                    cancelled, refunded, disputed, dispute_ended, return_requested, return_rejected,
-                    return_approved, return_shipped, return_cancelled, returned, refund_requested,
-                    ship_reminded, receipt_reminded)
+BOOST_DEFINE_ENUM_CLASS(milestone, placed, accepted, shipped, delivered, received, completed,
+                        closed, cancelled, refunded, disputed, dispute_ended, return_requested,
+                        return_rejected, return_approved, return_shipped, return_cancelled,
+                        returned, refund_requested, ship_reminded, receipt_reminded)
 
 struct history_entry {
   milestone type;
@@ -259,11 +222,6 @@ struct expire {
   instant due;
 };
 
-using command =
-    std::variant<accept, ship, hand_over, mark_delivered, confirm_receipt, cancel, request_return,
-                 approve_return, reject_return, cancel_return, ship_return, receive_return, refund,
-                 open_dispute, place, report_payment, end_dispute, demand_refund, demand_return,
-                 demand_replacement, remind, expire>;
 RESALEHUB_DESCRIBE(ship, body)
 RESALEHUB_DESCRIBE(hand_over, body)
 RESALEHUB_DESCRIBE(request_return, body)
@@ -341,22 +299,13 @@ RESALEHUB_DESCRIBE(payment_reported, report)
 
 // -- queries --------------------------------------------------------------------------------------
 
-struct read {};          ///< The reply is the `view` of the order.
-struct read_history {};  ///< The reply is the encoded `state::history`.
-using query = std::variant<read, read_history>;
+struct read {};
+struct read_history {};
 
 // -- answers --------------------------------------------------------------------------------------
 
-enum class payment_phase {
-  captured,
-  refund_pending,
-  partially_refunded,
-  refunded,
-  chargeback_open,
-  charged_back,
-};
-BOOST_DESCRIBE_ENUM(payment_phase, captured, refund_pending, partially_refunded, refunded,
-                    chargeback_open, charged_back)
+BOOST_DEFINE_ENUM_CLASS(payment_phase, captured, refund_pending, partially_refunded, refunded,
+                        chargeback_open, charged_back)
 
 struct sold_line {
   std::string id;
@@ -447,5 +396,19 @@ RESALEHUB_DESCRIBE(view, id, order_group_id, checkout_id, payment_id, buyer_id, 
 RESALEHUB_DESCRIBE(order_updated, order_id, status, allowed_actions)
 RESALEHUB_DESCRIBE_GROUP(event_data, buyer_id, seller_id, title, amount, by, deadline_at)
 RESALEHUB_DESCRIBE(shipment_data, order, carrier, tracking_number)
+
+/// Support that acts as the buyer must not see the code, which releases the order's money.
+inline void hide_from_support(fulfilment_view& shown) { shown.pickup_code.reset(); }
+
+RESALEHUB_PROTOCOL(
+    order_id, view,
+    command_list<client_reply<view, accept, ship, hand_over, mark_delivered, confirm_receipt,
+                              cancel, request_return, approve_return, reject_return, cancel_return,
+                              ship_return, receive_return>,
+                 client_reply<payment::refund_view, refund>,
+                 client_reply<dispute::view, open_dispute>,
+                 no_reply<place, report_payment, end_dispute, demand_refund, demand_return,
+                          demand_replacement, remind, expire>>,
+    query_list<client_reply<view, read>, internal_reply<std::vector<history_entry>, read_history>>)
 
 }  // namespace resalehub::order

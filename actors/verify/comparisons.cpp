@@ -158,8 +158,7 @@ void comparisons::read_entity_record(std::string_view record) {
   auto& seen = in.take<pass>() == pass::first ? entity_->first : entity_->second;
   seen = audited_entity{.id = id, .version = in.take<std::uint64_t>(), .is_busy = in.take<bool>()};
   if (in.rest.empty()) return;
-  finding_names names;
-  check(unpack(in.rest, names), "the findings of an audit can be read");
+  auto names = unpack_trusted<finding_names>(in.rest, "the findings of an audit can be read");
   seen->stale_projections = std::move(names.at(0));
   seen->overdue_timers = std::move(names.at(1));
 }

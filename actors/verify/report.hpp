@@ -10,21 +10,9 @@
 
 namespace resalehub::verify {
 
-enum class invariant {
-  ledger_balanced,
-  money_accounted,
-  stock_accounted,
-  orders_paid,
-  earnings_claimed_once,
-  messages_dense,
-  ratings_counted,
-  projections_current,
-  events_delivered,
-  timers_punctual,
-};
-BOOST_DESCRIBE_ENUM(invariant, ledger_balanced, money_accounted, stock_accounted, orders_paid,
-                    earnings_claimed_once, messages_dense, ratings_counted, projections_current,
-                    events_delivered, timers_punctual)
+BOOST_DEFINE_ENUM_CLASS(invariant, ledger_balanced, money_accounted, stock_accounted, orders_paid,
+                        earnings_claimed_once, messages_dense, ratings_counted, projections_current,
+                        events_delivered, timers_punctual)
 
 struct mismatch {
   verify::invariant invariant;

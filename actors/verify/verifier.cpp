@@ -17,9 +17,7 @@ constexpr std::size_t feed_accounts_max = 1000;
 
 template <class T>
 T decoded_row(std::string_view value) {
-  T out{};
-  check(unpack(value, out), "a stored row can be read");
-  return out;
+  return unpack_trusted<T>(value, "a stored row can be read");
 }
 
 }  // namespace

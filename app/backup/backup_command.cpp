@@ -46,29 +46,25 @@ class backup_command {
 
 result<std::string> backup_command::run() {
   if (wanted_.chosen == backup_subcommand::create) {
-    const auto made = create();
-    if (!made) return made.problem();
-    return describe_backups({*made});
+    TRY(made, create());
+    return describe_backups({made});
   }
-  const auto location = backup_location::open(store_);
-  if (!location) return location.problem();
-  if (const auto& missing = location->missing_catalog()) {
-    if (location->catalog().empty()) return *missing;
+  TRY(location, backup_location::open(store_));
+  if (const auto& missing = location.missing_catalog()) {
+    if (location.catalog().empty()) return *missing;
     const auto text =
         missing->detail + " The backups were found without it; the next one writes it.";
     if (wanted_.chosen == backup_subcommand::verify) return problem{missing->code, text};
     print_error(text);
   }
-  if (wanted_.chosen == backup_subcommand::list) return describe_backups(location->catalog());
+  if (wanted_.chosen == backup_subcommand::list) return describe_backups(location.catalog());
 
-  const auto* chosen = find_backup_at(location->catalog(), wanted_.at);
+  const auto* chosen = find_backup_at(location.catalog(), wanted_.at);
   if (chosen == nullptr) return problem{code::not_found, "No backup is that old."};
-  const auto manifest = location->load_manifest(chosen->manifest);
-  if (!manifest) return manifest.problem();
-  const auto chain = location->load_chain(*manifest);
-  if (!chain) return chain.problem();
-  if (wanted_.chosen == backup_subcommand::restore) return restore(*location, *chain);
-  if (auto read = read_chunks(*chain, [](std::string_view) {}); !read) return read.problem();
+  TRY(manifest, location.load_manifest(chosen->manifest));
+  TRY(chain, location.load_chain(manifest));
+  if (wanted_.chosen == backup_subcommand::restore) return restore(location, chain);
+  TRY_VOID(read_chunks(chain, [](std::string_view) {}));
   return "the backup of " + to_rfc3339(chosen->moment) + " is complete and undamaged";
 }
 
@@ -87,10 +83,8 @@ result<backup_summary> backup_command::create() {
          .pause = [this](milliseconds time) { return ports_.signals.pause(time); },
          .on_retry = [](const std::string& why) { print_error("starting again: " + why); }});
 
-  const auto market =
-      stopped_market::open(options_, wanted_.other_folders, ports_.clock, ports_.entropy);
-  if (!market) return market.problem();
-  auto made = write_backup(**market, store_, plan);
+  TRY(market, stopped_market::open(options_, wanted_.other_folders, ports_.clock, ports_.entropy));
+  auto made = write_backup(*market, store_, plan);
   if (made) print_error(describe_possible_loss(made->moment));
   return made;
 }
@@ -102,8 +96,7 @@ result<std::string> backup_command::restore(const backup_location& location,
     return problem{code::internal, "Restore the backup with the version that created it."};
   if (!options_.market_id->empty())
     if (auto foreign = check_same_market(chain.back(), *options_.market_id)) return *foreign;
-  const auto erasures = make_later_erasures(location, chain);
-  if (!erasures) return erasures.problem();
+  TRY(erasures, make_later_erasures(location, chain));
   const cluster_seed seed{.source = source,
                           .restore = restore_record{.moment = source.moment,
                                                     .restored_at = ports_.clock.now(),
@@ -111,11 +104,10 @@ result<std::string> backup_command::restore(const backup_location& location,
                           .import_rows = [&](state_store& state) {
                             auto read = read_chunks(
                                 chain, [&](std::string_view rows) { state.import_rows(rows); });
-                            if (read) state.import_rows(erasures->bytes());
+                            if (read) state.import_rows(erasures.bytes());
                             return read;
                           }};
-  if (auto created = create_cluster(seed, options_, ports_.entropy); !created)
-    return created.problem();
+  TRY_VOID(create_cluster(seed, options_, ports_.entropy));
   return "restored the backup of " + to_rfc3339(source.moment) +
          "; start the first node with --data-dir " + *options_.data_dir + "\n" +
          std::string{paused_money_advice};
@@ -125,16 +117,14 @@ result<std::string> backup_command::restore(const backup_location& location,
 /// backup. The partitions deliver them as soon as they start.
 result<write_list> backup_command::make_later_erasures(
     const backup_location& location, const std::vector<backup_manifest>& restored) {
-  const auto newest = location.load_newest_intact();
-  if (!newest) return newest.problem();
-  auto missing = location.find_erasures(*newest ? (*newest)->manifest : restored.back());
-  if (!missing) return missing.problem();
+  TRY(newest, location.load_newest_intact());
+  TRY(missing, location.find_erasures(newest ? newest->manifest : restored.back()));
   for (const auto& one : restored)
-    for (const auto& id : one.erasures) missing->erase(id);
+    for (const auto& id : one.erasures) missing.erase(id);
   const auto erase =
       packed_as<deletion::command>(deletion::erase_now{*options_.limits_request_deadline_ms});
   write_list rows;
-  for (const auto& id : *missing) {
+  for (const auto& id : missing) {
     const auto partition = initial_partition_of(id.slot, restored.back().source.partitions);
     const entity_id no_sender;  // the outbox delivers such a command as an operator
     rows.put(family::queue, keys::outbox_key(partition, no_sender, ports_.entropy.next()),
@@ -147,9 +137,8 @@ result<done> backup_command::read_chunks(const std::vector<backup_manifest>& cha
                                          const std::function<void(std::string_view)>& use) {
   for (const auto& manifest : chain)
     for (const auto& name : manifest.chunks) {
-      const auto rows = store_.read(name);
-      if (!rows) return rows.problem();
-      use(*rows);
+      TRY(rows, store_.read(name));
+      use(rows);
     }
   return done{};
 }

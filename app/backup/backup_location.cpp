@@ -10,9 +10,8 @@ namespace {
 
 template <class T>
 result<T> load_backup_file(backup_store& store, const std::string& name) {
-  const auto content = store.read(name);
-  if (!content) return content.problem();
-  if (T value{}; unpack(*content, value)) return value;
+  TRY(content, store.read(name));
+  if (T value{}; unpack(content, value)) return value;
   return problem{code::internal, "Another version of resalehub wrote the file " + name + "."};
 }
 
@@ -45,16 +44,15 @@ result<backup_location> backup_location::open(backup_store& store) {
         stored.problem().detail + " If the secret is right, delete that file: it is rebuilt."};
   if (stored.problem().code != code::not_found) return stored.problem();
   location.missing_catalog_ = stored.problem();
-  if (auto rebuilt = location.rebuild_catalog(); !rebuilt) return rebuilt.problem();
+  TRY_VOID(location.rebuild_catalog());
   return location;
 }
 
 result<done> backup_location::rebuild_catalog() {
-  const auto names = store_->list();
-  if (!names) return names.problem();
+  TRY(names, store_->list());
   std::optional<problem> unreadable;
   bool has_readable_file = false;
-  for (const auto& name : *names) {
+  for (const auto& name : names) {
     if (name.find('.') != std::string::npos) continue;
     const auto content = store_->read(name);
     if (!content && !is_lost_file(content.problem())) return content.problem();
@@ -91,9 +89,8 @@ result<std::vector<backup_manifest>> backup_location::load_chain(
     const backup_manifest& last) const {
   std::vector chain{last};
   while (!chain.back().parent.empty()) {
-    auto parent = load_manifest(chain.back().parent);
-    if (!parent) return parent.problem();
-    chain.push_back(*std::move(parent));
+    TRY(parent, load_manifest(chain.back().parent));
+    chain.push_back(std::move(parent));
   }
   std::ranges::reverse(chain);
   return chain;
@@ -121,10 +118,9 @@ result<backup_summary> backup_location::add(const backup_manifest& manifest) {
   const auto content = packed(manifest);
   auto summary = manifest.summary;
   summary.manifest = store_->name_of_content(content);
-  if (auto saved = store_->write(summary.manifest, content); !saved) return saved.problem();
+  TRY_VOID(store_->write(summary.manifest, content));
   catalog_.push_back(summary);
-  if (auto saved = store_->write(backup_store::catalog_name, packed(catalog_)); !saved)
-    return saved.problem();
+  TRY_VOID(store_->write(backup_store::catalog_name, packed(catalog_)));
   return summary;
 }
 
@@ -144,9 +140,8 @@ result<done> backup_location::keep_only(backup_catalog kept) {
       name = manifest->parent;
     }
   }
-  const auto names = store_->list();
-  if (!names) return names.problem();
-  for (const auto& name : *names)
+  TRY(names, store_->list());
+  for (const auto& name : names)
     if (!needed.contains(name))
       if (auto removed = store_->remove(name); !removed) return removed;
   return done{};

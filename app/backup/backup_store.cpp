@@ -26,17 +26,16 @@ bool is_content_name(std::string_view name) {
 
 result<backup_store> backup_store::open(const options& set, const clock_port& clock,
                                         milliseconds retry_for, backup_pause pause) {
-  const auto cipher = backup_cipher::make(*set.backup_secret);
-  if (!cipher) return cipher.problem();
+  TRY(cipher, backup_cipher::make(*set.backup_secret));
   backup_store store;
-  store.cipher_ = *cipher;
+  store.cipher_ = cipher;
   store.folder_ = *set.backup_location;
   store.clock_ = &clock;
   store.retry_for_ = retry_for;
   store.pause_ = std::move(pause);
   if (store.folder_.starts_with(bucket_scheme)) {
     if (set.s3_url->empty()) return problem{code::validation_failed, "Set s3.url."};
-    if (auto valid = check_s3_options(set); !valid) return valid.problem();
+    TRY_VOID(check_s3_options(set));
     store.folder_.erase(0, bucket_scheme.size());
     const async_client_options one_at_a_time{.connections_max = 1,
                                              .queued_max = 1,
@@ -58,15 +57,14 @@ result<done> backup_store::write(const std::string& name, std::string_view conte
   if (auto stopped = pause_({})) return *stopped;
   const auto bytes = cipher_.encrypt(content);
   if (bucket_) {
-    const auto stored = call_bucket([&](object_bucket::callback then) {
+    TRY_VOID(call_bucket([&](object_bucket::callback then) {
       bucket_->put(folder_ + "/" + name, "application/octet-stream", bytes, std::move(then));
-    });
-    if (!stored) return stored.problem();
+    }));
     return done{};
   }
   std::error_code ignored;  // writing the file reports the error
   std::filesystem::create_directories(folder_, ignored);
-  if (auto failure = write_file_atomically(folder_, name, bytes)) return *std::move(failure);
+  TRY_VOID(write_file_atomically(folder_, name, bytes));
   return done{};
 }
 
@@ -87,9 +85,8 @@ result<done> backup_store::remove(const std::string& name) {
   if (auto stopped = pause_({})) return *stopped;
   const auto path = folder_ + "/" + name;
   if (bucket_) {
-    const auto removed =
-        call_bucket([&](object_bucket::callback then) { bucket_->remove(path, std::move(then)); });
-    if (!removed) return removed.problem();
+    TRY_VOID(
+        call_bucket([&](object_bucket::callback then) { bucket_->remove(path, std::move(then)); }));
     return done{};
   }
   std::error_code failed;
@@ -117,10 +114,10 @@ result<std::vector<std::string>> backup_store::list_all() {
   }
   const auto prefix = folder_ + "/";
   for (std::string after;;) {
-    const auto response = call_bucket(
-        [&](object_bucket::callback then) { bucket_->list(prefix, after, std::move(then)); });
-    if (!response) return response.problem();
-    const auto page = listable_bucket::parse_keys(*response);
+    TRY(response, call_bucket([&](object_bucket::callback then) {
+          bucket_->list(prefix, after, std::move(then));
+        }));
+    const auto page = listable_bucket::parse_keys(response);
     for (const auto& key : page.keys)
       if (key.starts_with(prefix)) names.push_back(key.substr(prefix.size()));
     if (page.is_last || page.keys.empty() || page.keys.back() <= after) return names;
@@ -151,10 +148,9 @@ result<std::string> backup_store::read_encrypted(const std::string& name) {
     return call_bucket([&](object_bucket::callback then) {
       bucket_->get(path, backup_file_bytes_max, std::move(then));
     });
-  auto found = read_whole_file(path);
-  if (!found) return found.problem();
-  if (!found->has_value()) return problem{code::not_found, ""};
-  return **std::move(found);
+  TRY(found, read_whole_file(path));
+  if (!found.has_value()) return problem{code::not_found, ""};
+  return *std::move(found);
 }
 
 }  // namespace resalehub

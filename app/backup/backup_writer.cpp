@@ -30,8 +30,8 @@ class row_chunker final : public write_visitor {
     if (column_family == family::rows && keys::is_in_index(key, deletion::erasures_index))
       erasures.push_back(row_key::id_at_end<deletion_id>(key).value());
     if (column_family == family::rows && keys::is_in_index(key, slot_ownership_index)) {
-      slot_ownership ownership;
-      check(unpack(value, ownership), "the slots of a partition can be read");
+      auto ownership =
+          unpack_trusted<slot_ownership>(value, "the slots of a partition can be read");
       map_version = std::max(map_version, ownership.version);
     }
     rows_.put(column_family, key, value);
@@ -96,18 +96,17 @@ class backup_writer {
 };
 
 result<backup_summary> backup_writer::run() {
-  auto previous = location_.load_newest_intact();
-  if (!previous) return previous.problem();
-  previous_ = *std::move(previous);
-  if (auto refused = check_previous()) return *std::move(refused);
+  TRY(previous, location_.load_newest_intact());
+  previous_ = std::move(previous);
+  TRY_VOID(check_previous());
 
   const auto moment = manifest_.source.moment;
   manifest_.base_moment = manifest_.summary.moment = moment;
   if (const auto due = plan_.due)
     manifest_.summary.due = *due <= moment && moment <= *due + backup_lateness_max ? *due : moment;
   choose_parent();
-  if (auto copied = copy_partitions(); !copied) return copied.problem();
-  if (auto found = find_pending_erasures(); !found) return found.problem();
+  TRY_VOID(copy_partitions());
+  TRY_VOID(find_pending_erasures());
   return location_.add(manifest_);
 }
 
@@ -158,19 +157,18 @@ result<done> backup_writer::copy_partitions() {
   for (std::int64_t position = 0; !unfinished.empty(); ++position) {
     for (auto next = unfinished.begin(); next != unfinished.end();) {
       auto& [partition, whole] = *next;
-      const auto part = source_.read(partition, position, earlier_index_of(partition));
-      if (!part) return part.problem();
-      if (position == 0 && !part->are_changes && !manifest_.summary.is_full) {
+      TRY(part, source_.read(partition, position, earlier_index_of(partition)));
+      if (position == 0 && !part.are_changes && !manifest_.summary.is_full) {
         const auto first = keys::partition_prefix(partition);
         for (int f = 0; f < family_count; ++f)
           whole.erase_range(static_cast<family>(f), first, keys::prefix_end_key(first));
         whole.end_chunk();
       }
-      auto& chunker = part->are_changes ? changes : whole;
-      check(visit(part->rows, chunker), "the rows of a snapshot can be read");
-      if (part->is_last) whole.end_chunk();
-      if (auto stored = store_chunks(chunker, !part->are_changes); !stored) return stored;
-      next = part->is_last ? unfinished.erase(next) : std::next(next);
+      auto& chunker = part.are_changes ? changes : whole;
+      check(visit(part.rows, chunker), "the rows of a snapshot can be read");
+      if (part.is_last) whole.end_chunk();
+      if (auto stored = store_chunks(chunker, !part.are_changes); !stored) return stored;
+      next = part.is_last ? unfinished.erase(next) : std::next(next);
     }
   }
   changes.end_chunk();
@@ -206,11 +204,10 @@ result<done> backup_writer::store_chunks(row_chunker& chunker, bool may_reuse) {
 result<done> backup_writer::find_pending_erasures() {
   if (!previous_) return done{};
   const auto& pending = previous_->manifest.pending_erasures;
-  auto missing = manifest_.summary.is_full ? location_.find_erasures(previous_->manifest)
-                                           : std::set<deletion_id>{pending.begin(), pending.end()};
-  if (!missing) return missing.problem();
-  for (const auto& id : manifest_.erasures) missing->erase(id);
-  manifest_.pending_erasures = {missing->begin(), missing->end()};
+  TRY(missing, manifest_.summary.is_full ? location_.find_erasures(previous_->manifest)
+                                         : std::set<deletion_id>{pending.begin(), pending.end()});
+  for (const auto& id : manifest_.erasures) missing.erase(id);
+  manifest_.pending_erasures = {missing.begin(), missing.end()};
   return done{};
 }
 
@@ -225,14 +222,12 @@ bool is_row_of_controller(family column_family, std::string_view key) {
 /// The snapshots are taken first, so that a slow location does not delay the backup's moment.
 result<backup_summary> write_backup(market_source& source, backup_store& store,
                                     const backup_plan& plan) {
-  auto started = source.start();
-  if (!started) return started.problem();
-  auto location = backup_location::open(store);
-  if (!location) return location.problem();
-  auto made = backup_writer{source, *location, plan, *std::move(started)}.run();
+  TRY(started, source.start());
+  TRY(location, backup_location::open(store));
+  auto made = backup_writer{source, location, plan, std::move(started)}.run();
   if (!made) return made;
-  if (auto kept = plan.thin(location->catalog()))
-    if (auto thinned = location->keep_only(*std::move(kept)); !thinned)
+  if (auto kept = plan.thin(location.catalog()))
+    if (auto thinned = location.keep_only(*std::move(kept)); !thinned)
       return problem{code::internal,
                      "The backup is complete, but old ones remain: " + thinned.problem().detail};
   return made;

@@ -41,29 +41,24 @@ std::filesystem::path absolute_data_dir(const options& set) {
 result<done> fill_data_directory(const std::string& path, const cluster_seed& seed,
                                  const options& set, entropy_port& entropy) {
   const auto& source = seed.source;
-  const auto identity =
-      node::init_cluster(path, source.partitions, {source.chat_slots}, source.market, entropy);
-  if (!identity) return identity.problem();
-  const auto storage_keys = file_keys::make(set, entropy);
-  if (!storage_keys) return storage_keys.problem();
-  const auto directory = data_directory::open(path, *identity, *storage_keys);
-  if (!directory) return directory.problem();
-  const auto key = (*directory)->load_or_create_secret("cluster", source.cluster_secret);
-  if (!key) return key.problem();
+  TRY(identity,
+      node::init_cluster(path, source.partitions, {source.chat_slots}, source.market, entropy));
+  TRY(storage_keys, file_keys::make(set, entropy));
+  TRY(directory, data_directory::open(path, identity, storage_keys));
+  TRY_VOID(directory->load_or_create_secret("cluster", source.cluster_secret));
 
   roster known;
   known.restore = seed.restore;
   if (source.map.version > 0) known.map = source.map;
-  for (auto& group : known.map.added) group.founders = {static_cast<node_number>(identity->node)};
-  if (auto saved = (*directory)->save_peers(encoded(node_message{known})); !saved) return saved;
+  for (auto& group : known.map.added) group.founders = {static_cast<node_number>(identity.node)};
+  if (auto saved = directory->save_peers(encoded(node_message{known})); !saved) return saved;
 
   auto settings = node_options_of(set).state_store;
-  settings.directory = (*directory)->state_path();
-  settings.env = (*directory)->env();
-  const auto state = state_store::open(settings);
-  if (!state) return state.problem();
-  if (auto imported = seed.import_rows(**state); !imported) return imported;
-  (*state)->sync();
+  settings.directory = directory->state_path();
+  settings.env = directory->env();
+  TRY(state, state_store::open(settings));
+  if (auto imported = seed.import_rows(*state); !imported) return imported;
+  state->sync();
   return done{};
 }
 
@@ -94,15 +89,14 @@ result<done> create_cluster(const cluster_seed& seed, const options& set, entrop
     return problem{code::already_exists, "The folder " + target.string() + " is not empty."};
   if (failed)
     return problem{code::internal, target.string() + " cannot be used: " + failed.message()};
-  if (is_new)
-    if (auto failure = sync_directory(target.parent_path())) return *failure;
+  if (is_new) TRY_VOID(sync_directory(target.parent_path()));
 
   const auto unfinished = target / unfinished_folder;
   if (auto filled = fill_data_directory(unfinished, seed, set, entropy); !filled) {
     files::remove_all(is_new ? target : unfinished, failed);
     return filled;
   }
-  if (auto failure = move_into_parent(unfinished)) return *failure;
+  TRY_VOID(move_into_parent(unfinished));
   return done{};
 }
 
@@ -120,8 +114,8 @@ result<std::string> replace_cluster(const cluster_seed& seed, const std::string&
   auto aside = target / name;
   for (int number = 2; std::filesystem::exists(aside, ignored); ++number)
     aside = target / (name + "-" + std::to_string(number));
-  if (auto failure = move_node_aside(target, aside)) return *failure;
-  if (auto failure = move_into_parent(unfinished)) return *failure;
+  TRY_VOID(move_node_aside(target, aside));
+  TRY_VOID(move_into_parent(unfinished));
   return aside.string();
 }
 

@@ -38,12 +38,11 @@ result<done> import_market(stopped_market& market, bool keeps_trade, state_store
   for (keys::partition_number p = 0; p < count_partitions(*market.start()); ++p)
     for (bool is_last = false; !is_last;) {
       if (!signals.pause({})) return problem{code::internal, "A signal has stopped the command."};
-      const auto part = market.read(p, 0, 0);
-      if (!part) return part.problem();
+      TRY(part, market.read(p, 0, 0));
       row_filter filter{keeps_trade};
-      check(visit(part->rows, filter), "the rows of a stopped node can be read");
+      check(visit(part.rows, filter), "the rows of a stopped node can be read");
       state.import_rows(filter.kept.bytes());
-      is_last = part->is_last;
+      is_last = part.is_last;
     }
   market.close_stores();
   return done{};

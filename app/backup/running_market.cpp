@@ -24,7 +24,7 @@ class running_market final : public market_source {
         client_{static_cast<std::int64_t>(ports.entropy.next() % backup_number::high)} {}
 
   result<started_backup> start() override {
-    if (auto refused = take_lease()) return *std::move(refused);
+    TRY_VOID(take_lease());
     auto started = decrypt<started_backup>(node_.start_backup({.at = at_}));
     if (started) backup_ = backup_number{started->backup};
     return started;
@@ -72,8 +72,7 @@ class running_market final : public market_source {
 
   std::optional<problem> change_lease(lease_action action) {
     const auto next_renewal = ports_.clock.steady_now() + lease_renewal_interval;
-    const auto changed = node_.change_backup_lease({.action = action, .client = client_});
-    if (!changed) return changed.problem();
+    TRY_VOID(node_.change_backup_lease({.action = action, .client = client_}));
     renew_at_ = next_renewal;
     return std::nullopt;
   }
@@ -81,9 +80,8 @@ class running_market final : public market_source {
   template <class T>
   result<T> decrypt(const result<parsed_json<encrypted_backup_part>>& response) const {
     if (!response) return response.problem();
-    const auto cipher = backup_cipher::make(secret_);
-    if (!cipher) return cipher.problem();
-    const auto content = cipher->decrypt(from_base64url(response->value.encrypted).value_or(""));
+    TRY(cipher, backup_cipher::make(secret_));
+    const auto content = cipher.decrypt(from_base64url(response->value.encrypted).value_or(""));
     if (T value{}; content && unpack(*content, value)) return value;
     return problem{code::forbidden, "The node has another secret, so backup.secret is wrong."};
   }
@@ -103,11 +101,10 @@ result<backup_summary> back_up_running_market(const options& set, const std::str
                                               const backup_plan& plan,
                                               const running_backup_ports& ports) {
   running_market market{set, admin_address, plan.due, ports};
-  auto store = backup_store::open(set, ports.clock, *set.backup_retry_ms,
-                                  std::bind_front(&running_market::pause, &market));
-  if (!store) return store.problem();
+  TRY(store, backup_store::open(set, ports.clock, *set.backup_retry_ms,
+                                std::bind_front(&running_market::pause, &market)));
   for (int attempt = 1;; ++attempt) {
-    auto made = write_backup(market, *store, plan);
+    auto made = write_backup(market, store, plan);
     market.finish(made.ok());
     if (made) return made;
     const auto why = made.problem().code;

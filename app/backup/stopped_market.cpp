@@ -36,28 +36,22 @@ problem unfinished_move_problem() {
 
 result<stopped_node> stopped_node::open(const std::string& path, const options& set,
                                         entropy_port& entropy) {
-  const auto identity = data_directory::read_identity(path);
-  if (!identity) return identity.problem();
-  const auto storage_keys = file_keys::make(set, entropy);
-  if (!storage_keys) return storage_keys.problem();
-  auto directory = data_directory::open(path, *identity, *storage_keys);
-  if (!directory) return directory.problem();
+  TRY(identity, data_directory::read_identity(path));
+  TRY(storage_keys, file_keys::make(set, entropy));
+  TRY(directory, data_directory::open(path, identity, storage_keys));
 
   auto settings = node_options_of(set);
-  settings.log_store.env = settings.state_store.env = (*directory)->env();
-  settings.log_store.directory = (*directory)->log_path();
-  settings.state_store.directory = (*directory)->state_path();
-  auto log = log_store::open(settings.log_store);
-  if (!log) return log.problem();
-  auto state = state_store::open(settings.state_store);
-  if (!state) return state.problem();
-  const auto peers = (*directory)->peers();
-  if (!peers) return peers.problem();
-  const auto message = decode_node_message(*peers);
+  settings.log_store.env = settings.state_store.env = directory->env();
+  settings.log_store.directory = directory->log_path();
+  settings.state_store.directory = directory->state_path();
+  TRY(log, log_store::open(settings.log_store));
+  TRY(state, state_store::open(settings.state_store));
+  TRY(peers, directory->peers());
+  const auto message = decode_node_message(peers);
   const auto* known = message ? std::get_if<roster>(&*message) : nullptr;
-  return stopped_node{.directory = *std::move(directory),
-                      .log = *std::move(log),
-                      .state = *std::move(state),
+  return stopped_node{.directory = std::move(directory),
+                      .log = std::move(log),
+                      .state = std::move(state),
                       .known = known != nullptr ? *known : roster{}};
 }
 
@@ -91,9 +85,8 @@ result<std::unique_ptr<stopped_market>> stopped_market::open(const options& set,
     return problem{code::forbidden, "Run this command as the user who owns " + paths[0] + "."};
   partition_map map;
   for (const auto& path : paths) {
-    auto opened = stopped_node::open(path, set, entropy);
-    if (!opened) return opened.problem();
-    const auto& added = market->nodes_.emplace_back(*std::move(opened));
+    TRY(opened, stopped_node::open(path, set, entropy));
+    const auto& added = market->nodes_.emplace_back(std::move(opened));
     if (added.directory->identity().cluster != market->first_node().directory->identity().cluster)
       return problem{code::forbidden, path + " belongs to another cluster than " + paths[0] + "."};
     if (added.known.map.version > map.version) map = added.known.map;
@@ -101,23 +94,21 @@ result<std::unique_ptr<stopped_market>> stopped_market::open(const options& set,
 
   auto& directory = *market->first_node().directory;
   const auto& identity = directory.identity();
-  const auto secret = read_whole_file(paths[0] + "/keys/cluster");
-  if (!secret) return secret.problem();
-  if (!secret->has_value())
+  TRY(secret, read_whole_file(paths[0] + "/keys/cluster"));
+  if (!secret.has_value())
     return problem{code::not_found, "No node has run on " + paths[0] + " yet."};
-  const auto key = directory.load_or_create_secret("cluster", std::string(32, '\0'));
-  if (!key) return key.problem();
+  TRY(key, directory.load_or_create_secret("cluster", std::string(32, '\0')));
   market->description_ = {.backup = static_cast<std::int64_t>(entropy.next() % backup_number::high),
                           .moment = {},
                           .format = identity.format,
                           .partitions = identity.partitions,
-                          .cluster_secret = *key,
+                          .cluster_secret = key,
                           .map = map,
                           .chat_slots = identity.chat_slots,
                           .cluster = identity.cluster,
                           .market = identity.market,
                           .restore = market->first_node().known.restore};
-  if (auto chosen = market->choose_replicas(); !chosen) return chosen.problem();
+  TRY_VOID(market->choose_replicas());
   if (market->description_.moment == instant{}) market->description_.moment = clock.now();
   return market;
 }

@@ -68,9 +68,7 @@ template <class State>
 State load_state(const state_store& store, keys::partition_number partition, const entity_id& id) {
   const auto entity = find_entity_kind(id.kind)->make_entity();
   (void)restore_entity(read_entity(store, partition, id), *entity);
-  State state{};
-  check(unpack(entity->snapshot(), state), "the state of an entity can be read");
-  return state;
+  return unpack_trusted<State>(entity->snapshot(), "the state of an entity can be read");
 }
 
 /// Makes the commands with which removed entities take back what they did to one entity.

@@ -115,8 +115,7 @@ result<certificate_files> write_certificate_files(const certificate_files& paths
   for (const auto& path : {paths.certificate, paths.key})
     if (std::filesystem::exists(path))
       return problem_for_operator(path + " exists already and is not overwritten.");
-  if (auto wrote = write_new_file(paths.key, pem_of(key), 0600); !wrote)
-    return std::move(wrote).problem();
+  TRY_VOID(write_new_file(paths.key, pem_of(key), 0600));
   if (auto wrote = write_new_file(paths.certificate, pem_of(signed_), 0644); !wrote) {
     ::unlink(paths.key.c_str());
     return std::move(wrote).problem();
@@ -189,12 +188,11 @@ result<certificate_files> make_node_certificate(const std::string& directory,
     return problem_for_operator(
         "A node's name is 1 to 63 letters, digits, dots, dashes and underscores.");
   if (name == "ca") return problem_for_operator("The name `ca` is reserved for the authority.");
-  auto signer = read_authority(directory);
-  if (!signer) return std::move(signer).problem();
+  TRY(signer, read_authority(directory));
   const key_pointer key(EVP_EC_gen("P-256"));
   check(key != nullptr, "OpenSSL creates a key");
   const auto made = make_unsigned_certificate(key.get(), valid, entropy);
-  auto* issuer = signer->certificate.get();
+  auto* issuer = signer.certificate.get();
   add_common_name(X509_get_subject_name(made.get()), name);
   X509_set_issuer_name(made.get(), X509_get_subject_name(issuer));
   const auto uri = "URI:" + std::string(uri_prefix) + name;
@@ -207,8 +205,8 @@ result<certificate_files> make_node_certificate(const std::string& directory,
   // The operator may use an authority of another kind: Ed25519 keys, for example, take no digest.
   int digest = 0;
   const bool no_digest =
-      EVP_PKEY_get_default_digest_nid(signer->key.get(), &digest) == 2 && digest == NID_undef;
-  check(X509_sign(made.get(), signer->key.get(), no_digest ? nullptr : EVP_sha256()) > 0,
+      EVP_PKEY_get_default_digest_nid(signer.key.get(), &digest) == 2 && digest == NID_undef;
+  check(X509_sign(made.get(), signer.key.get(), no_digest ? nullptr : EVP_sha256()) > 0,
         "OpenSSL signs a certificate");
   const certificate_files paths{directory + "/" + name + ".pem", directory + "/" + name + ".key",
                                 directory + "/ca.pem"};

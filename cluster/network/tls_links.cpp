@@ -9,7 +9,7 @@ namespace resalehub {
 result<std::unique_ptr<tls_links>> tls_links::make(link_options options, link_identity identity,
                                                    link_ports ports) {
   auto made = std::make_shared<link_loop>(std::move(options), std::move(identity), ports);
-  if (auto loaded = made->load_certificates(); !loaded) return std::move(loaded).problem();
+  TRY_VOID(made->load_certificates());
   return std::unique_ptr<tls_links>(new tls_links(std::move(made)));
 }
 

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "base/log.hpp"
+#include "base/text.hpp"
 #include "cluster/node/joining.hpp"
 #include "cluster/node/node_actors.hpp"
 #include "cluster/node/node_purge.hpp"
@@ -33,15 +34,6 @@ caf::actor_system_config& configure_scheduler(caf::actor_system_config& config, 
   return config;
 }
 
-std::string bytes_to_hexadecimal(std::string_view bytes) {
-  std::string out;
-  for (const unsigned char byte : bytes) {
-    out.push_back("0123456789abcdef"[byte >> 4]);
-    out.push_back("0123456789abcdef"[byte & 15]);
-  }
-  return out;
-}
-
 std::string random_bytes(entropy_port& entropy, std::size_t count) {
   std::string bytes(count, '\0');
   entropy.fill_with_random_bytes(bytes.data(), bytes.size());
@@ -56,7 +48,7 @@ result<directory_identity> make_first_node_identity(std::uint32_t partitions, ma
     return problem{code::validation_failed,
                    "cluster.chat_partitions must be less than cluster.partitions."};
   directory_identity identity;
-  identity.cluster = bytes_to_hexadecimal(random_bytes(entropy, 16));
+  identity.cluster = to_hex(random_bytes(entropy, 16));
   identity.partitions = partitions;
   identity.chat_slots = parts.chat_slots;
   identity.market = market;
@@ -197,31 +189,26 @@ class real_node final : public node {
 // -- start ----------------------------------------------------------------------------------------
 
 result<done> real_node::open() {
-  const auto is_initialised = data_directory::is_initialised(options_.directory);
-  if (!is_initialised) return is_initialised.problem();
-  const bool joins = !*is_initialised && !options_.join.empty();
-  const auto first = make_first_node_identity(
-      options_.actors.partitions, options_.actors.parts,
-      {.first_format = data_format, .payments = options_.payments}, *ports_.entropy);
-  if (!first) return first.problem();
-  auto opened = joins ? join() : open_data_directory(*first);
+  TRY(is_initialised, data_directory::is_initialised(options_.directory));
+  const bool joins = !is_initialised && !options_.join.empty();
+  TRY(first, make_first_node_identity(options_.actors.partitions, options_.actors.parts,
+                                      {.first_format = data_format, .payments = options_.payments},
+                                      *ports_.entropy));
+  auto opened = joins ? join() : open_data_directory(first);
   if (!opened) return opened;
-  auto start_count = directory_->increment_start_count();
-  if (!start_count) return std::move(start_count).problem();
+  TRY(start_count, directory_->increment_start_count());
   const auto earlier_id = data_directory::read_market_id(options_.directory, ports_.storage_keys);
   if (auto loaded = load_identity(); !loaded) return loaded;
   if (earlier_id && earlier_id->empty()) announce_new_market();
   auto& preferences = options_.actors.placement.preferences;
-  auto combined =
-      placement::combine_preferences(preferences, options_.label_rules, options_.actors.parts);
-  if (!combined) return std::move(combined).problem();
-  preferences = *std::move(combined);
-  auto links = open_links({.cluster = options_.actors.cluster,
-                           .name = options_.name,
-                           .node = options_.actors.self,
-                           .incarnation = *start_count});
-  if (!links) return std::move(links).problem();
-  links_ = std::move(*links);
+  TRY(combined,
+      placement::combine_preferences(preferences, options_.label_rules, options_.actors.parts));
+  preferences = std::move(combined);
+  TRY(links, open_links({.cluster = options_.actors.cluster,
+                         .name = options_.name,
+                         .node = options_.actors.self,
+                         .incarnation = start_count}));
+  links_ = std::move(links);
   if (auto stores = open_stores(); !stores) return stores;
 
   directory_writer_ =
@@ -246,36 +233,33 @@ result<done> real_node::join() {
   // has stored its identity, it joins again with another key and replaces this one.
   const auto key = random_bytes(*ports_.entropy, 32);
   no_op_link_listener listener;
-  auto links = open_links({.cluster = "", .name = options_.name, .node = 0, .incarnation = 1});
-  if (!links) return std::move(links).problem();
-  (*links)->start(listener);
+  TRY(links, open_links({.cluster = "", .name = options_.name, .node = 0, .incarnation = 1}));
+  links->start(listener);
   auto request = options_.actors.join_request;
-  request.key = bytes_to_hexadecimal(key);
+  request.key = to_hex(key);
   request.market = options_.market_id;
   request.payments = options_.payments.text();
-  auto response = join_cluster(**links, options_.join, std::move(request), ports_.pause,
-                               ports_.notify_operator);
-  if (!response) return std::move(response).problem();
+  TRY(response, join_cluster(*links, options_.join, std::move(request), ports_.pause,
+                             ports_.notify_operator));
   // A node of format 6 does not compare the markets itself.
-  if (const auto id = market_id_of(response->secret);
+  if (const auto id = market_id_of(response.secret);
       !options_.market_id.empty() && id != options_.market_id)
     return problem{code::forbidden, other_market_text(id, options_.market_id)};
   directory_identity identity;
-  identity.cluster = response->cluster;
-  identity.node = response->node;
-  identity.partitions = response->partitions;
-  identity.chat_slots = response->chat_slots;
-  identity.format = response->known.format;
-  identity.market = {.first_format = response->market.first_format, .payments = options_.payments};
-  identity.secrets = {{"node", key}, {"cluster", response->secret}};
+  identity.cluster = response.cluster;
+  identity.node = response.node;
+  identity.partitions = response.partitions;
+  identity.chat_slots = response.chat_slots;
+  identity.format = response.known.format;
+  identity.market = {.first_format = response.market.first_format, .payments = options_.payments};
+  identity.secrets = {{"node", key}, {"cluster", response.secret}};
   if (auto opened = open_data_directory(identity); !opened) return opened;
-  return directory_->save_peers(encoded(node_message{std::move(response->known)}));
+  return directory_->save_peers(encoded(node_message{std::move(response.known)}));
 }
 
 result<done> real_node::open_data_directory(const directory_identity& fresh) {
-  auto directory = data_directory::open(options_.directory, fresh, ports_.storage_keys);
-  if (!directory) return std::move(directory).problem();
-  directory_ = std::move(*directory);
+  TRY(directory, data_directory::open(options_.directory, fresh, ports_.storage_keys));
+  directory_ = std::move(directory);
   return done{};
 }
 
@@ -292,15 +276,12 @@ result<done> real_node::load_identity() {
   actors.join_request.partitions = identity.partitions;
   actors.market = identity.market;
   if (!identity.market.has_safe_defaults()) actors.limits.retention = options_.chosen_retention;
-  auto key = directory_->load_or_create_secret("node", random_bytes(*ports_.entropy, 32));
-  if (!key) return std::move(key).problem();
-  actors.join_request.key = bytes_to_hexadecimal(*key);
-  auto secret = directory_->load_or_create_secret("cluster", random_bytes(*ports_.entropy, 32));
-  if (!secret) return std::move(secret).problem();
-  actors.secret = std::move(*secret);
-  auto peers = directory_->peers();
-  if (!peers) return std::move(peers).problem();
-  if (auto known = decode_node_message(*peers); known && std::holds_alternative<roster>(*known))
+  TRY(key, directory_->load_or_create_secret("node", random_bytes(*ports_.entropy, 32)));
+  actors.join_request.key = to_hex(key);
+  TRY(secret, directory_->load_or_create_secret("cluster", random_bytes(*ports_.entropy, 32)));
+  actors.secret = std::move(secret);
+  TRY(peers, directory_->peers());
+  if (auto known = decode_node_message(peers); known && std::holds_alternative<roster>(*known))
     known_ = std::get<roster>(std::move(*known));
   actors.join_request.restore = known_.restore;
   return done{};
@@ -342,13 +323,11 @@ result<std::unique_ptr<tls_links>> real_node::open_links(link_identity identity)
 result<done> real_node::open_stores() {
   options_.log_store.env = options_.state_store.env = directory_->env();
   options_.log_store.directory = directory_->log_path();
-  auto log = log_store::open(options_.log_store);
-  if (!log) return std::move(log).problem();
-  log_ = std::move(*log);
+  TRY(log, log_store::open(options_.log_store));
+  log_ = std::move(log);
   options_.state_store.directory = directory_->state_path();
-  auto state = state_store::open(options_.state_store);
-  if (!state) return std::move(state).problem();
-  state_ = std::move(*state);
+  TRY(state, state_store::open(options_.state_store));
+  state_ = std::move(state);
   return done{};
 }
 
@@ -476,23 +455,21 @@ void real_node::stop() {
 
 result<std::unique_ptr<node>> node::start(const node_options& options, const node_ports& ports) {
   auto made = std::make_unique<real_node>(options, ports);
-  if (auto opened = made->open(); !opened) return std::move(opened).problem();
+  TRY_VOID(made->open());
   return std::unique_ptr<node>(std::move(made));
 }
 
 result<directory_identity> node::init_cluster(const std::string& directory,
                                               std::uint32_t partitions, market_parts parts,
                                               const market_record& market, entropy_port& entropy) {
-  const auto is_initialised = data_directory::is_initialised(directory);
-  if (!is_initialised) return is_initialised.problem();
-  if (*is_initialised)
+  TRY(is_initialised, data_directory::is_initialised(directory));
+  if (is_initialised)
     return problem{code::already_exists,
                    "The directory " + directory + " belongs to a node already."};
   auto identity = make_first_node_identity(partitions, parts, market, entropy);
   if (!identity) return identity;
-  auto made = data_directory::open(directory, *identity);
-  if (!made) return std::move(made).problem();
-  return (*made)->identity();
+  TRY(made, data_directory::open(directory, *identity));
+  return made->identity();
 }
 
 }  // namespace resalehub

@@ -201,7 +201,7 @@ void node_context::list_local_rows(remote_scan request, std::shared_ptr<scan_sin
     const auto before = read_slots_version(store, request, map.initial_count());
     result<std::vector<listed_row>> rows = slots_moved_problem();
     if (before)
-      rows = request.query ? query_stored_entity(ports, request, *usable, map.initial_count())
+      rows = request.query ? query_stored_entity(*this, request, *usable)
                            : merge_partition_rows(store, ports.index_rules, request, *usable);
     if (before != read_slots_version(store, request, map.initial_count()))
       rows = slots_moved_problem();

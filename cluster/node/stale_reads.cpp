@@ -38,30 +38,30 @@ std::shared_ptr<scan_sink> with_age_of(const replica_ages& ages,
   return std::make_shared<age_adding_sink>(oldest, std::move(sink));
 }
 
-result<std::vector<listed_row>> query_stored_entity(const node_actors_ports& ports,
-                                                    const remote_scan& request,
-                                                    const std::vector<std::atomic<bool>>& readable,
-                                                    std::uint32_t initial_partitions) {
+result<std::vector<listed_row>> query_stored_entity(
+    const node_context& node, const remote_scan& request,
+    const std::vector<std::atomic<bool>>& readable) {
   const auto& query = *request.query;
-  const auto* kind = ports.kinds(query.to.kind);
+  const auto* kind = node.ports.kinds(query.to.kind);
   if (kind == nullptr || request.partitions.size() != 1) return entity_not_found();
   const auto partition = request.partitions.front();
   const problem unreadable{code::shard_unavailable, "this replica is being replaced"};
   if (partition >= readable.size() || !readable[partition]) return unreadable;
-  auto stored = read_entity(*ports.state, partition, query.to);
+  auto stored = read_entity(*node.ports.state, partition, query.to);
   if (!readable[partition]) return unreadable;
   // The rows of an entity that has moved may be partly erased, and then cannot be replayed.
-  if (!read_slots_version(*ports.state, request, initial_partitions)) return slots_moved_problem();
+  if (!read_slots_version(*node.ports.state, request, node.map.initial_count()))
+    return slots_moved_problem();
   try {
     const auto entity = kind->make_entity();
     const auto version = restore_entity(std::move(stored), *entity).version;
-    auto found = entity->ask(query.body, {.self = query.to,
-                                          .caller = query.caller.id(),
-                                          .now = ports.clock->now(),
-                                          .request = {},
-                                          .version = version});
-    if (!found) return std::move(found).problem();
-    return std::vector<listed_row>{{.partition = partition, .key = {}, .value = packed(*found)}};
+    TRY(found, entity->ask(query.body, {.self = query.to,
+                                        .caller = query.caller.id(),
+                                        .now = node.ports.clock->now(),
+                                        .request = {},
+                                        .version = version,
+                                        .format = node.cluster_format}));
+    return std::vector<listed_row>{{.partition = partition, .key = {}, .value = packed(found)}};
   } catch (const std::exception&) {  // as in an actor, a failing rule must not end the node
     return problem{code::internal, "the entity failed"};
   }

@@ -13,9 +13,8 @@ std::shared_ptr<scan_sink> with_age_of(const replica_ages& ages,
                                        std::shared_ptr<scan_sink> sink);
 
 /// Answers `request.query` from the stored entity, without an actor. It waits for the disk.
-result<std::vector<listed_row>> query_stored_entity(const node_actors_ports& ports,
+result<std::vector<listed_row>> query_stored_entity(const node_context& node,
                                                     const remote_scan& request,
-                                                    const std::vector<std::atomic<bool>>& readable,
-                                                    std::uint32_t initial_partitions);
+                                                    const std::vector<std::atomic<bool>>& readable);
 
 }  // namespace resalehub

@@ -126,8 +126,8 @@ decision<event> decision_with_join_outcome(state s, node_number number, std::vec
 /// Decides a request to join the cluster. node_actors::on_join_request sends this command and
 /// returns the reply to the joiner (`join_cluster` in cluster/node/joining.cpp).
 decision_result on(const state& s, const join& c) {
-  if (auto refused = check_fields(c)) return *std::move(refused);
-  if (auto refused = check_profile(s, c.key, c.profile)) return *std::move(refused);
+  TRY_VOID(check_fields(c));
+  TRY_VOID(check_profile(s, c.key, c.profile));
   if (c.format < s.format)
     return problem{code::invalid_transition,
                    "the cluster has data format " + std::to_string(s.format) +
@@ -165,8 +165,8 @@ decision_result on(const state& s, const join& c) {
 }
 
 decision_result on(const state& s, const announce& c) {
-  if (auto refused = check_fields(c)) return *std::move(refused);
-  if (auto refused = check_profile(s, c.key, c.profile)) return *std::move(refused);
+  TRY_VOID(check_fields(c));
+  TRY_VOID(check_profile(s, c.key, c.profile));
   const auto* known = find_node_by_number(s, c.number);
   if (known == nullptr) return unknown_node_problem();
   if (known->key != c.key)
@@ -297,7 +297,7 @@ decision<event> start_move(partition_map map, placement::partition_number source
 }
 
 decision_result on(const state& s, const split& c) {
-  if (auto refused = check_move_from(s, c.partition)) return *std::move(refused);
+  TRY_VOID(check_move_from(s, c.partition));
   auto map = map_of(s);
   auto upper = map.ranges[c.partition];
   if (c.slots != 0 && c.slots != upper.size())
@@ -329,7 +329,7 @@ decision_result on(const state& s, const split& c) {
 }
 
 decision_result on(const state& s, const merge& c, market_parts parts) {
-  if (auto refused = check_move_from(s, c.partition)) return *std::move(refused);
+  TRY_VOID(check_move_from(s, c.partition));
   const auto map = map_of(s);
   const auto slots = map.ranges[c.partition];
   if (slots.empty()) return problem{code::invalid_transition, "this partition has no slots"};

@@ -39,8 +39,7 @@ inline constexpr std::size_t address_bytes_max = 300;
 
 // -- state ----------------------------------------------------------------------------------------
 
-enum class node_role { all, gateway, data };
-BOOST_DESCRIBE_ENUM(node_role, all, gateway, data)
+BOOST_DEFINE_ENUM_CLASS(node_role, all, gateway, data)
 
 /// The options of a node that determine which replicas it gets (docs/operate/placement.md).
 struct node_profile {

@@ -20,8 +20,7 @@
 namespace resalehub {
 
 /// Whether a node should hold replicas. Operators decide it, and the controller entity records it.
-enum class node_standing { active, draining, removed };
-BOOST_DESCRIBE_ENUM(node_standing, active, draining, removed)
+BOOST_DEFINE_ENUM_CLASS(node_standing, active, draining, removed)
 
 namespace placement {
 

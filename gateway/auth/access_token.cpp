@@ -2,10 +2,9 @@
 
 #include <sodium.h>
 
-#include <charconv>
-
 #include "base/described.hpp"
 #include "base/json.hpp"
+#include "base/text.hpp"
 #include "gateway/auth/base64url.hpp"
 
 namespace resalehub {
@@ -36,13 +35,6 @@ std::string jti_of(const session_claims& claims) {
   const auto id = derive_request_id("access", to_text(claims.user), std::to_string(claims.session),
                                     std::to_string(claims.generation));
   return to_base64url({reinterpret_cast<const char*>(id.bytes.data()), id.bytes.size()});
-}
-
-std::optional<std::uint64_t> parse_session_number(std::string_view text) {
-  std::uint64_t value = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
-  return value;
 }
 
 problem invalid_token_problem() {
@@ -136,7 +128,7 @@ result<session_claims> access_token_signer::verify(std::string_view token, insta
   if (!token.starts_with(key.header()) || !key.has_signed(token.substr(0, last_dot), *signature))
     return invalid_token_problem();
   const auto user = id_from_text<user_id>(read->sub);
-  const auto session = parse_session_number(read->sid);
+  const auto session = parse_number<std::uint64_t>(read->sid);
   if (read->iss != rules_.issuer || read->aud != rules_.audience || !user || !session)
     return invalid_token_problem();
   const std::int64_t now_s = now.unix_ms / 1000;

@@ -29,11 +29,6 @@ std::string hmac_sha256(std::string_view key, std::string_view message) {
   return mac;
 }
 
-std::string to_hex(std::string_view bytes) {
-  std::string text(2 * bytes.size() + 1, '\0');
-  return sodium_bin2hex(text.data(), text.size(), sodium_input(bytes), bytes.size());
-}
-
 std::string from_hex(std::string_view text) {
   std::string bytes(text.size() / 2, '\0');
   const int failed = sodium_hex2bin(sodium_output(bytes), bytes.size(), text.data(), text.size(),

@@ -4,8 +4,6 @@
 #include "actors/catalog/picture.hpp"
 #include "actors/ports/bucket.hpp"
 #include "base/check.hpp"
-#include "base/json.hpp"
-#include "base/message_pack.hpp"
 #include "base/utf8.hpp"
 #include "gateway/api/catalog/listing_search.hpp"
 #include "gateway/api/shared/html.hpp"
@@ -122,18 +120,12 @@ task<http_response> listing_page_response(loop_state& loop, const http_request& 
   const auto id =
       id_from_text<listing_id>(std::string_view{request.path}.substr(listing_path.size()));
   if (!id) co_return page_response(loop, request, 404, std::nullopt);
-  request_envelope query;
-  query.to = *id;
-  query.mode = request_mode::query;
-  query.body = packed_as<listing::query>(listing::read{});
-  query.deadline = loop.shared.deadline();
-  const auto found = co_await loop.entities->send(std::move(query));
-  if (!found) {
-    const bool is_missing = found.problem().code == code::not_found;
+  const auto shown =
+      co_await loop.entities->call(request_to(*id, listing::read{}, {}, loop.shared.deadline()));
+  if (!shown) {
+    const bool is_missing = shown.problem().code == code::not_found;
     co_return page_response(loop, request, is_missing ? 404 : 200, std::nullopt);
   }
-  const auto shown = from_own_json<listing::view>(found->bytes);
-  if (!shown) co_return page_response(loop, request, 200, std::nullopt);
   const auto& details = shown->details;
   page_head head{
       .title = details.title.value + " · " + to_text(details.price.value),

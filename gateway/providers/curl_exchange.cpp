@@ -1,9 +1,9 @@
 #include "gateway/providers/curl_exchange.hpp"
 
 #include <algorithm>
-#include <cctype>
 #include <system_error>
 #include <utility>
+#include "base/text.hpp"
 
 namespace resalehub {
 namespace {
@@ -14,12 +14,6 @@ bool initialise_curl() {
   // The static variable makes the initialisation happen once, also with several threads.
   static const auto error = curl_global_init(CURL_GLOBAL_DEFAULT);
   return error == CURLE_OK;
-}
-
-std::string_view trim_field_value(std::string_view value) {
-  const auto first = value.find_first_not_of(" \t\r\n");
-  if (first == std::string_view::npos) return {};
-  return value.substr(first, value.find_last_not_of(" \t\r\n") + 1 - first);
 }
 
 }  // namespace
@@ -163,9 +157,8 @@ std::size_t curl_exchange::receive_field(char* bytes, std::size_t, std::size_t c
   if (line.starts_with("HTTP/")) {
     self.response_.fields.clear();  // those of an interim response
   } else if (const auto colon = line.find(':'); colon != std::string_view::npos) {
-    std::string name(line.substr(0, colon));
-    for (auto& c : name) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-    self.response_.fields[name] = trim_field_value(line.substr(colon + 1));
+    const auto name = lowercased(line.substr(0, colon));
+    self.response_.fields[name] = trimmed(line.substr(colon + 1), " \t\r\n");
   }
   return count;
 }

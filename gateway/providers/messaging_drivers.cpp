@@ -168,8 +168,7 @@ result<done> check_messaging_options(const options& set) {
   const auto is_empty_or_url = [](const std::string& url, const std::string& scheme) {
     return url.empty() || url.starts_with(scheme + "://") || url.starts_with(scheme + "s://");
   };
-  if (const auto renderer = message_renderer::from_options(set); !renderer)
-    return renderer.problem();
+  TRY_VOID(message_renderer::from_options(set));
   if (!is_empty_or_url(*set.mail_url, "smtp"))
     return invalid("mail.url must start with smtp:// or smtps://");
   if (!email_claim::normalize_email(*set.mail_from))

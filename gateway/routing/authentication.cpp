@@ -1,13 +1,11 @@
 #include "gateway/routing/authentication.hpp"
 
 #include "actors/accounts/user.hpp"
-#include "base/message_pack.hpp"
 #include "gateway/auth/guest_token.hpp"
 #include "gateway/auth/refresh_token.hpp"
 #include "gateway/auth/session_cookies.hpp"
 #include "gateway/auth/ticket.hpp"
 #include "gateway/routing/content_negotiation.hpp"
-#include "gateway/routing/request_context.hpp"
 
 namespace resalehub {
 namespace {
@@ -25,14 +23,9 @@ problem session_revoked_problem() {
 
 task<result<user::session_validity>> query_session(loop_state& loop, session_claims claims,
                                                    steady_instant deadline) {
-  request_envelope query;
-  query.to = claims.user;
-  query.by = gateway_caller;
-  query.mode = request_mode::query;
-  query.body = packed_as<user::query>(user::read_session{claims.session, claims.generation});
-  query.deadline = deadline;
+  const user::read_session query{claims.session, claims.generation};
   auto found =
-      unpack_answer<user::session_validity>(co_await loop.entities->send(std::move(query)));
+      co_await loop.entities->call(request_to(claims.user, query, gateway_caller, deadline));
   if (found ? !found->alive : found.problem().code == code::not_found)
     co_return session_revoked_problem();
   co_return found;
@@ -40,12 +33,8 @@ task<result<user::session_validity>> query_session(loop_state& loop, session_cla
 
 /// The request does not wait for this command. If it is lost, the next check sends it again.
 void report_key_use(const gateway_services& shared, const session_claims& claims) {
-  request_envelope command;
-  command.to = claims.user;
-  command.by = gateway_caller;
-  command.body = packed_as<user::command>(user::note_key_use{claims.session});
-  command.deadline = shared.deadline();
-  shared.ports.entities.send(std::move(command));
+  shared.ports.entities.send(request_to(claims.user, user::note_key_use{claims.session},
+                                        gateway_caller, shared.deadline()));
 }
 
 result<session_claims> read_token_or_key(const gateway_services& shared, std::string_view token) {
@@ -68,16 +57,15 @@ task<result<cached_session>> check_and_cache_session(loop_state& loop, std::stri
                                                      freshness wanted) {
   const auto& shared = loop.shared;
   const auto* cached = loop.sessions.find(token, shared.now());
-  const auto claims =
-      cached ? result<session_claims>{cached->claims} : read_token_or_key(shared, token);
-  if (!claims) co_return claims.problem();
+  CO_TRY(claims,
+         cached ? result<session_claims>{cached->claims} : read_token_or_key(shared, token));
   const auto age_max_ms = 2 * shared.options.session_recheck_ms;
   const bool is_optional =
       cached && wanted == freshness::for_reading &&
       is_confirmed_within(loop, *cached, age_max_ms - optional_recheck_limit.count());
   const auto deadline =
       is_optional ? shared.ports.clock.steady_now() + optional_recheck_limit : shared.deadline();
-  auto checked = co_await check_session(loop, *claims, deadline);
+  auto checked = co_await check_session(loop, claims, deadline);
   if (checked) co_return loop.sessions.insert(token, *std::move(checked));
   if (checked.problem().code == code::session_revoked) loop.sessions.remove(token);
   cached = loop.sessions.find(token, shared.now());  // other requests have used the cache meanwhile
@@ -99,19 +87,17 @@ task<result<cached_session>> check_session(loop_state& loop, session_claims clai
   cached_session out{.claims = claims,
                      .checked_us = loop.shared.ports.clock.monotonic_us(),
                      .changes_seen = loop.sessions.count_changes(claims.user)};
-  auto found = co_await query_session(loop, claims, deadline);
-  if (!found) co_return std::move(found).problem();
-  if (const auto& support = found->rights.support) {
+  CO_TRY(found, co_await query_session(loop, claims, deadline));
+  if (const auto& support = found.rights.support) {
     session_claims own;
     own.user = support->user;
     own.session = support->session;
-    const auto agent = co_await query_session(loop, own, deadline);
-    if (!agent) co_return agent.problem();
-    if (!agent->rights.has_role(staff_role::support)) co_return session_revoked_problem();
+    CO_TRY(agent, co_await query_session(loop, own, deadline));
+    if (!agent.rights.has_role(staff_role::support)) co_return session_revoked_problem();
   }
-  if (found->is_last_use_outdated) report_key_use(loop.shared, claims);
-  if (found->expires_at) out.claims.expires_at = *found->expires_at;
-  out.rights = std::move(found->rights);
+  if (found.is_last_use_outdated) report_key_use(loop.shared, claims);
+  if (found.expires_at) out.claims.expires_at = *found.expires_at;
+  out.rights = std::move(found.rights);
   co_return out;
 }
 
@@ -122,41 +108,34 @@ bool uses_cookie_auth(const http_request& request) {
 task<result<std::optional<cached_session>>> authenticate(loop_state& loop,
                                                          const http_request& request,
                                                          freshness wanted) {
-  auto token = bearer_token_of(request);
-  if (!token) co_return std::move(token).problem();
+  CO_TRY(token, bearer_token_of(request));
   const bool is_cookie = uses_cookie_auth(request);
-  if (is_cookie) *token = cookie_of(request, access_cookie);
+  if (is_cookie) token = cookie_of(request, access_cookie);
   std::optional<cached_session> session;
-  if (!*token) co_return session;
-  const auto* cached = loop.sessions.find(**token, loop.shared.now());
+  if (!token) co_return session;
+  const auto* cached = loop.sessions.find(*token, loop.shared.now());
   if (cached != nullptr && is_fresh(loop, *cached, wanted)) {
     session = *cached;
   } else {
-    auto checked = co_await check_and_cache_session(loop, **token, wanted);
-    if (!checked) co_return std::move(checked).problem();
-    session = *std::move(checked);
+    CO_TRY(checked, co_await check_and_cache_session(loop, *token, wanted));
+    session = std::move(checked);
   }
   if (!is_cookie) co_return session;
-  if (auto refusal = check_csrf_token(loop.shared.keys.csrf, request, session->claims))
-    co_return *std::move(refusal);
+  CO_TRY_VOID(check_csrf_token(loop.shared.keys.csrf, request, session->claims));
   co_return session;
 }
 
 task<result<session_claims>> redeem_ticket(loop_state& loop, std::string_view ticket) {
-  auto read = read_ticket(loop.shared.keys.ticket, ticket, loop.shared.now());
-  if (!read) co_return std::move(read).problem();
-  request_envelope use;
-  use.to = read->claims.user;
-  use.by = gateway_caller;
+  CO_TRY(read, read_ticket(loop.shared.keys.ticket, ticket, loop.shared.now()));
+  auto use = request_to(read.claims.user, user::use_ticket{read.claims.session}, gateway_caller,
+                        loop.shared.deadline());
   use.mode = request_mode::keyed;
-  use.id = read->use;
+  use.id = read.use;
   // A random fingerprint makes every further attempt to use the ticket fail as
   // idempotency_key_reused, or as idempotency_in_progress if it meets another attempt.
   use.fingerprint = loop.shared.ports.entropy.next() | 1;
-  use.body = packed_as<user::command>(user::use_ticket{read->claims.session});
-  use.deadline = loop.shared.deadline();
   auto response = co_await loop.entities->send(std::move(use));
-  if (response) co_return read->claims;
+  if (response) co_return read.claims;
   const auto why = response.problem().code;
   if (why == code::idempotency_key_reused || why == code::idempotency_in_progress)
     co_return problem{code::unauthenticated,

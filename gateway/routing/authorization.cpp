@@ -16,7 +16,7 @@ bool has_required_role(const route& row, const access_rights& rights) {
 /// Support must not set a price or put anything on sale: an accomplice could buy it.
 bool admits_acting_support(const route& row) {
   return !row.is_owner_only &&
-         (row.method == http_method::get || row.scope == "carts" || row.allows_support);
+         (row.at.method == http_method::get || row.scope == "carts" || row.allows_support);
 }
 
 std::optional<problem> check_scope(const route& row, const access_rights& rights) {
@@ -33,19 +33,10 @@ std::optional<problem> check_scope(const route& row, const access_rights& rights
 std::optional<problem> check_rights(const route& row, const access_rights& rights) {
   if (!has_required_role(row, rights))
     return problem{code::forbidden, "Your account lacks the role for this."};
-  if (rights.is_suspended && row.method != http_method::get && !row.allows_suspended)
+  if (rights.is_suspended && row.at.method != http_method::get && !row.allows_suspended)
     return account_suspended_problem();
   if (rights.is_api_key()) return check_scope(row, rights);
   return std::nullopt;
-}
-
-void remove_pickup_codes(std::string& json) {
-  // No text of a user can look like this, because quotation marks in texts are escaped.
-  constexpr std::string_view start = R"("pickup_code":")";
-  for (auto at = json.find(start); at != std::string::npos; at = json.find(start, at)) {
-    const auto quote = at + start.size() - 1;
-    json.replace(quote, json.find('"', quote + 1) + 1 - quote, "null");
-  }
 }
 
 }  // namespace resalehub

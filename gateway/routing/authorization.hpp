@@ -10,7 +10,4 @@ namespace resalehub {
 /// Refuses with forbidden if a role or a scope is missing, and with account_suspended.
 std::optional<problem> check_rights(const route& row, const access_rights& rights);
 
-/// Prepares a response for support that acts as a buyer. An order's pickup code releases its money.
-void remove_pickup_codes(std::string& json);
-
 }  // namespace resalehub

@@ -3,22 +3,10 @@
 #include <algorithm>
 #include <charconv>
 #include <string>
+#include "base/text.hpp"
 
 namespace resalehub {
 namespace {
-
-std::string_view trimmed(std::string_view text) {
-  while (!text.empty() && (text.front() == ' ' || text.front() == '\t')) text.remove_prefix(1);
-  while (!text.empty() && (text.back() == ' ' || text.back() == '\t')) text.remove_suffix(1);
-  return text;
-}
-
-std::string lowercased(std::string_view text) {
-  std::string out{text};
-  for (auto& c : out)
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c + 32);
-  return out;
-}
 
 /// Removes the text up to the next `separator` from the front of `rest` and returns it, trimmed.
 std::string_view take_until_separator(std::string_view& rest, char separator) {

@@ -12,6 +12,7 @@
 
 #include "actors/runtime/request.hpp"
 #include "gateway/routing/request_tracer.hpp"
+#include "gateway/routing/typed_request.hpp"
 #include "gateway/server/http_application.hpp"
 
 namespace resalehub {
@@ -24,6 +25,10 @@ class entity_client final : public response_sink,
   static std::shared_ptr<entity_client> create(loop_executor loop, entity_router& entities,
                                                request_tracer* tracer);
 
+  template <class Type>
+  task<result<typename Type::value_type>> call(typed_request<Type> request) {
+    return await_reply<Type>(send(std::move(request)));
+  }
   task<result<answer>> send(request_envelope request);
   /// Returns the responses in the order of the requests.
   task<std::vector<result<answer>>> send_all(std::vector<request_envelope> requests);

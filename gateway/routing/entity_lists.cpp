@@ -14,24 +14,21 @@ namespace {
 /// An upper bound for all keys, because every key is shorter than 64 bytes.
 const std::string key_upper_bound(64, '\xff');
 
-/// Queries all entities at once and appends to `items` the JSON of those that still exist and match
-/// the filter.
-task<std::optional<problem>> fetch_matching_entities(const request_context& context,
-                                                     const list_query& list,
-                                                     const std::vector<entity_id>& ids,
-                                                     std::vector<std::string>& items) {
-  std::vector<request_envelope> queries;
-  for (const auto& id : ids)
-    queries.push_back(context.make_request(id, request_mode::query, list.query));
+/// Sends the query to all entities at once, and appends to `items` the replies of those that still
+/// exist and match the filter.
+task<result<done>> fetch_matching_entities(const request_context& context, const list_query& list,
+                                           std::vector<request_envelope> queries,
+                                           document_of_answer read,
+                                           std::vector<document_ptr>& items) {
   auto* age = list.accepts_stale ? &context.age : nullptr;
   auto responses = co_await query_nearest(context.loop, std::move(queries), age);
   for (auto& response : responses) {
-    if (!response && response.problem().code != code::not_found)
-      co_return std::move(response).problem();
-    if (!response || (list.matches_entity && !list.matches_entity(response->bytes))) continue;
-    items.push_back(std::move(response->bytes));
+    if (!response && response.problem().code == code::not_found) continue;
+    if (!response) co_return std::move(response).problem();
+    CO_TRY(item, read(*response));
+    if (!list.matches_entity || list.matches_entity(*item)) items.push_back(std::move(item));
   }
-  co_return std::nullopt;
+  co_return done{};
 }
 
 }  // namespace
@@ -70,7 +67,7 @@ class index_row_reader {
     while (out.size() < count) {
       if (buffer_.empty() && (is_at_end_ || is_scan_budget_used_up())) break;
       if (buffer_.empty()) {
-        if (auto refusal = co_await scan(count)) co_return *std::move(refusal);
+        CO_TRY_VOID(co_await scan(count));
         continue;
       }
       auto row = std::move(buffer_.front());
@@ -101,11 +98,10 @@ class index_row_reader {
     auto reading = list_.read_rows ? list_.read_rows(last_key_.value_or(""), scan_rows_)
                                    : context_.loop.entities->scan_index(make_scan_after_key(
                                          context_, list_, last_key_, scan_rows_));
-    auto rows = co_await std::move(reading);
-    if (!rows) co_return std::move(rows).problem();
-    rows_read_ += rows->size();
-    is_at_end_ = rows->size() < scan_rows_;
-    buffer_.assign(std::make_move_iterator(rows->begin()), std::make_move_iterator(rows->end()));
+    CO_TRY(rows, co_await std::move(reading));
+    rows_read_ += rows.size();
+    is_at_end_ = rows.size() < scan_rows_;
+    buffer_.assign(std::make_move_iterator(rows.begin()), std::make_move_iterator(rows.end()));
     co_return std::nullopt;
   }
 
@@ -122,73 +118,58 @@ class index_row_reader {
 
 }  // namespace
 
-handler_result respond_with_entity_list(const request_context& context, list_query list) {
-  auto wanted = page_request_of(context);
-  if (!wanted) co_return std::move(wanted).problem();
-  index_row_reader reader{context, list, std::move(wanted->after)};
-  std::vector<std::string> items;
-  while (items.size() < wanted->limit) {
-    auto rows = co_await reader.next(wanted->limit - items.size());
-    if (!rows) co_return std::move(rows).problem();
-    if (rows->empty()) break;
-    std::vector<entity_id> ids;
-    for (const auto& row : *rows)
-      if (const auto id = row_key::id_at_end(row.key, list.kind)) ids.push_back(*id);
-    if (auto refusal = co_await fetch_matching_entities(context, list, ids, items))
-      co_return *std::move(refusal);
+handler_result respond_with_replies(const request_context& context, list_query list,
+                                    request_envelope query, document_of_answer read) {
+  CO_TRY(wanted, page_request_of(context));
+  index_row_reader reader{context, list, std::move(wanted.after)};
+  std::vector<document_ptr> items;
+  while (items.size() < wanted.limit) {
+    CO_TRY(rows, co_await reader.next(wanted.limit - items.size()));
+    if (rows.empty()) break;
+    std::vector<request_envelope> queries;
+    for (const auto& row : rows)
+      if (const auto id = row_key::id_at_end(row.key, list.kind))
+        queries.emplace_back(query).to = *id;
+    CO_TRY_VOID(co_await fetch_matching_entities(context, list, std::move(queries), read, items));
   }
   // Look for one more row, so that the last page does not promise another one that is empty.
   const auto last_key = reader.last_key();
   bool more = reader.has_more();
-  if (more && items.size() >= wanted->limit) {
-    const auto next = co_await reader.next(1);
-    if (!next) co_return next.problem();
-    more = !next->empty() || reader.has_more();
+  if (more && items.size() >= wanted.limit) {
+    CO_TRY(next, co_await reader.next(1));
+    more = !next.empty() || reader.has_more();
   }
-  co_return list_response(context, items, more && last_key ? *last_key : std::string{});
+  co_return list_response(context, std::move(items), more && last_key ? *last_key : std::string{});
 }
 
 task<result<index_page>> read_index_page(const request_context& context, const list_query& list) {
-  auto wanted = page_request_of(context);
-  if (!wanted) co_return std::move(wanted).problem();
-  index_row_reader reader{context, list, std::move(wanted->after)};
-  auto rows = co_await reader.next(wanted->limit + 1);
-  if (!rows) co_return std::move(rows).problem();
+  CO_TRY(wanted, page_request_of(context));
+  index_row_reader reader{context, list, std::move(wanted.after)};
+  CO_TRY(rows, co_await reader.next(wanted.limit + 1));
   auto last_key = reader.has_more() ? reader.last_key().value_or("") : std::string{};
-  if (rows->size() > wanted->limit) {
-    rows->pop_back();
-    last_key = rows->back().key;
+  if (rows.size() > wanted.limit) {
+    rows.pop_back();
+    last_key = rows.back().key;
   }
-  index_page page{.rows = *std::move(rows), .last_key = std::move(last_key)};
+  index_page page{.rows = std::move(rows), .last_key = std::move(last_key)};
   co_return page;
 }
 
 handler_result respond_with_index_rows(const request_context& context, list_query list,
-                                       result<std::string> (*to_item)(listed_row& row)) {
-  auto page = co_await read_index_page(context, list);
-  if (!page) co_return std::move(page).problem();
-  std::vector<std::string> items;
-  for (auto& row : page->rows) {
-    auto item = to_item(row);
-    if (!item) co_return std::move(item).problem();
-    items.push_back(*std::move(item));
+                                       document_of_row to_item,
+                                       std::optional<request_envelope> permission) {
+  if (permission) {
+    CO_TRY_VOID(page_request_of(context));  // every route checks its parameters first
+    if (permission->to.is_none()) co_return no_resource_problem();
+    CO_TRY_VOID(co_await context.send(*std::move(permission)));
   }
-  co_return list_response(context, items, page->last_key);
-}
-
-handler_result respond_with_rows_of_entity(const request_context& context, kind_prefix kind,
-                                           std::string query,
-                                           std::string (*index_of)(const entity_id&)) {
-  const auto id = entity_id_from_text(context.path_parameters.at(0));
-  if (!id || id->kind != kind)
-    co_return problem{code::not_found, "There is no resource at this address."};
-  if (auto page = page_request_of(context); !page) co_return std::move(page).problem();
-  auto request = context.make_request(*id, request_mode::query, std::move(query));
-  if (auto seen = co_await context.send(std::move(request)); !seen) co_return seen.problem();
-  list_query rows{.index = index_of(*id), .slot = id->slot};
-  const auto value_of =
-      +[](listed_row& row) -> result<std::string> { return std::move(row.value); };
-  co_return co_await respond_with_index_rows(context, std::move(rows), value_of);
+  CO_TRY(page, co_await read_index_page(context, list));
+  std::vector<document_ptr> items;
+  for (auto& row : page.rows) {
+    CO_TRY(item, to_item(row));
+    items.push_back(std::move(item));
+  }
+  co_return list_response(context, std::move(items), page.last_key);
 }
 
 }  // namespace resalehub

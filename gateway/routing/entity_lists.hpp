@@ -25,29 +25,20 @@ inline constexpr parameter_spec cursor_parameter{
     .kind = parameter_kind::opaque,
     .description = "`page.next_cursor` of the previous page. Leave it out for the first page."};
 
-/// The member `page` of a list, for the API document of lists that have further members.
-struct page_position {
-  std::optional<std::string> next_cursor;
-  bool has_more;
-};
-RESALEHUB_DESCRIBE(page_position, next_cursor, has_more)
-
 struct list_query {
   std::string index;
   std::string from{};  ///< first index key to read; empty: from the start of the index
   std::string to{};    ///< index key before which reading stops; empty: to the end of the index
   bool descending = false;
   std::optional<slot_number> slot{};  ///< slot that stores the index; empty: merge all partitions
-  // Only respond_with_entity_list() uses `kind`, `query` and `matches_entity`.
-  kind_prefix kind{};   ///< each key ends with the id of an entity of this kind
-  std::string query{};  ///< packed query that each entity answers with its JSON
-  /// Return whether an index row, or an entity's JSON, belongs to the list. Empty: all do.
+  kind_prefix kind{};                 ///< each key ends with the id of an entity of this kind
+  /// Return whether an index row, or an entity's reply, belongs to the list. Empty: all do.
   std::function<bool(std::string_view value)> matches_row{};
-  std::function<bool(const std::string& json)> matches_entity{};
+  std::function<bool(const json_document& reply)> matches_entity{};
   /// If set, takes the place of the index: returns at most `limit` rows after a key.
   std::function<task<result<std::vector<listed_row>>>(const std::string& after, std::size_t limit)>
       read_rows{};
-  bool accepts_stale = false;  ///< the nearest replicas may answer `query` (nearest_reads.hpp)
+  bool accepts_stale = false;  ///< the nearest replicas may answer the query (nearest_reads.hpp)
 };
 
 /// Returns a scan of the `rows` rows after `last_key` in the index, or of its first rows if there
@@ -55,8 +46,17 @@ struct list_query {
 scan make_scan_after_key(const request_context& context, const list_query& list,
                          const std::optional<std::string>& last_key, std::size_t rows);
 
-/// Responds with one page of the list: the JSON of the entities whose ids are in the index rows.
-handler_result respond_with_entity_list(const request_context& context, list_query list);
+handler_result respond_with_replies(const request_context& context, list_query list,
+                                    request_envelope query, document_of_answer read);
+
+/// Responds with one page of the list: the replies of the entities whose ids are in the index rows.
+template <class Query>
+handler_result respond_with_entity_list(const request_context& context, list_query list,
+                                        const Query& query) {
+  list.kind = protocol_of<Query>::id_type::kind;
+  return respond_with_replies(context, std::move(list), context.request_to({}, query),
+                              take_document<typename protocol_of<Query>::template reply_to<Query>>);
+}
 
 struct index_page {
   std::vector<listed_row> rows;
@@ -65,15 +65,29 @@ struct index_page {
 /// Reads the matching rows of the page that the request asks for.
 task<result<index_page>> read_index_page(const request_context& context, const list_query& list);
 
-/// Responds with one page of the index rows themselves, for lists whose items are not entities.
-/// `to_item` turns a row into JSON.
-handler_result respond_with_index_rows(const request_context& context, list_query list,
-                                       result<std::string> (*to_item)(listed_row& row));
+using document_of_row = result<document_ptr> (*)(listed_row& row);
 
-/// Responds with one page of the JSON rows of the entity that the path names, if that entity
-/// answers the caller's packed `query`.
-handler_result respond_with_rows_of_entity(const request_context& context, kind_prefix kind,
-                                           std::string query,
-                                           std::string (*index_of)(const entity_id&));
+/// For rows that clients see as they are stored (base/format_codec.hpp).
+template <class Row>
+result<document_ptr> stored_row(listed_row& row) {
+  return to_document(json_of_any_format<Row>(row.value));
+}
+
+/// Responds with one page of the index rows themselves, for lists whose items are not entities. If
+/// there is a `permission`, a query, its entity must answer it first.
+handler_result respond_with_index_rows(const request_context& context, list_query list,
+                                       document_of_row to_item,
+                                       std::optional<request_envelope> permission = {});
+
+/// Responds with one page of the stored rows of the entity that the path names, if that entity
+/// answers the caller's query.
+template <class Row, class Query>
+handler_result respond_with_rows_of_entity(const request_context& context, const Query& query,
+                                           auto index_of) {
+  using id_type = typename protocol_of<Query>::id_type;
+  const id_type id{context.addressed_entity(id_type::kind)};
+  return respond_with_index_rows(context, {.index = index_of(id), .slot = id.slot}, stored_row<Row>,
+                                 context.request_to(id, query));
+}
 
 }  // namespace resalehub

@@ -49,7 +49,6 @@ class live_channels {
   void subscribe(const std::string& channel, subscriber connection);
   void unsubscribe(const std::string& channel, const subscriber& connection);
 
-  bool has_subscribers(const std::string& channel) const { return by_channel_.contains(channel); }
   void publish(const encoded_pushes& batch);
   /// Closes the live connections of this session.
   void end_session(const user_id& user, std::uint64_t session);

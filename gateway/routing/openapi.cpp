@@ -50,8 +50,8 @@ std::string lower_case_method_name(http_method method) {
 
 /// Returns the function name for client generators, such as "get_v1_listings_id".
 std::string operation_id(const route& row) {
-  std::string out = lower_case_method_name(row.method);
-  for (const char c : row.pattern) {
+  std::string out = lower_case_method_name(row.at.method);
+  for (const char c : row.at.pattern) {
     const bool plain = (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '_';
     if (plain) out += c;
     else if (out.back() != '_') out += '_';
@@ -104,7 +104,7 @@ std::string path_parameter_of(std::string_view name, const api_resource& group) 
 
 std::string parameters_of(const route& row, const api_resource& group) {
   std::string out;
-  std::string_view rest = row.pattern;
+  std::string_view rest = row.at.pattern;
   for (auto open = rest.find('{'); open != std::string_view::npos; open = rest.find('{')) {
     const auto end = rest.find('}', open);
     append_comma_separated(out, path_parameter_of(rest.substr(open + 1, end - open - 1), group));
@@ -119,7 +119,7 @@ std::string parameters_of(const route& row, const api_resource& group) {
         out, R"({"in":"header","name":"Idempotency-Key","required":true,"description":)"
              R"("A new value for each operation, such as a UUID. A retry sends the same value.",)"
              R"("schema":{"type":"string","minLength":1,"maxLength":255}})");
-  if (row.accepts_if_match() && row.method != http_method::get)
+  if (row.accepts_if_match() && row.at.method != http_method::get)
     append_comma_separated(
         out, R"({"in":"header","name":"If-Match","description":)"
              R"("The ETag of the version that you have seen. If the resource has changed since, )"
@@ -203,11 +203,11 @@ std::string openapi_operation_json(const route& row, const api_resource& group,
   if (row.is_for_staff()) out += R"(,"x-role":)" + to_json_string(name_of(row.caller));
   if (!row.scope.empty()) out += R"(,"x-scope":)" + to_json_string(row.required_scope());
   out += R"(,"parameters":[)" + parameters_of(row, group) + "]";
-  if (row.body != nullptr) {
-    const auto schema = row.body->schema(schemas);
+  if (row.handler.body != nullptr) {
+    const auto schema = row.handler.body->schema(schemas);
     const auto example = example_for(schema, schemas, {row.example_values, group.example_values});
     out += std::string{R"(,"requestBody":{"required":)"} +
-           (row.body->may_be_absent ? "false" : "true") + R"(,"content":)" +
+           (row.handler.body->may_be_absent ? "false" : "true") + R"(,"content":)" +
            media_type_content_json("application/json", schema, example) + "}";
   }
   switch (row.caller) {
@@ -264,7 +264,7 @@ std::vector<code> problem_codes_of(const route& row) {
   if (row.caller != access::anonymous)
     out.insert({code::unauthenticated, code::token_expired, code::session_revoked});
   if (row.caller != access::anonymous || row.moves_money) out.insert(code::forbidden);
-  if (row.caller != access::anonymous && row.method != http_method::get && !row.allows_suspended)
+  if (row.caller != access::anonymous && row.at.method != http_method::get && !row.allows_suspended)
     out.insert(code::account_suspended);
   if (row.served_on != listener::public_api) out.insert(code::unauthenticated);
   if (row.effective_rate_class() != rate_class::none) out.insert(code::rate_limited);
@@ -273,13 +273,13 @@ std::vector<code> problem_codes_of(const route& row) {
   if (std::any_of(row.parameters.begin(), row.parameters.end(),
                   [](const parameter_spec& one) { return one.name == "cursor"; }))
     out.insert({code::invalid_cursor, code::cursor_expired});
-  if (row.pattern.find('{') != std::string_view::npos) out.insert(code::not_found);
+  if (row.at.pattern.find('{') != std::string_view::npos) out.insert(code::not_found);
   if (row.key == idempotency_key_rule::required)
     out.insert({code::idempotency_key_required, code::idempotency_key_reused,
                 code::idempotency_in_progress});
-  if (row.method != http_method::get)
+  if (row.at.method != http_method::get)
     out.insert({code::insufficient_storage, code::version_conflict});
-  if (row.body != nullptr)
+  if (row.handler.body != nullptr)
     out.insert({code::malformed_json, code::duplicate_key, code::json_too_deep,
                 code::length_required, code::unsupported_media, code::validation_failed,
                 code::unknown_field, code::out_of_range});
@@ -303,8 +303,8 @@ std::string openapi_document(const std::vector<api_resource>& resources, listene
     for (const auto& row : group.routes) {
       if (row.served_on != served_on && row.served_on != listener::both) continue;
       has_routes = true;
-      append_comma_separated(by_path[row.pattern],
-                             "\"" + lower_case_method_name(row.method) +
+      append_comma_separated(by_path[row.at.pattern],
+                             "\"" + lower_case_method_name(row.at.method) +
                                  "\":" + openapi_operation_json(row, group, schemas));
     }
     if (has_routes)

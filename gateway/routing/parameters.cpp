@@ -1,8 +1,8 @@
 #include "gateway/routing/parameters.hpp"
 
 #include <algorithm>
-#include <charconv>
 
+#include "base/text.hpp"
 #include "base/utf8.hpp"
 #include "gateway/server/ascii.hpp"
 #include "gateway/server/utf8_scan.hpp"
@@ -11,13 +11,6 @@ namespace resalehub {
 namespace {
 
 constexpr std::size_t word_size_max = 200;
-
-std::optional<std::int64_t> integer_from(std::string_view text) {
-  std::int64_t value = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
-  return value;
-}
 
 /// Turns "a|b|c" into "a, b, c".
 std::string join_choices(std::string_view choices) {
@@ -61,7 +54,7 @@ std::optional<problem> check_parameter(const parameter_spec& row, std::string_vi
                                                ".");
       return std::nullopt;
     case parameter_kind::integer: {
-      const auto number = integer_from(value);
+      const auto number = parse_number<std::int64_t>(value);
       if (!number || *number < row.low || *number > row.high)
         return parameter_problem(
             row.name, "The parameter " + std::string{row.name} + " must be a whole number from " +
@@ -146,7 +139,7 @@ result<parameters> read_parameters(std::string_view query, const parameter_specs
       return parameter_problem(*name, "Give the parameter " + *name + " only once.");
     // An empty parameter counts as missing, because HTML forms also send their empty fields.
     if (value->empty()) continue;
-    if (auto refusal = check_parameter(*row, *value)) return *std::move(refusal);
+    TRY_VOID(check_parameter(*row, *value));
     out.given_.emplace_back(*name, *value);
   }
   for (const auto& row : rows)
@@ -163,7 +156,7 @@ std::optional<std::string_view> parameters::text_value(std::string_view name) co
 
 std::optional<std::int64_t> parameters::integer_value(std::string_view name) const {
   const auto text = text_value(name);
-  return text ? integer_from(*text) : std::nullopt;
+  return text ? parse_number<std::int64_t>(*text) : std::nullopt;
 }
 
 std::string parameters::canonical_filters() const {

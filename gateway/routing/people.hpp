@@ -1,8 +1,7 @@
 #pragma once
-/// Fills in the names of people. Entities store only the id of a person, so their JSON has people
-/// as `{"id":"usr_...","display_name":""}` (actors/accounts/person.hpp). The dispatcher completes
-/// every response, so a new name shows everywhere at once. Live messages contain no names.
-/// A `rated_seller` (actors/accounts/rating.hpp) gets its rating in the same way.
+/// Fills in the names of people. Entities store only the id of a `person`. The dispatcher completes
+/// every response, so a new name shows everywhere at once. Live messages contain no names. A
+/// `rated_seller` gets its rating in the same way.
 /// Call all functions on the given loop, except forget_name_on_all_loops().
 
 #include <cstddef>
@@ -13,6 +12,7 @@
 #include "actors/entity/ids.hpp"
 #include "actors/runtime/request.hpp"
 #include "base/time.hpp"
+#include "gateway/routing/json_document.hpp"
 #include "gateway/server/loop.hpp"
 
 namespace resalehub {
@@ -22,7 +22,7 @@ struct gateway_services;
 
 struct rated_name {
   std::string name;
-  std::string rating_json = "null";
+  std::optional<resalehub::rating> rating = {};
 };
 
 /// Names that were looked up in the last seconds.
@@ -47,13 +47,13 @@ class name_cache {
   std::unordered_map<user_id, known_name> names_;
 };
 
-/// Writes the cached names into the JSON. Returns the people whose names are not cached.
-std::vector<user_id> fill_in_cached_names(loop_state& loop, std::string& json);
+/// Fills in the cached names. Returns the people whose names are not cached.
+std::vector<user_id> fill_in_cached_names(loop_state& loop, document_reader& found);
 
-/// Looks up the names of these people, caches them and writes them into the JSON. A person who
+/// Looks up the names of these people, caches them and fills them in. A person who
 /// cannot be read gets the last known name, or keeps the empty one.
 task<void> fill_in_missing_names(loop_state& loop, const std::vector<user_id>& missing,
-                                 std::string& json, data_age* age = nullptr);
+                                 document_reader& found, data_age* age = nullptr);
 
 /// Makes the loops of this node look up the name again. Call from any loop.
 void forget_name_on_all_loops(gateway_services& shared, const user_id& user);

@@ -11,10 +11,30 @@
 
 #include "actors/accounts/access_rights.hpp"
 #include "base/message_pack.hpp"
+#include "gateway/routing/json_document.hpp"
 #include "gateway/routing/loop_state.hpp"
+#include "gateway/routing/nearest_reads.hpp"
 #include "gateway/routing/route.hpp"
 
 namespace resalehub {
+
+inline problem no_resource_problem() {
+  return {code::not_found, "There is no resource at this address."};
+}
+
+/// Takes the reply for a client out of an answer. The document is null if there is no reply.
+using document_of_answer = result<document_ptr> (*)(answer& from);
+
+template <class Type>
+result<document_ptr> take_document([[maybe_unused]] answer& from) {
+  static_assert(Type::is_for_clients || Type::is_empty, "this reply is not for clients");
+  if constexpr (Type::is_empty) {
+    return document_ptr{};
+  } else {
+    TRY(reply, take_reply<Type>(from));
+    return to_document(std::move(reply));
+  }
+}
 
 struct request_context {
   const http_request& request;
@@ -25,9 +45,8 @@ struct request_context {
   access_rights rights{};
   bool has_dead_cookies = false;  ///< the request's cookies belong to a session that has ended
   parameters query_parameters{};
-  /// The parsed request body. Handlers read it with `body()`.
-  std::shared_ptr<const void> parsed_body{};
-  std::string key{};  ///< the Idempotency-Key, if the route requires one
+  std::shared_ptr<const void> parsed_body{};  ///< see `with_body`
+  std::string key{};                          ///< the Idempotency-Key, if the route requires one
   /// The request id derived from the Idempotency-Key; none if the route requires no key.
   request_id idempotent_request{};
   std::uint64_t fingerprint = 0;  ///< hash of the body; 0 without an Idempotency-Key
@@ -35,7 +54,7 @@ struct request_context {
   steady_instant deadline{};
   /// False if the entity has changed since the version in its ETag: respond with the body even if
   /// the client has this version.
-  bool is_version_exact = true;
+  mutable bool is_version_exact = true;
   mutable data_age age{};  ///< of the oldest replica that was read (nearest_reads.hpp)
 
   gateway_services& services() const { return loop.shared; }
@@ -51,17 +70,12 @@ struct request_context {
   /// Returns the signed-in user. Call it only in routes that require an access token.
   const user_id& user() const { return caller->user; }
 
-  template <class Body>
-  const Body& body() const {
-    return *static_cast<const Body*>(parsed_body.get());
-  }
-
   /// Returns the id in the path parameter with this number, counted from 0. Fails with not_found if
   /// it is malformed or of another kind.
   template <class Id>
   result<Id> path_id(std::size_t number = 0) const {
     if (const auto found = id_from_text<Id>(path_parameters.at(number))) return *found;
-    return problem{code::not_found, "There is no resource at this address."};
+    return no_resource_problem();
   }
 
   /// Returns an id for an entity that this request creates. A retry with the same Idempotency-Key
@@ -70,70 +84,118 @@ struct request_context {
 
   // -- requests to entities ----------------------------------------------------------------------
 
+  /// Makes a request on behalf of the caller. If the route requires an Idempotency-Key, the retry
+  /// of a command gets the first response.
+  template <class Message, class Protocol = protocol_of<Message>>
+  request_for<Message, Protocol> request_to(const typename Protocol::id_type& to,
+                                            const Message& message) const {
+    auto out = resalehub::request_to<Message, Protocol>(to, message, {}, deadline);
+    add_caller(out);
+    return out;
+  }
+  /// Makes a request of the gateway itself. The handler must have checked the client's right to it.
+  template <class Message, class Protocol = protocol_of<Message>>
+  request_for<Message, Protocol> gateway_request_to(const typename Protocol::id_type& to,
+                                                    const Message& message) const {
+    auto out = request_to<Message, Protocol>(to, message);
+    out.by = gateway_caller;
+    return out;
+  }
+  /// Makes a request that is no message of a protocol: to the controller, or to the runtime.
   request_envelope make_request(entity_id to, request_mode mode, std::string body) const;
+
+  /// Sends a command or query, and returns its reply.
+  template <class Type>
+  auto call(typed_request<Type> request) const {
+    return loop.entities->call(std::move(request));
+  }
+  template <class Message>
+  auto call(const typename protocol_of<Message>::id_type& to, const Message& message) const {
+    return call(request_to(to, message));
+  }
+  template <class Message>  // see the second rule at `handler_result`
+  requires(!std::is_reference_v<Message> && !std::is_trivially_copyable_v<Message>) void call(
+      const typename protocol_of<Message>::id_type&, Message&&) const = delete;
+
+  /// Sends a message to several entities at once. With `age`, replicas may answer a query.
+  template <class Message>
+  auto call_each(const std::vector<typename protocol_of<Message>::id_type>& ids,
+                 const Message& message, data_age* age = nullptr) const {
+    std::vector<request_envelope> requests(ids.size(), request_to({}, message));
+    for (std::size_t i = 0; i < ids.size(); ++i) requests[i].to = ids[i];
+    return await_replies<typename protocol_of<Message>::template reply_to<Message>>(
+        query_nearest(loop, std::move(requests), age));
+  }
+  template <class First, class Second>
+  auto call_both(typed_request<First> first, typed_request<Second> second) const {
+    std::vector<request_envelope> requests{std::move(first), std::move(second)};
+    return await_both<First, Second>(loop.entities->send_all(std::move(requests)));
+  }
+
+  /// Like `call`, but returns the facts of the answer, too.
+  template <class Type>
+  task<result<replied<typename Type::value_type>>> send(typed_request<Type> request) const {
+    return await_replied<Type>(loop.entities->send(std::move(request)));
+  }
   task<result<answer>> send(request_envelope request) const {
     return loop.entities->send(std::move(request));
   }
 
-  /// Makes a query on behalf of the caller. `Query` is the entity's variant of all queries,
-  /// `message` one of them.
-  template <class Query, class Alternative>
-  request_envelope query(entity_id to, const Alternative& message) const {
-    return make_request(to, request_mode::query, packed_as<Query>(message));
+  /// Sends a command or query, and responds with its reply, or with 204 if it has none. The ETag is
+  /// the `version` in the reply. That of a listing, for example, does not count reservations.
+  template <class Type>
+  handler_result relay(typed_request<Type> request) const {
+    return relay_reply(std::move(request), take_document<Type>);
   }
-  /// Makes a query on behalf of the gateway itself, because some queries are not allowed for users.
-  template <class Query, class Alternative>
-  request_envelope internal_query(entity_id to, const Alternative& message) const {
-    auto out = query<Query>(to, message);
-    out.by = gateway_caller;
-    return out;
+  template <class Message>
+  handler_result relay(const typename protocol_of<Message>::id_type& to,
+                       const Message& message) const {
+    return relay(request_to(to, message));
   }
-  /// Makes a request with a packed command on behalf of the caller. If the route requires an
-  /// Idempotency-Key, a retry gets the first response.
-  request_envelope packed_command(entity_id to, std::string command) const {
-    return make_request(to,
-                        idempotent_request.is_none() ? request_mode::command : request_mode::keyed,
-                        std::move(command));
+  /// Relays to the entity that the path's first parameter names, or to the caller's account if the
+  /// route `addresses_caller`.
+  template <class Message, class Protocol = protocol_of<Message>>
+  handler_result relay_to_path(const Message& message) const {
+    return relay(request_to<Message, Protocol>(
+        typename Protocol::id_type{addressed_entity(Protocol::id_type::kind)}, message));
   }
-  template <class Command, class Alternative>
-  request_envelope command(entity_id to, const Alternative& message) const {
-    return packed_command(to, packed_as<Command>(message));
+
+  /// Scans an index within the request's deadline.
+  task<result<std::vector<listed_row>>> read_rows(scan wanted) const {
+    wanted.deadline = deadline;
+    return loop.entities->scan_index(std::move(wanted));
   }
-  /// Makes a command of the gateway itself. The handler must have checked the client's right to it.
-  template <class Command, class Alternative>
-  request_envelope internal_command(entity_id to, const Alternative& message) const {
-    auto out = command<Command>(to, message);
-    out.by = gateway_caller;
-    return out;
-  }
+
+  void add_caller(request_envelope& to) const;
+  /// Returns an empty id if the path names no entity of this kind.
+  entity_id addressed_entity(kind_prefix kind) const;
+  handler_result relay_reply(request_envelope sent, document_of_answer read) const;
 };
-
-/// Sends a packed command or query to the entity that the route is about, and returns its response:
-/// the entity of kind `kind` that the path's first parameter names, or the caller's own user
-/// entity.
-handler_result send_to_entity(request_context& context, kind_prefix kind, request_mode mode,
-                              std::string packed_message);
-
-/// Makes the version in the entity's JSON its ETag. It can be lower than the number of events: the
-/// version of a listing does not count reservations.
-void use_json_version_as_etag(request_context& context, answer& response);
 
 // -- responses -----------------------------------------------------------------------------------
 
-http_response json_response(int status, std::string body);
-/// Returns the entity's JSON unchanged, with its version as ETag: 201 if the entity was created,
-/// else 200.
-http_response to_http_response(answer&& from);
-result<http_response> to_http_response(result<answer>&& from);
+/// Returns a response with this value as JSON.
+template <class T>
+http_response json_response(int status, T value) {
+  http_response out{.status = status, .document = to_document(std::move(value))};
+  out.fields.reserve(8);  // the dispatcher adds about six headers
+  return out;
+}
+inline http_response no_content() { return {.status = 204}; }
 
-/// Decodes an entity's response from MessagePack. Fails with `internal` if it is not a T.
+/// Returns 201 if the entity was created, else 200, with the version as the ETag.
+http_response to_http_response(const answer& from, document_ptr body);
+template <class Reply>
+result<http_response> to_http_response(result<replied<Reply>> from) {
+  if (!from) return std::move(from).problem();
+  return to_http_response(*from, to_document(std::move(from->reply)));
+}
+
+/// Decodes the response to a request of `make_request`.
 template <class T>
 result<T> unpack_answer(result<answer>&& from) {
   if (!from) return std::move(from).problem();
-  T out{};
-  if (!unpack(from->bytes, out))
-    return problem{code::internal, "The server could not read a response of its own."};
-  return out;
+  return decode_packed<T>(from->bytes);
 }
 
 // -- lists ---------------------------------------------------------------------------------------
@@ -145,9 +207,28 @@ struct page_request {
 };
 result<page_request> page_request_of(const request_context& context);
 
-/// Returns {"data":[...],"page":{...}} with a Link header to the next page. `last_key` is the key
-/// of the last row that was read; empty if there is no next page.
-http_response list_response(const request_context& context, const std::vector<std::string>& items,
-                            std::string_view last_key, std::string_view items_name = "data");
+struct page_position {
+  std::optional<std::string> next_cursor;
+  bool has_more;
+};
+RESALEHUB_DESCRIBE(page_position, next_cursor, has_more)
+
+/// Returns the position after a page, and adds the header Link to the next one. `last_key` is the
+/// key of the last row that was read; empty if there is no next page.
+page_position link_next_page(const request_context& context, std::string_view last_key,
+                             http_response& response);
+
+/// Responds with a struct whose member `page` this function sets.
+template <class Page>
+http_response page_response(const request_context& context, Page shown, std::string_view last_key) {
+  http_response out;
+  shown.page = link_next_page(context, last_key, out);
+  out.document = to_document(std::move(shown));
+  return out;
+}
+
+/// Responds with {"data":[...],"page":{...}}.
+http_response list_response(const request_context& context, std::vector<document_ptr> items,
+                            std::string_view last_key);
 
 }  // namespace resalehub

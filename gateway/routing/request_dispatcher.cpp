@@ -35,7 +35,7 @@ std::string redact_path(std::string_view path, std::string_view route) {
 
 freshness freshness_for(const route& row) {
   if (row.is_for_staff() || row.checks_standing) return freshness::exact;
-  return row.method == http_method::get ? freshness::for_reading : freshness::for_writing;
+  return row.at.method == http_method::get ? freshness::for_reading : freshness::for_writing;
 }
 
 task<std::optional<problem>> check_access(request_context& context) {
@@ -83,23 +83,20 @@ std::optional<problem> check_headers_and_parameters(request_context& context) {
   const auto& row = context.row;
   if (row.responses.front().media_type == "application/json")
     if (auto refusal = check_accept(context.request)) return refusal;
-  auto given = read_parameters(context.request.query, row.parameters);
-  if (!given) return std::move(given).problem();
-  context.query_parameters = *std::move(given);
+  TRY(given, read_parameters(context.request.query, row.parameters));
+  context.query_parameters = std::move(given);
   if (row.key == idempotency_key_rule::required) {
-    auto key = idempotency_key_of(context.request);
-    if (!key) return std::move(key).problem();
-    context.key = *std::move(key);
+    TRY(key, idempotency_key_of(context.request));
+    context.key = std::move(key);
     context.idempotent_request = idempotent_request_id_of({.caller = context.caller_id(),
-                                                           .method = name_of(row.method),
-                                                           .pattern = row.pattern,
+                                                           .method = name_of(row.at.method),
+                                                           .pattern = row.at.pattern,
                                                            .path = context.request.path},
                                                           context.key);
   }
-  auto expected = expected_version_of(context.request);
-  if (!expected) return std::move(expected).problem();
-  context.expected_version = *expected;
-  if (context.expected_version && !row.accepts_if_match() && row.method != http_method::get)
+  TRY(expected, expected_version_of(context.request));
+  context.expected_version = expected;
+  if (context.expected_version && !row.accepts_if_match() && row.at.method != http_method::get)
     return problem{code::version_conflict,
                    "Leave out If-Match: there is no resource with a version at this address."};
   return std::nullopt;
@@ -107,7 +104,7 @@ std::optional<problem> check_headers_and_parameters(request_context& context) {
 
 std::optional<problem> parse_json_body(request_context& context) {
   const auto& request = context.request;
-  const auto* type = context.row.body;
+  const auto* type = context.row.handler.body;
   if (type == nullptr) {
     if (request.body.empty() || context.row.takes_raw_body) return std::nullopt;
     return problem{code::unexpected_body, "Send this request without a body."};
@@ -123,9 +120,8 @@ std::optional<problem> parse_json_body(request_context& context) {
   } else if (auto refusal = check_content_type(request)) {
     return refusal;
   }
-  auto parsed = type->read(body);
-  if (!parsed) return std::move(parsed).problem();
-  context.parsed_body = *std::move(parsed);
+  TRY(parsed, type->read(body));
+  context.parsed_body = std::move(parsed);
   if (context.row.key == idempotency_key_rule::required)
     context.fingerprint = body_fingerprint_of(context.services().keys.fingerprint,
                                               type->canonical(context.parsed_body.get()));
@@ -161,13 +157,15 @@ void apply_if_none_match(const request_context& context, http_response& response
   if (tag == nullptr || !matches_if_none_match(context.request, *tag)) return;
   response.status = 304;
   response.body.clear();
+  response.document.reset();
 }
 
 void add_route_headers(const request_context& context, const rate_limit_result& limit,
                        http_response& response) {
   const auto& row = context.row;
-  response.route = row.pattern;
-  const bool is_public = row.method == http_method::get && row.caller == access::optional_sign_in;
+  response.route = row.at.pattern;
+  const bool is_public =
+      row.at.method == http_method::get && row.caller == access::optional_sign_in;
   // The owner may see more than others: caches must keep the responses to different callers apart.
   if (is_public) response.fields.emplace_back("Vary", "Authorization, Cookie");
   if (context.has_dead_cookies) delete_session_cookies(response);
@@ -235,7 +233,7 @@ task<http_response> request_dispatcher::dispatch(http_request& request) {
     co_return response;
   }
   // Await before building the aggregate below, because g++ 12 miscompiles an await inside it: see
-  // request_handler.
+  // handler_result.
   auto& loop = shared_.loop_of(co_await boost::asio::this_coro::executor);
   request_context context{.request = request,
                           .row = *matched->row,
@@ -246,17 +244,21 @@ task<http_response> request_dispatcher::dispatch(http_request& request) {
   if (auto refusal = co_await check_request(context, limit)) {
     response = to_response(*refusal, request);
   } else {
-    auto outcome = co_await context.row.handler(context);
+    auto outcome = co_await context.row.handler.run(context);
     response = outcome ? *std::move(outcome) : to_response(outcome.problem(), request);
   }
   apply_if_none_match(context, response);
   add_route_headers(context, limit, response);
   if (response.content_type.starts_with("image/")) co_return response;  // its bytes must not change
-  if (context.rights.support) remove_pickup_codes(response.body);
-  auto* age = context.age ? &context.age : nullptr;
-  const auto unnamed_people = fill_in_cached_names(loop, response.body);
-  if (!unnamed_people.empty())
-    co_await fill_in_missing_names(loop, unnamed_people, response.body, age);
+  if (const auto document = std::exchange(response.document, {})) {
+    document_reader reader{.is_support = context.rights.support.has_value()};
+    document->prepare_for(reader);
+    auto* age = context.age ? &context.age : nullptr;
+    const auto unnamed_people = fill_in_cached_names(loop, reader);
+    if (!unnamed_people.empty()) co_await fill_in_missing_names(loop, unnamed_people, reader, age);
+    response.body.reserve(1024);
+    document->write_to(response.body);
+  }
   compress_response(request, response);
   co_return response;
 }
@@ -305,7 +307,7 @@ task<std::optional<problem>> request_dispatcher::check_request(request_context& 
                                                                rate_limit_result& limit) {
   if (auto refusal = co_await check_access(context)) co_return refusal;
   // Do not move the conditional expression into co_await, because g++ 12 would evaluate both
-  // branches: see request_handler.
+  // branches: see handler_result.
   // Guests are limited by address, because anybody can get further guest tokens.
   const auto bucket = context.caller && !context.caller->is_guest()
                           ? to_text(context.caller->user)
@@ -332,9 +334,8 @@ std::optional<problem> request_dispatcher::check_admin_token(const http_request&
   }
   const auto matched = matcher_.match(request.method, request.path);
   if (matched && matched->row != nullptr && matched->row->is_static_page) return std::nullopt;
-  const auto given = bearer_token_of(request);
-  if (!given) return given.problem();
-  if (*given && equals_in_constant_time(**given, token)) return std::nullopt;
+  TRY(given, bearer_token_of(request));
+  if (given && equals_in_constant_time(*given, token)) return std::nullopt;
   return problem{code::unauthenticated,
                  "Send the admin token in the header Authorization, as \"Bearer <token>\"."};
 }
@@ -361,7 +362,7 @@ task<upgrade_result> request_dispatcher::upgrade(http_request& request) {
   auto accepted = co_await accept_websocket(request, *row);
   if (accepted) co_return upgrade_result{*std::move(accepted)};
   auto response = to_response(accepted.problem(), request);
-  response.route = row->pattern;
+  response.route = row->at.pattern;
   response.fields.emplace_back("Cache-Control", "no-store");
   co_return upgrade_result{std::move(response)};
 }

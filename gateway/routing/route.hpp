@@ -3,6 +3,7 @@
 /// API document says about it. The files in gateway/api/ build their routes once at start; after
 /// that they never change, so any thread may read them.
 
+#include <concepts>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -42,7 +43,7 @@ BOOST_DESCRIBE_ENUM(access, anonymous, optional_sign_in, signed_in, signed_in_or
 enum class listener : std::uint8_t { public_api, admin, both };
 enum class idempotency_key_rule : std::uint8_t { no, required };
 
-/// Reads, re-encodes and describes request bodies of one C++ type. Use `&json_body<T>`.
+/// Reads, re-encodes and describes request bodies of one C++ type.
 struct body_type {
   bool may_be_absent = false;  ///< an empty body is read as {}
   result<std::shared_ptr<const void>> (*read)(std::string_view json) = nullptr;
@@ -66,19 +67,35 @@ struct success_response_spec {
 /// Answers a request that has passed the checks of its route. Runs on the request's loop.
 ///
 /// Handlers are coroutines, and g++ 12 miscompiles some coroutines: it copies objects byte by byte,
-/// so that a short std::string in them points into the old object. Three rules avoid its bugs:
-/// - Take no lambda by value, and in a coroutine template no aggregate either. That is why commands
-///   are passed on as packed bytes.
+/// so that a short std::string in them points into the old object. Four rules avoid its bugs:
+/// - Take no lambda by value, and in a coroutine template no aggregate either.
+/// - In a `co_await` expression, initialise no aggregate that has a string or a container. Store
+///   it in a variable first.
 /// - Put no `co_await` between the braces that initialise an aggregate. Await first, then build it.
 /// - Put no conditional expression inside a `co_await` expression: both branches would be
 ///   evaluated. Store the result of `a ? b : c` in a variable first.
 using handler_result = task<result<http_response>>;
-using request_handler = handler_result (*)(request_context& context);
+
+struct request_handler {
+  using function = handler_result (*)(request_context& context);
+
+  constexpr request_handler() = default;
+  template <std::convertible_to<function> Function>
+  constexpr request_handler(Function given, const body_type* read = nullptr)
+      : run(given), body(read) {}
+
+  function run = nullptr;
+  const body_type* body = nullptr;  ///< set by `with_body` of route_templates.hpp
+};
 using websocket_acceptor = task<result<websocket_accepted>> (*)(request_context& context);
 
-struct route {
+struct route_address {
   http_method method;
   std::string_view pattern;  ///< pattern of the path, such as "/v1/listings/{id}"
+};
+
+struct route {
+  route_address at;
   std::string_view summary;  ///< what the operation does, as a sentence: "Puts a listing on sale."
   /// Further notes for the API document: who may call the route, what a retry does, what the
   /// response means.
@@ -89,14 +106,13 @@ struct route {
   idempotency_key_rule key = idempotency_key_rule::no;
   /// The route's rate limit class. The default is `read` for GET and `write` for other methods.
   std::optional<rate_class> rate{};
-  parameter_specs parameters{};     ///< query parameters that the route accepts
-  const body_type* body = nullptr;  ///< null: the route takes no body
+  parameter_specs parameters{};  ///< query parameters that the route accepts
 
-  request_handler handler = nullptr;
+  request_handler handler{};
   /// Set if a GET is a WebSocket handshake; `handler` then answers HEAD only.
   websocket_acceptor accept_websocket = nullptr;
 
-  std::vector<success_response_spec> responses{};
+  std::vector<success_response_spec> responses{};  ///< none: 204
   std::vector<code> problems{};  ///< further problem codes; problem_codes_of() adds the common ones
   /// A JSON object with values for this route's examples; see `api_resource::example_values`.
   std::string_view example_values{};
@@ -137,14 +153,14 @@ struct route {
   bool is_for_staff() const { return caller >= access::staff; }
   std::string required_scope() const {
     if (scope.empty()) return {};
-    return std::string{scope} + (method == http_method::get ? ":read" : ":write");
+    return std::string{scope} + (at.method == http_method::get ? ":read" : ":write");
   }
   rate_class effective_rate_class() const {
-    return rate.value_or(method == http_method::get ? rate_class::read : rate_class::write);
+    return rate.value_or(at.method == http_method::get ? rate_class::read : rate_class::write);
   }
   /// Returns whether the route concerns an existing entity, whose version If-Match can name.
   bool accepts_if_match() const {
-    return addresses_caller || pattern.find('{') != std::string_view::npos;
+    return addresses_caller || at.pattern.find('{') != std::string_view::npos;
   }
 };
 

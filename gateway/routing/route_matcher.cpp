@@ -1,7 +1,6 @@
 #include "gateway/routing/route_matcher.hpp"
 
 #include <algorithm>
-#include <optional>
 
 #include "base/check.hpp"
 
@@ -36,9 +35,9 @@ bool pattern_matches_path(const std::vector<std::string_view>& pattern,
 route_matcher::route_matcher(const std::vector<api_resource>& resources, listener served_on) {
   for (const auto& group : resources)
     for (const auto& row : group.routes) {
-      check(row.handler != nullptr, "every route has a handler");
+      check(row.handler.run != nullptr, "every route has a handler");
       if (row.served_on == served_on || row.served_on == listener::both)
-        routes_.push_back({&row, split_path(row.pattern)});
+        routes_.push_back({&row, split_path(row.at.pattern)});
     }
   for (const auto& [row, parts] : routes_)
     if (row->accept_websocket != nullptr) websockets_.push_back(row);
@@ -57,15 +56,15 @@ result<matched_route> route_matcher::match(http_method method, std::string_view 
   matched_route out;
   for (const auto& [row, parts] : routes_) {
     if (parts.size() != given.size() || !pattern_matches_path(parts, given)) continue;
-    if (row->method == wanted) {
+    if (row->at.method == wanted) {
       out.row = row;
       for (std::size_t i = 0; i < parts.size(); ++i)
         if (is_parameter(parts[i])) out.path_parameters.push_back(std::move(given[i]));
       return out;
     }
     if (!out.allowed_methods.empty()) out.allowed_methods += ", ";
-    out.allowed_methods += name_of(row->method);
-    if (row->method == http_method::get) out.allowed_methods += ", HEAD";
+    out.allowed_methods += name_of(row->at.method);
+    if (row->at.method == http_method::get) out.allowed_methods += ", HEAD";
   }
   if (!out.allowed_methods.empty()) return out;
   const bool has_extra_slash = path.ends_with('/') && !path.ends_with("//") && path.size() > 1;
@@ -76,7 +75,7 @@ result<matched_route> route_matcher::match(http_method method, std::string_view 
 
 const route* route_matcher::find_websocket(std::string_view path) const {
   for (const auto* row : websockets_)
-    if (row->pattern == path) return row;
+    if (row->at.pattern == path) return row;
   return nullptr;
 }
 

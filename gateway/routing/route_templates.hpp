@@ -12,6 +12,7 @@
 #include "base/json.hpp"
 #include "base/message_pack.hpp"
 #include "base/schema.hpp"
+#include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/openapi.hpp"
 #include "gateway/routing/request_context.hpp"
 
@@ -19,16 +20,29 @@ namespace resalehub {
 
 struct empty_body {};  ///< for requests whose body is {} or missing
 
-template <class Body>
+template <class Body, bool MayBeAbsent = std::is_empty_v<Body>>
 inline constexpr body_type json_body{
-    .may_be_absent = std::is_empty_v<Body>,
+    .may_be_absent = MayBeAbsent,
     .read = [](std::string_view json) -> result<std::shared_ptr<const void>> {
-      auto body = from_json<Body>(json);
-      if (!body) return std::move(body).problem();
-      return std::shared_ptr<const void>{std::make_shared<Body>(*std::move(body))};
+      TRY(body, from_json<Body>(json));
+      return std::shared_ptr<const void>{std::make_shared<Body>(std::move(body))};
     },
     .canonical = [](const void* body) { return to_json(*static_cast<const Body*>(body)); },
     .schema = [](schema_registry& schemas) { return schemas.of<Body>(schema_use::request); }};
+
+template <class Body>
+Body body_of_handler(handler_result (*)(request_context&, const Body&));
+
+/// Makes the handler of a route from a function that also takes the request's body. A POST or PUT
+/// whose handler takes none accepts an `empty_body`.
+template <auto Function, bool MayBeAbsent = false, class Body = decltype(body_of_handler(Function))>
+inline constexpr request_handler with_body{
+    [](request_context& context) {
+      return Function(context, *static_cast<const Body*>(context.parsed_body.get()));
+    },
+    &json_body<Body, MayBeAbsent>};
+template <auto Function>
+inline constexpr request_handler with_optional_body = with_body<Function, true>;
 
 /// Describes a successful response with a `View` as JSON.
 template <class View>
@@ -46,6 +60,14 @@ success_response_spec page_response_spec() {
                 return page_schema(schemas.of<View>(schema_use::response));
               },
           .description = "One page of the list."};
+}
+
+/// Completes the route of a list whose items are a `View`.
+template <class View>
+route list_route(route row) {
+  row.parameters.insert(row.parameters.end(), {limit_parameter, cursor_parameter});
+  row.responses = {page_response_spec<View>()};
+  return row;
 }
 
 /// Describes a successful response with text that is not JSON.
@@ -66,40 +88,44 @@ inline route admin_route(route row) {
   return row;
 }
 
-/// Routes that pass a command or query to an entity as it is and return the entity's response. The
-/// first parameter of the path names the entity, unless the route `addresses_caller`. Routes that
-/// need more than that have a handler of their own.
-template <class Id, class Command, class Query, class View>
+/// Completes routes that pass a command or query to an entity as it is, and respond with its reply.
+/// With `IdOfUser`, a function, the entity is one of the caller's own. Else see `relay_to_path`.
+template <class Protocol, auto IdOfUser = nullptr>
 struct entity_routes {
-  /// Completes a route that sends a command: sets its handler, body and response. `Alternative` is
-  /// the command, one of the variant `Command`. If a `Body` is given, the command is constructed
-  /// from the request's body. A DELETE has no body.
-  template <class Alternative, class Body = empty_body>
+  /// If a `Body` is given, the command is constructed from the request's body.
+  template <class Command, class Body = void>
   static route command(route row) {
-    row.handler = [](request_context& context) -> handler_result {
-      if constexpr (std::is_empty_v<Body>) {
-        static const std::string packed_command = packed_as<Command>(Alternative{});
-        return send_to_entity(context, Id::kind, request_mode::command, packed_command);
-      } else {
-        return send_to_entity(context, Id::kind, request_mode::command,
-                              packed_as<Command>(Alternative{context.body<Body>()}));
-      }
-    };
-    if (row.method != http_method::del) row.body = &json_body<Body>;
-    if (row.responses.empty()) row.responses = {json_response_spec<View>()};
-    return row;
+    if constexpr (std::is_void_v<Body>) row.handler = send<Command>;
+    else row.handler = with_body<send_with_body<Command, Body>>;
+    return with_reply<Command>(std::move(row));
   }
 
-  /// Completes a route that sends a query: sets its handler and response. `Alternative` is the
-  /// query, one of the variant `Query`.
-  template <class Alternative>
+  template <class Query>
   static route query(route row) {
-    row.handler = [](request_context& context) -> handler_result {
-      static const std::string packed_query = packed_as<Query>(Alternative{});
-      return send_to_entity(context, Id::kind, request_mode::query, packed_query);
-    };
-    if (row.responses.empty()) row.responses = {json_response_spec<View>()};
-    row.supports_if_none_match = true;
+    row.handler = send<Query>;
+    row.supports_if_none_match = std::is_null_pointer_v<decltype(IdOfUser)>;
+    return with_reply<Query>(std::move(row));
+  }
+
+ private:
+  template <class Message>
+  static handler_result relay(request_context& context, const Message& message) {
+    if constexpr (std::is_null_pointer_v<decltype(IdOfUser)>)
+      return context.relay_to_path<Message, Protocol>(message);
+    else return context.relay(IdOfUser(context.user()), message);
+  }
+  template <class Message>
+  static handler_result send(request_context& context) {
+    return relay(context, Message{});
+  }
+  template <class Command, class Body>
+  static handler_result send_with_body(request_context& context, const Body& body) {
+    return relay(context, Command{body});
+  }
+  template <class Message>
+  static route with_reply(route row) {
+    using type = typename Protocol::template reply_to<Message>;
+    if (row.responses.empty()) row.responses = {json_response_spec<typename type::value_type>()};
     return row;
   }
 };

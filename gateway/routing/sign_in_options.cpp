@@ -11,17 +11,17 @@ result<sign_in_options> sign_in_options_of(const options& set) {
   };
   sign_in_options out{.proof_lifetime = *set.auth_proof_ms,
                       .payout_hold = *set.auth_payout_hold_ms,
-                      .client_codes_per_h = *set.otp_client_per_h,
-                      .account_codes_per_day = *set.otp_account_per_day,
-                      .prefix_sms_per_day = *set.otp_sms_prefix_per_day,
-                      .sms_per_day = *set.otp_sms_per_day,
-                      .sms_prefixes = *set.sms_prefixes,
-                      .requires_code = *set.signup_require_code,
-                      .requires_invitation = *set.signup_require_invitation};
+                      .admission = {.client_codes_per_h = *set.otp_client_per_h,
+                                    .account_codes_per_day = *set.otp_account_per_day,
+                                    .prefix_sms_per_day = *set.otp_sms_prefix_per_day,
+                                    .sms_per_day = *set.otp_sms_per_day,
+                                    .sms_prefixes = *set.sms_prefixes,
+                                    .requires_code = *set.signup_require_code,
+                                    .requires_invitation = *set.signup_require_invitation}};
   for (const auto& domain : *set.signup_denied_domains) {
     const auto address = email_claim::normalize_email("a@" + domain);
     if (!address) return invalid("signup.denied_domains: " + domain + " is not a domain");
-    out.denied_domains.push_back(address->substr(2));
+    out.admission.denied_domains.push_back(address->substr(2));
   }
   if (const auto& url = *set.signup_hook_url; !url.empty()) {
     if (!is_confidential_url(url)) return invalid("signup.hook_url must start with https://");

@@ -4,8 +4,8 @@
 
 #include <optional>
 #include <string>
-#include <vector>
 
+#include "actors/accounts/admission.hpp"
 #include "base/result.hpp"
 #include "gateway/auth/webhook_secret.hpp"
 
@@ -30,14 +30,7 @@ struct oidc_options {
 struct sign_in_options {
   milliseconds proof_lifetime;
   milliseconds payout_hold;
-  std::int64_t client_codes_per_h;
-  std::int64_t account_codes_per_day;
-  std::int64_t prefix_sms_per_day;
-  std::int64_t sms_per_day;
-  std::vector<std::string> sms_prefixes;  ///< empty: all numbers, which only the sandbox allows
-  bool requires_code;
-  bool requires_invitation;
-  std::vector<std::string> denied_domains = {};  ///< in lower case
+  resalehub::admission::rules admission;
   std::optional<signup_hook_options> hook = {};
   std::optional<oidc_options> oidc = {};
 };

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "base/log.hpp"
+#include "base/text.hpp"
 #include "gateway/server/request_target.hpp"
 
 namespace resalehub {
@@ -26,12 +27,6 @@ bool is_in_network(const ip::address_v6& address, const ip::address_v6& first, i
     if (((given[i] ^ wanted[i]) & mask) != 0) return false;
   }
   return true;
-}
-
-std::string_view trimmed(std::string_view text) {
-  while (!text.empty() && (text.front() == ' ' || text.front() == '\t')) text.remove_prefix(1);
-  while (!text.empty() && (text.back() == ' ' || text.back() == '\t')) text.remove_suffix(1);
-  return text;
 }
 
 /// Appends the parts of a list such as "a, b;c" that stand between separators.

@@ -39,6 +39,7 @@ struct http_request {
 };
 
 class body_stream;
+class json_document;
 
 struct http_response {
   int status = 200;
@@ -50,6 +51,8 @@ struct http_response {
   std::string_view route = "-";  ///< the route's path pattern, as a label of metrics
   /// If set, this is sent instead of `body`, and then the connection is closed.
   std::shared_ptr<body_stream> stream = {};
+  /// A handler's value, which the dispatcher writes into `body` (routing/json_document.hpp).
+  std::shared_ptr<json_document> document = {};
 };
 
 /// Returns the problem as application/problem+json (RFC 9457), with the request id, whether a retry

@@ -177,7 +177,7 @@ http_server::http_server(http_server_parts parts)
 http_server::~http_server() = default;
 
 result<std::uint16_t> http_server::listen(const std::string& address, std::uint16_t port) {
-  if (auto opened = acceptor_->load_certificate(); !opened) return std::move(opened).problem();
+  TRY_VOID(acceptor_->load_certificate());
   error_code error;
   auto parsed = asio::ip::make_address(address, error);
   if (!error) error = acceptor_->bind({parsed, port});

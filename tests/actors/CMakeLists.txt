@@ -1,4 +1,5 @@
 resalehub_test(actors
+  accounts/admission_test.cpp
   accounts/consents_test.cpp
   accounts/deletion_test.cpp
   accounts/email_claim_test.cpp
@@ -12,10 +13,12 @@ resalehub_test(actors
   catalog/wishlist_test.cpp
   community/inbox_test.cpp
   community/notified_transitions_test.cpp
+  community/order_rules_test.cpp
   community/review_test.cpp
   community/room_list_test.cpp
   community/room_test.cpp
   entity/entity_test.cpp
+  entity/protocol_test.cpp
   entity_kinds_test.cpp
   integration/consumer_test.cpp
   integration/event_log_test.cpp

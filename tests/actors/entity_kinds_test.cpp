@@ -121,6 +121,28 @@ TEST_CASE("the check of transitions names each difference from the table") {
 
 namespace {
 
+std::string as_markdown(const transition_descriptions& transitions) {
+  std::string out = "| From | Action | By | To |\n| --- | --- | --- | --- |\n";
+  for (const auto& row : transitions) {
+    for (const auto cell : {row.from, row.action, row.who, row.to})
+      (out += "| ") += cell, out += ' ';
+    out += "|\n";
+  }
+  return out;
+}
+
+/// Returns a Mermaid state diagram.
+std::string as_mermaid(const transition_descriptions& transitions) {
+  std::string out = "stateDiagram-v2\n";
+  for (const auto& row : transitions) {
+    if (row.from == row.to) continue;  // the diagram shows changes of the phase only
+    ((out += "  ") += row.from == "absent" ? "[*]" : row.from) += " --> ";
+    ((out += row.to == "absent" ? "[*]" : row.to) += " : ") += row.action;
+    out += '\n';
+  }
+  return out;
+}
+
 constexpr std::string_view introduction = R"(# State machines
 
 Every kind of entity has a transition table in its source file (`actors/`). This page shows all of them. It is

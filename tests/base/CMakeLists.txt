@@ -2,7 +2,9 @@ resalehub_test(base
   bounded_test.cpp
   described_test.cpp
   id_test.cpp
+  format_codec_test.cpp
   json_test.cpp
+  text_test.cpp
   log_test.cpp
   message_pack_json_test.cpp
   message_pack_test.cpp

@@ -278,21 +278,3 @@ TEST_CASE("every byte that needs escaping is escaped at any offset") {
       if (!read || *read != text) FAIL("byte " << byte << " at " << offset);
     }
 }
-
-TEST_CASE("texts of the program's own JSON are not validated again") {
-  CHECK(!from_json<text<1, 3>>(R"("  long text")").ok());
-  CHECK(from_own_json<text<1, 3>>(R"("  long text")").value() == "  long text");
-  CHECK(!from_own_json<text<1, 3>>("7").ok());
-}
-
-TEST_CASE("the program's own JSON may have fields of a newer version") {
-  const std::string newer = R"({"amount":3,"added":{"amount":[4]},"currency":"EUR"})";
-  CHECK_FALSE(from_json<money>(newer).ok());
-  CHECK(to_json(from_own_json<money>(newer).value()) == R"({"amount":3,"currency":"EUR"})");
-}
-
-TEST_CASE("a withdrawn currency is refused in requests only") {
-  const std::string amount = R"({"amount":3,"currency":"BGN"})";
-  CHECK_FALSE(from_json<money>(amount).ok());
-  CHECK(from_own_json<money>(amount).ok());
-}

@@ -116,7 +116,8 @@ TEST_CASE_METHOD(indexed_store, "a hit that was shown before has the latest text
     for (int repetition = 0; repetition < 2; ++repetition) {
       const auto response = send({.criteria = {.q = "lamp"}});
       run();
-      CHECK_THAT(merge_results(response->rows.value(), 1)->hits.at(0).json, Catch::Contains(title));
+      CHECK_THAT(merge_results(response->rows.value(), 1)->hits.at(0).view.value().card.title,
+                 Catch::Contains(title));
     }
   }
 }

@@ -4,9 +4,7 @@
 #include <utility>
 
 #include "actors/entity_kinds.hpp"
-#include "actors/runtime/ports/sandbox_messaging_port.hpp"
-#include "actors/runtime/ports/sandbox_payment_port.hpp"
-#include "actors/runtime/ports/sandbox_payout_port.hpp"
+#include "actors/runtime/ports/sandbox_ports.hpp"
 #include "base/message_pack.hpp"
 #include "storage/file_keys.hpp"
 #include "storage/storage_failure.hpp"

@@ -41,6 +41,20 @@ std::string matrix(const std::vector<std::pair<std::string, Given>>& phases,
 
 // -- random commands ------------------------------------------------------------------------------
 
+/// Checks that clients get the same JSON of a view whichever data format has carried it.
+template <class State>
+void check_view_in_all_formats(const State& state, const entity_id& viewer) {
+  if constexpr (has_view<State>) {
+    using view = typename protocol_of<State>::view_type;
+    if constexpr (described_struct<view>) {
+      const auto shown = view_of(state, viewer);
+      for (const auto format : {6U, data_format})
+        REQUIRE(to_json(decode_any_format<view>(encode_in_format(shown, format)).value()) ==
+                to_json(shown));
+    }
+  }
+}
+
 /// Sends 200 random commands and applies the events of the accepted ones. After each it checks the
 /// invariant, and that events and state are equal after packing and unpacking. Returns how many
 /// were accepted.
@@ -67,6 +81,7 @@ std::size_t walk(const Given& start, std::uint64_t seed, Draw draw, Invariant ch
     }
     INFO("seed " << seed << ", step " << step << ": " << name_of_alternative(command));
     check_invariant(state);
+    if (!outcome->events.empty() && accepted % 8 == 0) check_view_in_all_formats(state, caller);
     auto copy = state;
     REQUIRE(unpack(packed(state), copy));
     REQUIRE(packed(copy) == packed(state));

@@ -16,13 +16,10 @@
 #include "actors/entity/typed_entity.hpp"
 
 /// Declares the rules of the entity in whose namespace this stands. They are defined in the
-/// entity's source, and its header has only types.
-#define DECLARE_RULES()                                                         \
-  senders senders_of(const state&, const command&);                             \
-  result<decision<event>> decide(const state&, const command&, const context&); \
-  void apply(state&, const event&);                                             \
-  result<answer> ask(const state&, const query&, const context&);               \
-  std::string view_json(const state&, const entity_id&);                        \
+/// entity's source, and its protocol declares only some of them.
+#define DECLARE_RULES()                                                \
+  senders senders_of(const state&, const command&);                    \
+  result<reply_value> ask(const state&, const query&, const context&); \
   void add_index_rows(const state&, std::vector<index_row>&);
 
 namespace resalehub::given_words {
@@ -119,13 +116,12 @@ class command_outcome {
       if (const auto* effect = std::get_if<Effect>(&one)) found.push_back(*effect);
     return found;
   }
-  /// Unpacks the reply.
-  template <class Answer>
-  Answer reply_as() const {
+  template <class Reply>
+  Reply reply_as() const {
     require_accepted();
-    Answer answer{};
-    REQUIRE(unpack(std::get<reply_bytes>(outcome_->reply.content).bytes, answer));
-    return answer;
+    if (const auto* own = std::get_if<reply_value>(&outcome_->reply.content))
+      return std::any_cast<Reply>(own->value);
+    return unpack_trusted<Reply>(std::get<reply_bytes>(outcome_->reply.content).bytes);
   }
 
  private:

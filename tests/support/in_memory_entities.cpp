@@ -67,7 +67,8 @@ result<answer> in_memory_entities::outcome_of(const resalehub::request_envelope&
               .request = request.id,
               .version = there->version,
               .random_bits = ++counter_,
-              .expected_version = request.expected_version};
+              .expected_version = request.expected_version,
+              .format = format};
   if (request.mode == request_mode::query) {
     auto answered = there->entity->ask(request.body, ctx);
     if (answered) answered->version = there->version;

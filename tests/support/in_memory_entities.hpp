@@ -31,8 +31,9 @@ class in_memory_entities final : public entity_router {
   void fire_timers();
 
   push_sink* pushes = nullptr;
-  std::function<void()> before_rows;  ///< called once, before the next list is read
-  std::set<kind_prefix> unavailable;  ///< requests to these kinds get `unavailable_code`
+  std::uint32_t format = data_format;  ///< of the cluster
+  std::function<void()> before_rows;   ///< called once, before the next list is read
+  std::set<kind_prefix> unavailable;   ///< requests to these kinds get `unavailable_code`
   code unavailable_code = code::shard_unavailable;
   steady_instant unavailable_deadline;  ///< the deadline of the latest such request
   std::uint64_t asked = 0;

@@ -4,9 +4,7 @@
 #include "actors/ports/sandbox_payment.hpp"
 #include "actors/ports/sandbox_payout.hpp"
 #include "actors/ports/webhook.hpp"
-#include "actors/runtime/ports/sandbox_messaging_port.hpp"
-#include "actors/runtime/ports/sandbox_payment_port.hpp"
-#include "actors/runtime/ports/sandbox_payout_port.hpp"
+#include "actors/runtime/ports/sandbox_ports.hpp"
 #include "actors/trade/order.hpp"
 
 namespace resalehub::testing {
@@ -89,9 +87,7 @@ order_id marketplace_fixture::buy(const user_id& buyer, const listing_id& listin
   const auto paid = send<checkout::command>(start(buyer, {listing}), buyer,
                                             checkout::complete{"pm_card_visa", hold_for}, "pay");
   check(paid && paid->ok(), "a checkout is paid");
-  const auto& json = (*paid)->bytes;
-  const auto at = json.find("ord_");
-  return id_from_text<order_id>(json.substr(at, json.find('"', at) - at)).value();
+  return decode_any_format<checkout::view>((*paid)->bytes)->order_ids.at(0);
 }
 
 void marketplace_fixture::receive(const user_id& buyer, const user_id& seller,

@@ -16,7 +16,8 @@ inline review::submit sample_review(const order_id& order, const user_id& author
                       .title = "Bike",
                       .rating = stars,
                       .text = "Fine"},
-          .listings = {}};
+          .listings = {},
+          .is_order_reviewable = true};
 }
 
 }  // namespace resalehub::testing

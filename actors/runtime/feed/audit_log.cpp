@@ -7,6 +7,7 @@
 #include "actors/entity/ledger_index.hpp"
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/row_key.hpp"
+#include "base/text.hpp"
 #include "storage/state_store.hpp"
 #include "storage/write_list.hpp"
 
@@ -77,8 +78,8 @@ void writer::append(const request_envelope& request, const packed_decision& deci
                                          .detail = std::move(detail)});
   };
   if (!request.staff_request.empty()) {
-    staff_request sent;
-    check(unpack(request.staff_request, sent), "the gateway's staff request can be read");
+    auto sent = unpack_trusted<staff_request>(request.staff_request,
+                                              "the gateway's staff request can be read");
     actor = sent.by;
     add(topic::staff, sent.route, by.is_none() ? "" : "as " + to_text(by));
   }
@@ -112,11 +113,10 @@ void writer::write_blocks(std::size_t size_min, write_list& rows) {
 // -- reading --------------------------------------------------------------------------------------
 
 link link_of(topic chain, const listed_row& row) {
-  const auto hash = stored_hash(row);
-  std::array<char, 2 * hash_size + 1> hex{};
-  sodium_bin2hex(hex.data(), hex.size(), reinterpret_cast<const unsigned char*>(hash.data()),
-                 hash.size());
-  return {.topic = chain, .partition = row.partition, .number = number_of(row), .hash = hex.data()};
+  return {.topic = chain,
+          .partition = row.partition,
+          .number = number_of(row),
+          .hash = to_hex(stored_hash(row))};
 }
 
 block read_block(std::string_view value) {

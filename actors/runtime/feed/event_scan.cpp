@@ -2,7 +2,6 @@
 
 #include "actors/entity/row_key.hpp"
 #include "actors/runtime/ports/index_rows_port.hpp"
-#include "base/check.hpp"
 
 namespace resalehub {
 
@@ -58,8 +57,8 @@ std::vector<feed_barrier> barriers_in_rows(const std::vector<listed_row>& rows) 
 
 void account_events_port::perform(const std::string&, const std::string& request,
                                   steady_instant deadline, callback done) {
-  account_events_request wanted{};
-  check(unpack(request, wanted), "a rule's request for events can be read");
+  auto wanted =
+      unpack_trusted<account_events_request>(request, "a rule's request for events can be read");
   event_range range{.index = account_events_index(wanted.account),
                     .slot = wanted.account.slot,
                     .after = wanted.after,

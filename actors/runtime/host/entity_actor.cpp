@@ -118,7 +118,8 @@ void entity_actor::inspect(entity_response& response) const {
   }
   const partial_inspection parts{.shown = setup_.entity->view_json({}),
                                  .state = setup_.entity->snapshot(),
-                                 .timers = {}};
+                                 .timers = {},
+                                 .named_ids = setup_.entity->named_ids()};
   response.content = answer{.bytes = encoded(parts), .version = setup_.version};
 }
 

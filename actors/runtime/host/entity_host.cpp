@@ -9,7 +9,6 @@
 #include "actors/runtime/row_slots.hpp"
 #include "actors/runtime/runtime_metrics.hpp"
 #include "base/bug.hpp"
-#include "base/check.hpp"
 #include "base/data_format.hpp"
 #include "base/log.hpp"
 #include "base/trace_context.hpp"
@@ -296,6 +295,7 @@ void entity_host::send_to_actor(std::uint64_t number, pending_request& entry, ca
   request.ctx.parts = ports_.parts;
   request.ctx.request = envelope.id;
   request.ctx.format = ports_.entities->cluster_format();
+  request.ctx.keeps_reply_value = envelope.takes_reply_value;
   request.ctx.random_bits = ports_.entropy->next();
   if (!has_bug(bug::version_unchecked)) request.ctx.expected_version = envelope.expected_version;
   caf::anon_send(slot.actor, std::move(request));
@@ -442,9 +442,7 @@ void entity_host::answer_deferred_request(const entity_response& response,
   if (entry == nullptr) {
     // A previous leader received this request, so it is not in the table. Add it: a retry may
     // arrive before the idempotency record is applied, and must find the outcome here.
-    request_envelope envelope;
-    envelope.to = response.entity;
-    envelope.id = reply.request;
+    request_envelope envelope{.to = response.entity, .id = reply.request};
     number = requests_.add(std::move(envelope));
     requests_.index_by_request_id(number, reply.request);
     entry = requests_.find(number);

@@ -1,6 +1,5 @@
 #include "actors/runtime/host/slot_ownership.hpp"
 
-#include "base/check.hpp"
 #include "base/message_pack.hpp"
 
 namespace resalehub {
@@ -10,9 +9,7 @@ slot_ownership read_slot_ownership(const state_store& store, keys::partition_num
   const auto row =
       store.get(family::rows, keys::index_row_key(partition, slot_ownership_index, {}));
   if (!row) return {.slots = initial_slots_of(partition, initial_partitions)};
-  slot_ownership stored;
-  check(unpack(*row, stored), "the slots of a partition can be read");
-  return stored;
+  return unpack_trusted<slot_ownership>(*row, "the slots of a partition can be read");
 }
 
 void write_slot_ownership(keys::partition_number partition, const slot_ownership& ownership,

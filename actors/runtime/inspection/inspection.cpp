@@ -4,19 +4,17 @@
 #include <set>
 
 #include "actors/runtime/stored_entity.hpp"
-#include "base/check.hpp"
 #include "base/message_pack_json.hpp"
 
 namespace resalehub {
 
-RESALEHUB_DESCRIBE(partial_inspection, shown, state, timers)
+RESALEHUB_DESCRIBE(partial_inspection, shown, state, timers, named_ids)
 
 namespace {
 
 partial_inspection decode_partial_inspection(std::string_view bytes) {
-  partial_inspection parts;
-  check(unpack(bytes, parts), "the entity's part of an inspection can be decoded");
-  return parts;
+  return unpack_trusted<partial_inspection>(bytes,
+                                            "the entity's part of an inspection can be decoded");
 }
 
 raw_json to_readable_json(std::string_view bytes, const entity_kind& kind) {
@@ -113,10 +111,9 @@ result<answer> inspect(const inspection_target& target, std::string_view bytes,
   if (wanted.as_of > target.version)
     return problem{code::not_found, "the entity has not reached this version"};
   const bool is_present = wanted.as_of == 0;
-  auto found = is_present ? result<partial_inspection>{decode_partial_inspection(bytes)}
-                          : replay_up_to(target, wanted.as_of, store);
-  if (!found) return std::move(found).problem();
-  auto& parts = *found;
+  TRY(found, is_present ? result<partial_inspection>{decode_partial_inspection(bytes)}
+                        : replay_up_to(target, wanted.as_of, store));
+  auto& parts = found;
   inspected out{.id = target.entity,
                 .kind = std::string{kind.name},
                 .version = is_present ? target.version : wanted.as_of,
@@ -124,14 +121,16 @@ result<answer> inspect(const inspection_target& target, std::string_view bytes,
                 .shown = {},
                 .state = to_readable_json(parts.state, kind),
                 .timers = std::move(parts.timers),
-                .events = {}};
+                .events = {},
+                .named_ids = std::move(parts.named_ids)};
   // Entities that clients can read return their view as JSON. Other views may be any text, which is
   // converted to a JSON string.
   if (!parts.shown.empty())
-    out.shown.text =
-        from_json<raw_json>(parts.shown) ? std::move(parts.shown) : to_json(parts.shown);
+    out.shown.text = is_json_object(parts.shown) || parts.shown.starts_with('[')
+                         ? std::move(parts.shown)
+                         : to_json(parts.shown);
   if (wanted.events_max > 0) add_events(target, wanted, store, out);
-  return answer{.bytes = to_json(out), .version = target.version};
+  return answer{.bytes = encode_in_format(out, wanted.format), .version = target.version};
 }
 
 }  // namespace resalehub

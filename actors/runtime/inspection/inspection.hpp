@@ -38,8 +38,10 @@ struct inspection_request {
   std::uint64_t as_of = 0;       ///< show the entity after this event; 0 shows the present
   /// If not empty, the response is the packed `slot_receivers` of these decisions instead.
   std::vector<decision_reference> effects_of = {};
+  /// The newest data format that the sender reads, for the encoding of `inspected`.
+  std::uint32_t format = oldest_data_format;
 };
-RESALEHUB_DESCRIBE(inspection_request, after, events_max, as_of, effects_of)
+RESALEHUB_DESCRIBE(inspection_request, after, events_max, as_of, effects_of, format)
 
 inline constexpr std::uint32_t inspected_events_max = 1000;
 /// Limit on the total size of the events in one inspection response.
@@ -56,7 +58,7 @@ struct inspected_event {
 };
 RESALEHUB_DESCRIBE(inspected_event, version, at, by, type, fields, decision, cause)
 
-/// The response to an inspection, sent as JSON.
+/// The response to an inspection (base/format_codec.hpp).
 struct inspected {
   entity_id id;
   std::string kind;
@@ -67,8 +69,10 @@ struct inspected {
   std::vector<stored_timer> timers;
   std::vector<inspected_event> events;
   bool more = false;  ///< the entity has later events than those in this response
+  std::vector<entity_id> named_ids = {};  ///< the ids in `shown`
 };
-RESALEHUB_DESCRIBE(inspected, id, kind, version, partition, shown, state, timers, events, more)
+RESALEHUB_DESCRIBE(inspected, id, kind, version, partition, shown, state, timers, events, more,
+                   named_ids)
 
 // -- steps of an inspection -----------------------------------------------------------------------
 
@@ -78,6 +82,7 @@ struct partial_inspection {
   std::string shown;
   std::string state;
   std::vector<stored_timer> timers;
+  std::vector<entity_id> named_ids = {};
 };
 std::string encoded(const partial_inspection& parts);
 std::string add_timers_to_inspection(std::string_view parts,

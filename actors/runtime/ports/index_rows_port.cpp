@@ -1,7 +1,5 @@
 #include "actors/runtime/ports/index_rows_port.hpp"
 
-#include "base/check.hpp"
-
 namespace resalehub {
 namespace {
 
@@ -33,8 +31,8 @@ std::shared_ptr<scan_sink> make_port_scan_sink(rows_encoder encode, external_por
 
 void index_rows_port::perform(const std::string&, const std::string& request,
                               steady_instant deadline, callback done) {
-  index_rows_request wanted{};
-  check(unpack(request, wanted), "a rule's request for rows can be read");
+  auto wanted =
+      unpack_trusted<index_rows_request>(request, "a rule's request for rows can be read");
   scan rows;
   rows.index = wanted.index;
   if (!wanted.after.empty()) rows.from = wanted.after + '\0';

@@ -14,18 +14,12 @@
 namespace resalehub {
 namespace {
 
-/// Returns true if the event's data has a text that a person has written.
-bool empty_texts(feed_event& event) {
-  auto data = from_own_json<std::map<std::string, raw_json>>(event.data);
-  check(data.ok(), "the data of a public event is a JSON object");
-  bool has_text = false;
-  for (auto& [name, value] : *data) {
-    if (name != "title" && name != "url") continue;
-    value.text = R"("")";
-    has_text = true;
-  }
-  if (has_text) event.data = to_json(*data);
-  return has_text;
+/// Returns true if the event's data had a text that a person has written.
+bool empty_texts(const entity_kind* kind, feed_event& event) {
+  const auto* type = kind != nullptr ? kind->find_event_type(event.type) : nullptr;
+  if (type == nullptr) return false;
+  const auto before = std::exchange(event.data, type->without_texts(event.data));
+  return event.data != before;
 }
 
 /// Computes the rows of one step, and turns the step into the next one.
@@ -34,6 +28,7 @@ class step_runner {
   step_runner(const state_store& store, keys::partition_number partition, const host_ports& ports,
               erasure::step step)
       : store_(store),
+        ports_(ports),
         partition_(partition),
         owned_(read_slot_ownership(store, partition, ports.map->initial_count())),
         step_(std::move(step)),
@@ -217,7 +212,8 @@ class step_runner {
           read_event_row(value, 0, events);
           bool has_changed = false;
           for (auto& event : events)
-            if (event.accounts == std::vector{step_.person}) has_changed |= empty_texts(event);
+            if (event.accounts == std::vector{step_.person})
+              has_changed |= empty_texts(ports_.kinds(event.entity.kind), event);
           if (has_changed) rows_.put(family::rows, key, packed(events));
         },
         packed(step_.person));
@@ -286,6 +282,7 @@ class step_runner {
   }
 
   const state_store& store_;
+  const host_ports& ports_;
   keys::partition_number partition_;
   slot_ownership owned_;
   erasure::step step_;
@@ -299,8 +296,7 @@ class step_runner {
 
 void erasure_port::perform(const std::string&, const std::string& request, steady_instant deadline,
                            callback done) {
-  erasure::step step{};
-  check(unpack(request, step), "a step of an erasure can be read");
+  auto step = unpack_trusted<erasure::step>(request, "a step of an erasure can be read");
   request_envelope envelope;
   envelope.deadline = deadline;
   if (step.stage == erasure::stage::notify_holder) {

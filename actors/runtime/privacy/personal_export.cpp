@@ -74,11 +74,11 @@ void export_history_base(const stored_holder& holder, const stored_history_base&
   if (!shown.personal_data.empty()) found.push_back({holder.id, to_json(shown)});
 }
 
-/// Leaves out a row that is neither packed nor JSON, such as a part of a picture.
-void export_row(const stored_holder& holder, std::string_view value,
+/// Leaves out a row that is not packed, such as a part of a picture.
+void export_row(const stored_holder& holder, const personal_rows& index, std::string_view value,
                 std::vector<erasure::finding>& found) {
-  auto json = message_pack_as_json(value, holder.kind->hidden);
-  if (!json && from_own_json<raw_json>(value)) json = value;
+  auto json = index.as_json != nullptr ? index.as_json(value).text
+                                       : message_pack_as_json(value, holder.kind->hidden);
   if (json) found.push_back({holder.id, to_json(exported_row{{*std::move(json)}})});
 }
 
@@ -92,7 +92,7 @@ std::vector<erasure::finding> read_export(holder_reader& reader, export_position
     at.from = reader.visit_history(
         *holder, from,
         [&](const personal_rows* index, std::string_view key, std::string_view value) {
-          if (index != nullptr) export_row(*holder, value, found);
+          if (index != nullptr) export_row(*holder, *index, value, found);
           else if (keys::version_of_event(key) == history_base_version)
             export_history_base(*holder, decode_history_base(value), found);
           else export_commit(*holder, decode_commit(value), found);

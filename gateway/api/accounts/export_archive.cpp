@@ -85,13 +85,12 @@ class export_archive final : public body_stream {
  private:
   task<result<done>> add_page() {
     scan_.partition = partition_;
-    const auto page = co_await scan_.read_page(loop_);
-    if (!page) co_return page.problem();
+    CO_TRY(page, co_await scan_.read_page(loop_));
     if (map_version_ != loop_.shared.ports.partitions.version()) {
       restart_scan();
       co_return done{};
     }
-    for (const auto& [holder, json] : *page) {
+    for (const auto& [holder, json] : page) {
       if (holder == open_file_) zip_.write(",\n");
       else if (written_.insert(holder).second) start_file(holder);
       else continue;
@@ -120,13 +119,11 @@ class export_archive final : public body_stream {
     const auto stored = co_await load_picture(loop_, id);
     if (!stored && stored.problem().code != code::not_found) co_return stored.problem();
     if (!stored || stored->phase != picture::phase::ready) co_return done{};
-    const auto largest =
-        co_await read_picture_file(loop_, *stored, stored->manifest.files.size() - 1);
-    if (!largest) co_return largest.problem();
+    CO_TRY(largest, co_await read_picture_file(loop_, *stored, stored->manifest.files.size() - 1));
     const auto& type = stored->manifest.content_type;
     zip_.start_file("picture/" + to_text(id) + '.' + type.substr(type.find('/') + 1),
                     loop_.shared.now());
-    zip_.write(*largest);
+    zip_.write(largest);
     co_return done{};
   }
 
@@ -158,12 +155,11 @@ class export_archive final : public body_stream {
 
 task<result<std::vector<erasure::finding>>> personal_data_scan::read_page(loop_state& loop) {
   for (int attempt = 1;; ++attempt) {
-    scan wanted;
-    wanted.index = index;
-    wanted.from = from;
-    wanted.slot = slot;
-    wanted.partition = partition;
-    wanted.deadline = loop.shared.deadline();
+    scan wanted{.index = index,
+                .from = from,
+                .slot = slot,
+                .deadline = loop.shared.deadline(),
+                .partition = partition};
     const auto rows = co_await loop.entities->scan_index(std::move(wanted));
     if (!rows && attempt < export_scan_attempts_max) continue;
     if (!rows) co_return rows.problem();

@@ -58,30 +58,6 @@ std::uint64_t hash_of_code(const secrets& keys, const code_request& request,
 
 // -- sending --------------------------------------------------------------------------------------
 
-/// Returns the commands that take the quotas. The narrow ones come first, so that one client cannot
-/// use up the wide ones.
-std::vector<request_envelope> quota_commands(const request_context& context,
-                                             const code_request& request) {
-  const auto& shared = context.services();
-  const auto& limits = shared.options.sign_in;
-  std::vector<request_envelope> commands;
-  const auto take = [&](const std::string& name, std::int64_t permits, milliseconds window) {
-    commands.push_back(context.internal_command<quota::command>(
-        quota::derive_id(mac_of(shared.keys.code, name), context.parts()),
-        quota::take{.permits = permits, .window_ms = window}));
-  };
-  constexpr std::chrono::days day{1};
-  take("client " + client_limit_key(context.request), limits.client_codes_per_h,
-       std::chrono::hours{1});
-  if (!request.user.is_none())
-    take("account " + to_text(request.user), limits.account_codes_per_day, day);
-  if (messaging::is_phone_number(request.address)) {
-    take("prefix " + request.address.substr(0, 7), limits.prefix_sms_per_day, day);
-    take("sms", limits.sms_per_day, day);
-  }
-  return commands;
-}
-
 /// Completes `request`, sends its code in the language of `account`, and responds with 202.
 handler_result send_code(const request_context& context, code_request& request,
                          const user::credentials& account) {
@@ -104,38 +80,32 @@ handler_result send_code(const request_context& context, code_request& request,
                                   .values = "{}",
                                   .link = {}}},
                      .recipient = account.user_id};
-  auto commands = quota_commands(context, request);
-  commands.push_back(context.internal_command<one_time_code::command>(recipient, issue));
-  for (auto& command : commands) {
-    const auto response = co_await context.send(std::move(command));
-    if (!response) co_return response.problem();
+  const auto client = client_limit_key(context.request);
+  for (const auto& [name, take] : admission::quotas_of_code(
+           shared.options.sign_in.admission, client, request.user, request.address)) {
+    const auto id = quota::derive_id(mac_of(shared.keys.code, name), context.parts());
+    CO_TRY_VOID(co_await context.call(context.gateway_request_to(id, take)));
   }
+  CO_TRY_VOID(co_await context.call(context.gateway_request_to(recipient, issue)));
   const code_sent_view view{.otp_id = sign_value(shared.keys, request),
                             .channel = is_sms ? code_channel::sms : code_channel::email,
                             .expires_in = one_time_code::lifetime / std::chrono::seconds{1}};
-  co_return json_response(202, to_json(view));
+  co_return json_response(202, view);
 }
 
 /// Returns the address that the caller wants to verify for a new account or instead of the old one.
-result<std::string> new_address_in(const code_request_body& body, const sign_in_options& rules) {
-  if (body.purpose != code_purpose::change_phone) {
-    auto email = email_claim::normalize_email(body.email.value_or("").value);
-    if (!email) return email;
-    if (auto refusal = check_email_domain(rules, *email)) return *std::move(refusal);
-    return email;
+result<std::string> new_address_in(const code_request_body& body, const admission::rules& rules) {
+  if (body.purpose == code_purpose::change_phone) {
+    auto phone = body.phone.value_or("").value;
+    TRY_VOID(admission::check_phone(rules, phone));
+    return phone;
   }
-  auto phone = body.phone.value_or("").value;
-  if (!messaging::is_phone_number(phone))
-    return invalid_field("/phone", code::validation_failed,
-                         "must be an international number such as +4915112345678");
-  const auto matches = [&](const std::string& prefix) { return phone.starts_with(prefix); };
-  if (!rules.sms_prefixes.empty() && std::ranges::none_of(rules.sms_prefixes, matches))
-    return invalid_field("/phone", code::out_of_range, "we send no SMS to such numbers");
-  return phone;
+  TRY(email, email_claim::normalize_email(body.email.value_or("").value));
+  TRY_VOID(admission::check_email(rules, email));
+  return email;
 }
 
-handler_result request_code(request_context& context) {
-  const auto& body = context.body<code_request_body>();
+handler_result request_code(request_context& context, const code_request_body& body) {
   if (body.purpose == code_purpose::sign_in || body.purpose == code_purpose::reset_password)
     co_return invalid_field("/purpose", code::validation_failed,
                             "such codes come from /v1/auth/login and /v1/auth/password/forgot");
@@ -152,72 +122,58 @@ handler_result request_code(request_context& context) {
     const auto channel = body.channel.value_or(code_channel::email);
     if (body.purpose == code_purpose::reauthenticate)
       co_return co_await send_code_to_owner(context, body.purpose, channel, *account);
-    if (auto refusal = co_await check_fresh_proof(context)) co_return *std::move(refusal);
+    CO_TRY_VOID(co_await check_fresh_proof(context));
     request.user = context.user();
     request.session = context.caller->session;
   }
-  auto address = new_address_in(body, context.services().options.sign_in);
-  if (!address) co_return std::move(address).problem();
-  request.address = *std::move(address);
+  CO_TRY(address, new_address_in(body, context.services().options.sign_in.admission));
+  request.address = std::move(address);
   co_return co_await send_code(context, request, *account);
 }
 
-handler_result forgot_password(request_context& context) {
-  const auto email = email_claim::normalize_email(context.body<forgot_password_body>().email.value);
-  if (!email) co_return email.problem();
+handler_result forgot_password(request_context& context, const forgot_password_body& body) {
+  CO_TRY(email, email_claim::normalize_email(body.email.value));
   // An address with an account causes more work, which the time of the response must not reveal.
   boost::asio::steady_timer earliest_response{context.loop.executor, milliseconds{200}};
-  const auto account = co_await find_account(context, *email);
-  if (!account) co_return account.problem();
-  code_request request{.purpose = code_purpose::reset_password, .address = *email};
-  auto response = co_await send_code(context, request, *account);
+  CO_TRY(account, co_await find_account(context, email));
+  code_request request{.purpose = code_purpose::reset_password, .address = email};
+  auto response = co_await send_code(context, request, account);
   co_await earliest_response.async_wait(boost::asio::use_awaitable_t<loop_executor>{});
   co_return response;
 }
 
 // -- acting on a code -----------------------------------------------------------------------------
 
-handler_result verify_code(request_context& context) {
-  const auto& entry = context.body<code_entry>();
+handler_result verify_code(request_context& context, const code_entry& entry) {
   const auto& shared = context.services();
   const auto sent = read_signed_value<code_request>(shared.keys, entry.otp_id.value, shared.now());
   if (!sent || sent->user != context.user() || sent->session != context.caller->session)
     co_return one_time_code::invalid_code_problem();
-  const auto redeemed = co_await redeem_code(context, entry, sent->purpose);
-  if (!redeemed) co_return redeemed.problem();
+  CO_TRY_VOID(co_await redeem_code(context, entry, sent->purpose));
   const bool is_email = !messaging::is_phone_number(sent->address);
-  auto command = packed_as<user::command>(user::prove_identity{.session = sent->session,
-                                                               .epoch = sent->epoch,
-                                                               .verifies_email = is_email});
-  if (sent->purpose == code_purpose::change_email || sent->purpose == code_purpose::change_phone)
-    command = packed_as<user::command>(
-        user::set_identifier{.session = sent->session,
-                             .which = is_email ? user::identifier::email : user::identifier::phone,
-                             .value = sent->address,
-                             .payout_hold_ms = shared.options.sign_in.payout_hold});
-  auto request = context.packed_command(context.user(), std::move(command));
-  co_return to_http_response(co_await context.send(std::move(request)));
+  if (sent->purpose != code_purpose::change_email && sent->purpose != code_purpose::change_phone) {
+    const user::prove_identity proof{sent->session, sent->epoch, is_email};
+    co_return co_await context.relay(context.user(), proof);
+  }
+  const user::set_identifier change{
+      .session = sent->session,
+      .which = is_email ? user::identifier::email : user::identifier::phone,
+      .value = sent->address,
+      .payout_hold_ms = shared.options.sign_in.payout_hold};
+  co_return co_await context.relay(context.user(), change);
 }
 
-handler_result reset_forgotten_password(request_context& context) {
-  const auto& body = context.body<reset_password_body>();
+handler_result reset_forgotten_password(request_context& context, const reset_password_body& body) {
+  const auto& shared = context.services();
   // Hashing comes first, so that a full queue or a weak password does not use up the code.
-  const auto hash =
-      co_await context.services().passwords->hash_new(body.new_password.value, "/new_password");
-  if (!hash) co_return hash.problem();
-  const auto sent = co_await redeem_code(context, body.entry, code_purpose::reset_password);
-  if (!sent) co_return sent.problem();
-  const auto account = co_await find_account(context, sent->address);
-  if (!account) co_return account.problem();
-  if (account->user_id.is_none()) co_return one_time_code::invalid_code_problem();
-  auto request = context.internal_command<user::command>(
-      account->user_id,
-      user::reset_password{.email = sent->address,
-                           .password_hash = *hash,
-                           .payout_hold_ms = context.services().options.sign_in.payout_hold});
-  const auto response = co_await context.send(std::move(request));
-  if (!response) co_return response.problem();
-  co_return json_response(204, {});
+  CO_TRY(hash, co_await shared.passwords->hash_new(body.new_password.value, "/new_password"));
+  CO_TRY(sent, co_await redeem_code(context, body.entry, code_purpose::reset_password));
+  CO_TRY(account, co_await find_account(context, sent.address));
+  if (account.user_id.is_none()) co_return one_time_code::invalid_code_problem();
+  const user::reset_password command{.email = sent.address,
+                                     .password_hash = hash,
+                                     .payout_hold_ms = shared.options.sign_in.payout_hold};
+  co_return co_await context.relay(context.gateway_request_to(account.user_id, command));
 }
 
 }  // namespace
@@ -240,15 +196,14 @@ task<result<code_request>> redeem_code(const request_context& context, const cod
   const auto& shared = context.services();
   const auto sent = read_signed_value<code_request>(shared.keys, entry.otp_id.value, shared.now());
   if (!sent || sent->purpose != purpose) co_return one_time_code::invalid_code_problem();
-  auto request = context.internal_command<one_time_code::command>(
+  auto request = context.gateway_request_to(
       recipient_of(context, *sent),
       one_time_code::verify{.id = sent->id,
                             .hash = hash_of_code(shared.keys, *sent, entry.code.value),
                             .burns_others = purpose == code_purpose::reset_password});
   // The retry of a sign-up may present its code again.
   if (!context.key.empty()) request.id = derive_request_id("code", context.key, request.body);
-  const auto response = co_await context.send(std::move(request));
-  if (!response) co_return response.problem();
+  CO_TRY_VOID(co_await context.call(std::move(request)));
   co_return *sent;
 }
 
@@ -259,49 +214,40 @@ success_response_spec code_sent_response_spec() {
 std::vector<route> one_time_code_routes() {
   using enum http_method;
   return {
-      {.method = post,
-       .pattern = "/v1/auth/otp",
+      {.at = {post, "/v1/auth/otp"},
        .summary = "Sends a one-time code, which is valid for five minutes and five tries.",
        .description =
            "`verify_email` and `reauthenticate` send it to your address, the latter on `channel`. "
            "`change_email` and `change_phone` need a fresh proof, and send it to `email` or "
            "`phone`. `sign_up` needs no session, and takes `email` and `locale`.",
        .caller = access::optional_sign_in,
-       .body = &json_body<code_request_body>,
-       .handler = request_code,
+       .handler = with_body<request_code>,
        .responses = {code_sent_response_spec()},
        .problems = {code::unauthenticated, code::not_verified, code::proof_required,
                     code::signup_denied, code::otp_locked},
        .is_owner_only = true,
        .allows_suspended = true},
-      {.method = post,
-       .pattern = "/v1/auth/otp/verify",
+      {.at = {post, "/v1/auth/otp/verify"},
        .summary = "Checks a code that this session has requested, and carries out its purpose.",
-       .body = &json_body<code_entry>,
-       .handler = verify_code,
+       .handler = with_body<verify_code>,
        .responses = {json_response_spec<user::view>()},
        .problems = {code::invalid_otp, code::otp_locked, code::already_exists},
        .is_owner_only = true,
        .allows_suspended = true},
-      {.method = post,
-       .pattern = "/v1/auth/password/forgot",
+      {.at = {post, "/v1/auth/password/forgot"},
        .summary = "Sends a code with which a forgotten password can be reset.",
        .description = "The response does not say whether the address has an account.",
        .caller = access::anonymous,
-       .body = &json_body<forgot_password_body>,
-       .handler = forgot_password,
+       .handler = with_body<forgot_password>,
        .responses = {code_sent_response_spec()},
        .problems = {code::otp_locked}},
-      {.method = post,
-       .pattern = "/v1/auth/password/reset",
+      {.at = {post, "/v1/auth/password/reset"},
        .summary = "Sets a new password with a one-time code.",
        .description = "All sessions end. Passkeys, API keys, the phone and the link to the "
                       "provider are removed, webhook endpoints are disabled, and payouts wait.",
        .caller = access::anonymous,
        .rate = rate_class::login,
-       .body = &json_body<reset_password_body>,
-       .handler = reset_forgotten_password,
-       .responses = {{.status = 204}},
+       .handler = with_body<reset_forgotten_password>,
        .problems = {code::invalid_otp, code::otp_locked}},
   };
 }

@@ -93,16 +93,15 @@ handler_result start_oidc_flow(request_context& context) {
   if (!provider) co_return problem{code::not_found, "This marketplace has no sign-in provider."};
   const auto discovery_url = provider->issuer + (provider->issuer.ends_with('/') ? "" : "/") +
                              ".well-known/openid-configuration";
-  const auto document = co_await call_oidc_provider(context, discovery_url, "");
-  if (!document) co_return document.problem();
+  CO_TRY(document, co_await call_oidc_provider(context, discovery_url, ""));
   const oidc_flow flow{.nonce = shared.ports.entropy.next(),
-                       .token_url = document->get("token_endpoint"),
-                       .keys_url = document->get("jwks_uri"),
-                       .userinfo_url = document->get("userinfo_endpoint"),
+                       .token_url = document.get("token_endpoint"),
+                       .keys_url = document.get("jwks_uri"),
+                       .userinfo_url = document.get("userinfo_endpoint"),
                        .expires_at = shared.now() + std::chrono::minutes{10}};
-  oidc_start_view view{.url = document->get("authorization_endpoint"),
+  oidc_start_view view{.url = document.get("authorization_endpoint"),
                        .flow = sign_value(shared.keys, flow)};
-  if (document->get("issuer") != provider->issuer || !is_confidential_url(view.url) ||
+  if (document.get("issuer") != provider->issuer || !is_confidential_url(view.url) ||
       !is_confidential_url(flow.token_url) || !is_confidential_url(flow.keys_url))
     co_return report_oidc_failure("the discovery has another issuer, or a URL without HTTPS");
   view.url += view.url.find('?') == std::string::npos ? '?' : '&';
@@ -112,7 +111,7 @@ handler_result start_oidc_flow(request_context& context) {
   view.url += "&nonce=" + derive_from_flow(shared, "nonce", view.flow);
   view.url += "&code_challenge_method=S256&code_challenge=" +
               to_base64url(sha256_digest(derive_from_flow(shared, "verifier", view.flow)));
-  co_return json_response(200, to_json(view));
+  co_return json_response(200, view);
 }
 
 /// Exchanges the authorisation code, which the provider accepts once, for the person's claims.
@@ -126,22 +125,20 @@ task<result<json_members>> finish_oidc_flow(request_context& context,
       !equals_in_constant_time(callback.state.value,
                                derive_from_flow(shared, "state", signed_flow)))
     co_return oidc_refused_problem();
-  const auto key_set = co_await call_oidc_provider(context, flow->keys_url, "");
-  if (!key_set) co_return key_set.problem();
+  CO_TRY(key_set, co_await call_oidc_provider(context, flow->keys_url, ""));
   const auto form = oidc_client_parameters(shared.options) +
                     "&grant_type=authorization_code&code=" + percent_encode(callback.code.value) +
                     "&code_verifier=" + derive_from_flow(shared, "verifier", signed_flow);
-  const auto tokens = co_await call_oidc_provider(context, flow->token_url, form);
-  if (!tokens) co_return tokens.problem();
+  CO_TRY(tokens, co_await call_oidc_provider(context, flow->token_url, form));
   const id_token_rules rules{.issuer = provider->issuer,
                              .client_id = provider->client_id,
                              .nonce = derive_from_flow(shared, "nonce", signed_flow),
-                             .keys = key_set->get<std::vector<raw_json>>("keys")};
-  auto claims = read_id_token(tokens->get("id_token"), rules, shared.now());
+                             .keys = key_set.get<std::vector<raw_json>>("keys")};
+  auto claims = read_id_token(tokens.get("id_token"), rules, shared.now());
   if (!claims) co_return report_oidc_failure("the ID token is not valid");
   if (!claims->get("email").empty() || !is_confidential_url(flow->userinfo_url))
     co_return *std::move(claims);
-  const auto token = tokens->get<text<1, 8000, text_form::printable_ascii>>("access_token");
+  const auto token = tokens.get<text<1, 8000, text_form::printable_ascii>>("access_token");
   auto details = co_await call_oidc_provider(context, flow->userinfo_url, "", token.value);
   if (details && details->get("sub") != claims->get("sub"))
     co_return report_oidc_failure("the user information has another subject");
@@ -153,45 +150,40 @@ std::string provider_identity_of(const request_context& context, const json_memb
   return to_base64url(sha256_digest(issuer + ' ' + claims.get("sub")));
 }
 
-handler_result login_with_provider(request_context& context) {
-  const auto& body = context.body<oidc_login_body>();
-  const auto claims = co_await finish_oidc_flow(context, body.callback);
-  if (!claims) co_return claims.problem();
-  const auto identity = provider_identity_of(context, *claims);
-  const auto known = co_await find_account(context, identity);
-  if (!known) co_return known.problem();
-  if (known->sign_in.has_two_steps)
+handler_result login_with_provider(request_context& context, const oidc_login_body& body) {
+  CO_TRY(claims, co_await finish_oidc_flow(context, body.callback));
+  const auto identity = provider_identity_of(context, claims);
+  CO_TRY(known, co_await find_account(context, identity));
+  if (known.sign_in.has_two_steps)
     co_return co_await send_code_to_owner(context, code_purpose::sign_in, code_channel::email,
-                                          *known);
-  const user::sign_in_evidence evidence{.epoch = known->sign_in.epoch};
-  if (!known->user_id.is_none())
-    co_return co_await start_session(context, known->user_id, evidence, body.choices);
+                                          known);
+  const user::sign_in_evidence evidence{.epoch = known.sign_in.epoch};
+  if (!known.user_id.is_none())
+    co_return co_await start_session(context, known.user_id, evidence, body.choices);
 
   // An account with the same address is never joined: either side could take over the other.
-  const auto email = email_claim::normalize_email(claims->get("email"));
-  if (!email || !claims->get<bool>("email_verified"))
+  const auto email = email_claim::normalize_email(claims.get("email"));
+  if (!email || !claims.get<bool>("email_verified"))
     co_return problem{code::not_verified, "The provider has not verified your e-mail address."};
   user::sign_up command{.profile = {.email = *email,
-                                    .display_name = claims->get<text<1, 80>>(
+                                    .display_name = claims.get<text<1, 80>>(
                                         "name", email->substr(0, email->find('@'))),
                                     .locale = body.locale},
                         .password_hash = {},
                         .sign_in = {.is_email_verified = true, .provider = identity}};
   // The key is secret, so no sign-up by password can get the stored response.
   const auto key = derive_from_flow(context.services(), "key", body.callback.flow.value + identity);
-  const auto account = co_await admit_account(context, key, command.profile, body.invitation);
-  if (!account) co_return account.problem();
-  co_return co_await start_first_session(context, *account, key, command, body.choices);
+  CO_TRY(account, co_await admit_account(context, key, command.profile, body.invitation));
+  co_return co_await start_first_session(context, account, key, command, body.choices);
 }
 
-handler_result link_provider(request_context& context) {
-  const auto claims = co_await finish_oidc_flow(context, context.body<oidc_callback>());
-  if (!claims) co_return claims.problem();
-  auto command = packed_as<user::command>(
-      user::set_identifier{.session = context.caller->session,
-                           .which = user::identifier::provider,
-                           .value = provider_identity_of(context, *claims)});
-  co_return co_await change_own_account(context, std::move(command));
+handler_result link_provider(request_context& context, const oidc_callback& callback) {
+  CO_TRY(claims, co_await finish_oidc_flow(context, callback));
+  const user::set_identifier command{.session = context.caller->session,
+                                     .which = user::identifier::provider,
+                                     .value = provider_identity_of(context, claims)};
+  CO_TRY_VOID(co_await context.call(context.user(), command));
+  co_return no_content();
 }
 
 }  // namespace
@@ -199,39 +191,32 @@ handler_result link_provider(request_context& context) {
 std::vector<route> openid_connect_routes() {
   using enum http_method;
   return {
-      {.method = post,
-       .pattern = "/v1/auth/oidc",
+      {.at = {post, "/v1/auth/oidc"},
        .summary = "Starts a sign-in at the OpenID Connect provider.",
        .description = "Keep `flow` and open `url`. The provider sends the browser to "
                       "`/sign-in/provider` with `code` and `state`.",
        .caller = access::anonymous,
        .rate = rate_class::login,
-       .body = &json_body<empty_body>,
        .handler = start_oidc_flow,
        .responses = {json_response_spec<oidc_start_view>()},
        .problems = {code::not_found, code::provider_error}},
-      {.method = post,
-       .pattern = "/v1/auth/login/oidc",
+      {.at = {post, "/v1/auth/login/oidc"},
        .summary = "Signs in with the provider's response, or creates an account.",
        .description = "If another account has the address, the response is 409 `already_exists`: "
                       "sign in to it and link the provider.",
        .caller = access::anonymous,
        .rate = rate_class::login,
-       .body = &json_body<oidc_login_body>,
-       .handler = login_with_provider,
+       .handler = with_body<login_with_provider>,
        .responses = {session_response_spec(200, "The user and the tokens of a new session."),
                      session_response_spec(201, "The new user and the tokens of a session."),
                      code_sent_response_spec()},
        .problems = {code::unauthenticated, code::forbidden, code::account_suspended,
                     code::not_verified, code::signup_denied, code::already_exists,
                     code::idempotency_in_progress, code::otp_locked, code::provider_error}},
-      {.method = put,
-       .pattern = "/v1/me/oidc",
+      {.at = {put, "/v1/me/oidc"},
        .summary = "Links your account at the provider, so that you can sign in with it.",
        .rate = rate_class::login,
-       .body = &json_body<oidc_callback>,
-       .handler = link_provider,
-       .responses = {{.status = 204}},
+       .handler = with_body<link_provider>,
        .problems = {code::forbidden, code::already_exists, code::provider_error},
        .needs_fresh_proof = true},
   };

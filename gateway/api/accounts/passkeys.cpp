@@ -84,16 +84,14 @@ handler_result issue_passkey_challenge(request_context& context) {
       .rp_id = webauthn::relying_party_of(shared.options.messages->site_url).id,
       .exclude_credentials = {}};
   if (context.caller) {
-    const auto account = co_await fetch_credentials(context, context.user());
-    if (!account) co_return account.problem();
-    for (const auto& one : account->sign_in.passkeys)
+    CO_TRY(account, co_await fetch_credentials(context, context.user()));
+    for (const auto& one : account.sign_in.passkeys)
       view.exclude_credentials.push_back(one.credential_id);
   }
-  co_return json_response(200, to_json(view));
+  co_return json_response(200, view);
 }
 
-handler_result register_passkey(request_context& context) {
-  const auto& body = context.body<new_passkey_body>();
+handler_result register_passkey(request_context& context, const new_passkey_body& body) {
   const auto answered = read_answered_challenge(context, "webauthn.create", body.response);
   if (!answered)
     co_return invalid_field("/client_data", code::validation_failed,
@@ -111,35 +109,31 @@ handler_result register_passkey(request_context& context) {
       .credential_id = credential,
       .public_key = body.public_key.value,
       .sign_count = answered->ceremony.sign_count};
-  auto request = context.command<user::command>(
+  auto request = context.request_to(
       context.user(), user::add_passkey{.session = context.caller->session, .passkey = added});
-  co_return to_http_response(co_await context.send(std::move(request)));
+  co_return co_await context.relay(std::move(request));
 }
 
 handler_result delete_passkey(request_context& context) {
-  const auto id = context.path_id<user::passkey_id>();
-  if (!id) co_return id.problem();
-  auto command =
-      packed_as<user::command>(user::remove_passkey{.session = context.caller->session, .id = *id});
-  co_return co_await change_own_account(context, std::move(command));
+  CO_TRY(id, context.path_id<user::passkey_id>());
+  co_return co_await context.relay(context.user(),
+                                   user::remove_passkey{context.caller->session, id});
 }
 
-handler_result login_with_passkey(request_context& context) {
-  const auto& body = context.body<passkey_login_body>();
+handler_result login_with_passkey(request_context& context, const passkey_login_body& body) {
   const problem refusal{code::unauthenticated, "This passkey is not accepted."};
   const auto answered = read_answered_challenge(context, "webauthn.get", body.response);
   const auto owner = id_from_text<user_id>(decode_passkey_bytes(body.user_handle.value));
   if (!answered || !owner) co_return refusal;
-  const auto account = co_await fetch_credentials(context, *owner);
-  if (!account) co_return account.problem();
-  for (const auto& one : account->sign_in.passkeys) {
+  CO_TRY(account, co_await fetch_credentials(context, *owner));
+  for (const auto& one : account.sign_in.passkeys) {
     if (one.credential_id != body.response.credential_id.value) continue;
     const auto key = public_key::from_der(decode_passkey_bytes(one.public_key));
     if (!key || !key->has_signed(answered->ceremony.signed_bytes,
                                  decode_passkey_bytes(body.signature.value)))
       break;
     const user::sign_in_evidence evidence{
-        .epoch = account->sign_in.epoch,
+        .epoch = account.sign_in.epoch,
         .passkey = user::passkey_used{.id = one.shown.id,
                                       .challenged_at = answered->challenged_at,
                                       .sign_count = answered->ceremony.sign_count}};
@@ -153,45 +147,35 @@ handler_result login_with_passkey(request_context& context) {
 std::vector<route> passkey_routes() {
   using enum http_method;
   return {
-      {.method = post,
-       .pattern = "/v1/me/passkey-challenge",
+      {.at = {post, "/v1/me/passkey-challenge"},
        .summary = "Returns the challenge for a new passkey.",
        .description = "Create a discoverable credential with user verification, and with the id of "
                       "your account as the user handle. Binary values are base64url.",
-       .body = &json_body<empty_body>,
        .handler = issue_passkey_challenge,
        .responses = {json_response_spec<passkey_challenge_view>()},
        .needs_fresh_proof = true},
-      {.method = post,
-       .pattern = "/v1/me/passkeys",
+      {.at = {post, "/v1/me/passkeys"},
        .summary = "Adds a passkey to your account.",
        .description = "`public_key` is the result of the browser's `getPublicKey()`. You can have "
                       "10 passkeys.",
-       .body = &json_body<new_passkey_body>,
-       .handler = register_passkey,
+       .handler = with_body<register_passkey>,
        .responses = {json_response_spec<user::passkey_view>(201)},
        .problems = {code::limit_exceeded, code::already_exists},
        .needs_fresh_proof = true},
-      {.method = del,
-       .pattern = "/v1/me/passkeys/{id}",
+      {.at = {del, "/v1/me/passkeys/{id}"},
        .summary = "Removes one of your passkeys.",
        .handler = delete_passkey,
-       .responses = {{.status = 204}},
        .needs_fresh_proof = true},
-      {.method = post,
-       .pattern = "/v1/auth/passkey-challenge",
+      {.at = {post, "/v1/auth/passkey-challenge"},
        .summary = "Returns the challenge for a sign-in by passkey.",
        .caller = access::anonymous,
-       .body = &json_body<empty_body>,
        .handler = issue_passkey_challenge,
        .responses = {json_response_spec<passkey_challenge_view>()}},
-      {.method = post,
-       .pattern = "/v1/auth/login/passkey",
+      {.at = {post, "/v1/auth/login/passkey"},
        .summary = "Signs in with a challenge that a passkey has signed.",
        .caller = access::anonymous,
        .rate = rate_class::login,
-       .body = &json_body<passkey_login_body>,
-       .handler = login_with_passkey,
+       .handler = with_body<login_with_passkey>,
        .responses = {session_response_spec(200, "The user and the tokens of a new session.")},
        .problems = {code::unauthenticated, code::account_suspended}},
   };

@@ -18,11 +18,9 @@ milliseconds quiet_time_of(const gateway_options& options) {
   return milliseconds{options.write_recheck_ms + options.request_deadline_ms};
 }
 
-handler_result send_to_deletion(request_context& context, user_id person, request_mode mode,
-                                std::string message, int status = 200) {
-  auto request = context.make_request(deletion::derive_id(person), mode, std::move(message));
-  auto response = to_http_response(co_await context.send(std::move(request)));
-  if (response) response->status = status;
+handler_result accept_deletion(request_context& context, request_for<deletion::request> request) {
+  CO_TRY(response, co_await context.relay(std::move(request)));
+  response.status = 202;
   co_return response;
 }
 
@@ -32,29 +30,17 @@ handler_result request_deletion(request_context& context) {
                                 .slot = person.slot};
   std::vector<std::string> ids;
   do {
-    const auto page = co_await open_money.read_page(context.loop);
-    if (!page) co_return page.problem();
-    for (const auto& one : *page)
+    CO_TRY(page, co_await open_money.read_page(context.loop));
+    for (const auto& one : page)
       if (ids.size() < open_ids_max) ids.push_back(to_text(one.holder));
   } while (!open_money.from.empty() && ids.size() < open_ids_max);
   if (!ids.empty())
     co_return problem{code::money_open, "You have open orders, reservations or money."}.with(
         "ids", std::move(ids));
   const auto& options = context.services().options;
-  auto command = packed_as<deletion::command>(
-      deletion::request{.grace_ms = options.deletion_grace_ms, .quiet_ms = quiet_time_of(options)});
-  co_return co_await send_to_deletion(context, person, request_mode::command, std::move(command),
-                                      202);
-}
-
-handler_result read_deletion(request_context& context) {
-  return send_to_deletion(context, context.user(), request_mode::query,
-                          packed_as<deletion::query>(deletion::read{}));
-}
-
-handler_result cancel_deletion(request_context& context) {
-  return send_to_deletion(context, context.user(), request_mode::command,
-                          packed_as<deletion::command>(deletion::cancel{}));
+  const deletion::request command{options.deletion_grace_ms, quiet_time_of(options)};
+  co_return co_await accept_deletion(context,
+                                     context.request_to(deletion::derive_id(person), command));
 }
 
 handler_result export_account(request_context& context) {
@@ -64,32 +50,29 @@ handler_result export_account(request_context& context) {
   co_return response;
 }
 
-handler_result start_erasure(request_context& context) {
-  const auto person = parse_id<user_id>(context.body<erasure_body>().user_id);
-  if (!person) co_return person.problem();
-  auto command =
-      packed_as<deletion::command>(deletion::erase_now{quiet_time_of(context.services().options)});
-  co_return co_await send_to_deletion(context, *person, request_mode::command, std::move(command),
-                                      202);
+handler_result start_erasure(request_context& context, const erasure_body& body) {
+  CO_TRY(person, parse_id<user_id>(body.user_id));
+  const deletion::erase_now command{quiet_time_of(context.services().options)};
+  co_return co_await accept_deletion(context,
+                                     context.request_to(deletion::derive_id(person), command));
 }
 
 handler_result list_erasures(request_context& context) {
-  return respond_with_entity_list(context, {.index = std::string{deletion::erasures_index},
-                                            .kind = deletion_id::kind,
-                                            .query = packed_as<deletion::query>(deletion::read{})});
+  return respond_with_entity_list(context, {.index = std::string{deletion::erasures_index}},
+                                  deletion::read{});
 }
 
 }  // namespace
 
 api_resource privacy_routes() {
   using enum http_method;
+  using own = entity_routes<deletion::protocol, deletion::derive_id>;
   return {
       .name = "Privacy",
       .description = "The export of a person's data, and the deletion of an account.",
       .example_values = R"({"status": "scheduled", "allowed_actions": ["cancel"]})",
       .routes = {
-          {.method = get,
-           .pattern = "/v1/me/export",
+          {.at = {get, "/v1/me/export"},
            .summary = "Returns all your data as a ZIP archive.",
            .description = "It has a JSON file for each entity, and your pictures. If the archive "
                           "cannot be opened, the export was interrupted: repeat it.",
@@ -98,8 +81,7 @@ api_resource privacy_routes() {
            .responses = {text_response_spec("application/zip", "PK")},
            .is_owner_only = true,
            .needs_fresh_proof = true},
-          {.method = del,
-           .pattern = "/v1/me",
+          {.at = {del, "/v1/me"},
            .summary = "Schedules the deletion of your account.",
            .description = "Until `due_at` you can use the account and cancel the deletion. Your "
                           "listings are paused as in a vacation. `money_open` names the entities "
@@ -110,38 +92,28 @@ api_resource privacy_routes() {
            .is_owner_only = true,
            .allows_suspended = true,
            .needs_fresh_proof = true},
-          {.method = get,
-           .pattern = "/v1/me/deletion",
-           .summary = "Returns whether and when your account will be deleted.",
-           .handler = read_deletion,
-           .responses = {json_response_spec<deletion::view>()}},
-          {.method = post,
-           .pattern = "/v1/me/deletion/cancel",
-           .summary = "Cancels the deletion of your account, and ends your vacation.",
-           .body = &json_body<empty_body>,
-           .handler = cancel_deletion,
-           .responses = {json_response_spec<deletion::view>()},
-           .problems = {code::invalid_transition},
-           .example_values =
-               R"({"status": "none", "due_at": null, "allowed_actions": ["request"]})",
-           .is_owner_only = true,
-           .allows_suspended = true},
-          admin_route(
-              {.method = get,
-               .pattern = "/admin/erasures",
+          own::query<deletion::read>(
+              {.at = {get, "/v1/me/deletion"},
+               .summary = "Returns whether and when your account will be deleted."}),
+          own::command<deletion::cancel>(
+              {.at = {post, "/v1/me/deletion/cancel"},
+               .summary = "Cancels the deletion of your account, and ends your vacation.",
+               .problems = {code::invalid_transition},
+               .example_values =
+                   R"({"status": "none", "due_at": null, "allowed_actions": ["request"]})",
+               .is_owner_only = true,
+               .allows_suspended = true}),
+          admin_route(list_route<deletion::view>(
+              {.at = {get, "/admin/erasures"},
                .summary = "Lists the accounts that are erased or being erased, newest first.",
-               .parameters = {limit_parameter, cursor_parameter},
                .handler = list_erasures,
-               .responses = {page_response_spec<deletion::view>()},
-               .example_values = R"({"status": "erased", "allowed_actions": ["erase_now"]})"}),
-          admin_route({.method = post,
-                       .pattern = "/admin/erasures",
+               .example_values = R"({"status": "erased", "allowed_actions": ["erase_now"]})"})),
+          admin_route({.at = {post, "/admin/erasures"},
                        .summary = "Erases an account at once. This cannot be undone.",
                        .description =
                            "After a restore, call it for each account that was erased since the "
                            "backup. Entities with open money are erased when that has ended.",
-                       .body = &json_body<erasure_body>,
-                       .handler = start_erasure,
+                       .handler = with_body<start_erasure>,
                        .responses = {json_response_spec<deletion::view>(202, "The erasure runs.")},
                        .problems = {code::not_found},
                        .example_values = R"({"user_id": "usr_VF413HFM8DKN4HV8VW6KXXS31Z5N3",

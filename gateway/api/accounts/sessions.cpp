@@ -3,13 +3,12 @@
 
 #include <arpa/inet.h>
 
-#include <algorithm>
 #include <array>
-#include <charconv>
 
 #include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/user.hpp"
 #include "actors/trade/cart.hpp"
+#include "base/text.hpp"
 #include "gateway/api/accounts/sign_in.hpp"
 #include "gateway/api/shared/screening.hpp"
 #include "gateway/auth/guest_token.hpp"
@@ -21,7 +20,6 @@
 namespace resalehub {
 namespace {
 
-/// The JSON that make_session_response() writes. The API document uses this type.
 struct session_view {
   user::view user;
   std::string access_token;
@@ -45,13 +43,6 @@ struct guest_view {
   std::int64_t expires_in;
 };
 RESALEHUB_DESCRIBE(guest_view, access_token, token_type, expires_in)
-
-/// The body of requests that may take the refresh token from a cookie. It may be absent.
-constexpr body_type refresh_body = [] {
-  auto out = json_body<user::refresh_body>;
-  out.may_be_absent = true;
-  return out;
-}();
 
 /// The JSON that read_key_set() returns: keys of a JSON Web Key Set (RFC 7517).
 struct key_view {
@@ -81,35 +72,34 @@ token_transport choose_token_transport(std::optional<bool> cookie) {
 /// Returns the user and new tokens. The tokens are computed from the grant alone, so a retry that
 /// gets the stored grant gets the same tokens.
 result<http_response> make_session_response(const request_context& context,
-                                            result<answer>&& response, int status,
-                                            token_transport transport) {
-  const bool replayed = response.ok() && response->replayed;
-  auto grant = unpack_answer<user::session_grant>(std::move(response));
-  if (!grant) return std::move(grant).problem();
+                                            result<replied<user::session_grant>> response,
+                                            int status, token_transport transport) {
+  if (!response) return std::move(response).problem();
+  const auto& grant = response->reply;
+  TRY(account, grant.user ? result{*grant.user} : decode_any_format<user::view>(grant.user_json));
   const auto& shared = context.services();
-  const session_claims claims{.user = grant->user_id,
-                              .session = grant->session,
-                              .generation = grant->generation,
-                              .issued_at = grant->issued_at,
+  const session_claims claims{.user = grant.user_id,
+                              .session = grant.session,
+                              .generation = grant.generation,
+                              .issued_at = grant.issued_at,
                               .expires_at = {}};
   const session_tokens tokens{
       .access = shared.tokens.issue(claims),
       .refresh = issue_refresh_token(shared.keys.refresh, claims),
-      .csrf = csrf_token_of(shared.keys.csrf, grant->user_id, grant->session)};
-  auto out = json_response(status, R"({"user":)" + grant->user_json);
+      .csrf = csrf_token_of(shared.keys.csrf, grant.user_id, grant.session)};
+  const auto lifetime_s = shared.tokens.lifetime_s();
+  http_response out;
   if (transport == token_transport::cookies) {
-    out.body += R"(,"csrf_token":")" + tokens.csrf + '"';
+    out = json_response(status, cookie_session_view{account, tokens.csrf, lifetime_s});
     set_session_cookies({.secure = shared.options.secure_cookies || context.request.uses_tls,
-                         .access_lifetime_s = shared.tokens.lifetime_s(),
+                         .access_lifetime_s = lifetime_s,
                          .refresh_lifetime_s = shared.options.refresh_lifetime_s},
                         tokens, out);
   } else {
-    out.body += R"(,"access_token":")" + tokens.access;
-    out.body += R"(","refresh_token":")" + tokens.refresh;
-    out.body += R"(","token_type":"Bearer")";
+    out = json_response(status,
+                        session_view{account, tokens.access, tokens.refresh, "Bearer", lifetime_s});
   }
-  out.body += R"(,"expires_in":)" + std::to_string(shared.tokens.lifetime_s()) + "}";
-  if (replayed) out.fields.emplace_back("Idempotent-Replayed", "true");
+  if (response->replayed) out.fields.emplace_back("Idempotent-Replayed", "true");
   return out;
 }
 
@@ -121,9 +111,10 @@ struct presented_refresh_token {
 
 /// Fails with unauthenticated if the token is missing, invalid or has expired, and with forbidden
 /// if it comes from a cookie and the request has no CSRF token.
-result<presented_refresh_token> read_request_refresh_token(const request_context& context) {
+result<presented_refresh_token> read_request_refresh_token(const request_context& context,
+                                                           const user::refresh_body& body) {
   const auto& shared = context.services();
-  const auto& in_body = context.body<user::refresh_body>().refresh_token;
+  const auto& in_body = body.refresh_token;
   const auto in_cookie = cookie_of(context.request, refresh_cookie);
   if (!in_body && !in_cookie) return invalid_refresh_token_problem();
   const auto claims = read_refresh_token(shared.keys.refresh,
@@ -132,16 +123,16 @@ result<presented_refresh_token> read_request_refresh_token(const request_context
   if (!claims || shared.now() >= claims->issued_at + lifetime)
     return invalid_refresh_token_problem();
   if (in_body) return presented_refresh_token{token_transport::response_body, *claims};
-  if (auto refusal = check_csrf_token(shared.keys.csrf, context.request, *claims))
-    return *std::move(refusal);
+  TRY_VOID(check_csrf_token(shared.keys.csrf, context.request, *claims));
   return presented_refresh_token{token_transport::cookies, *claims};
 }
 
 /// Returns the response to a request whose refresh token was refused. Cookies with a token that is
 /// no longer good are deleted.
-result<http_response> refuse_refresh_token(const request_context& context, problem why) {
-  const bool sent_cookie = !context.body<user::refresh_body>().refresh_token &&
-                           cookie_of(context.request, refresh_cookie).has_value();
+result<http_response> refuse_refresh_token(const request_context& context,
+                                           const user::refresh_body& body, problem why) {
+  const bool sent_cookie =
+      !body.refresh_token && cookie_of(context.request, refresh_cookie).has_value();
   if (!sent_cookie || why.status() != 401) return why;
   auto out = to_response(why, context.request);
   delete_session_cookies(out);
@@ -159,7 +150,7 @@ handler_result start_as_guest(request_context& context) {
                                                           shared.now() + cart::guest_lifetime),
                         .token_type = "Bearer",
                         .expires_in = cart::guest_lifetime / std::chrono::seconds{1}};
-  co_return json_response(201, to_json(view));
+  co_return json_response(201, view);
 }
 
 /// Returns the merge for the guest token in the body, or else in the header Authorization. An
@@ -176,34 +167,33 @@ std::optional<user::merge_guest_cart> merge_at_sign_in(
 
 // -- tokens ---------------------------------------------------------------------------------------
 
-handler_result refresh_session(request_context& context) {
-  const auto sent = read_request_refresh_token(context);
-  if (!sent) co_return refuse_refresh_token(context, sent.problem());
+handler_result refresh_session(request_context& context, const user::refresh_body& body) {
+  const auto sent = read_request_refresh_token(context, body);
+  if (!sent) co_return refuse_refresh_token(context, body, sent.problem());
   const auto& claims = sent->claims;
   const user::refresh command{.session = claims.session,
                               .generation = claims.generation,
                               .device = client_info_of_request(context).device};
-  auto response = co_await context.send(
-      context.internal_command<user::command>(claims.user, user::refresh{command}));
+  auto response = co_await context.send(context.gateway_request_to(claims.user, command));
   if (!response && (response.problem().code == code::session_revoked ||
                     response.problem().code == code::not_found)) {
     end_session_on_all_loops(context.services(), claims.user, claims.session);
     problem ended{code::session_revoked, "This session has ended. Sign in again."};
-    co_return refuse_refresh_token(context, std::move(ended));
+    co_return refuse_refresh_token(context, body, std::move(ended));
   }
   co_return make_session_response(context, std::move(response), 200, sent->transport);
 }
 
-handler_result logout(request_context& context) {
-  const auto sent = read_request_refresh_token(context);
-  if (!sent) co_return refuse_refresh_token(context, sent.problem());
+handler_result logout(request_context& context, const user::refresh_body& body) {
+  const auto sent = read_request_refresh_token(context, body);
+  if (!sent) co_return refuse_refresh_token(context, body, sent.problem());
   const auto& claims = sent->claims;
-  auto response = co_await context.send(
-      context.internal_command<user::command>(claims.user, user::end_session{claims.session}));
+  auto response = co_await context.call(
+      context.gateway_request_to(claims.user, user::end_session{claims.session}));
   if (!response && response.problem().code != code::not_found)
     co_return std::move(response).problem();
   end_session_on_all_loops(context.services(), claims.user, claims.session);
-  auto out = json_response(204, {});
+  auto out = no_content();
   if (sent->transport == token_transport::cookies) delete_session_cookies(out);
   co_return out;
 }
@@ -211,36 +201,27 @@ handler_result logout(request_context& context) {
 // -- the user's sessions --------------------------------------------------------------------------
 
 handler_result list_sessions(request_context& context) {
-  auto request =
-      context.query<user::query>(context.user(), user::list_sessions{context.caller->session});
-  auto response = co_await context.send(std::move(request));
-  if (!response) co_return std::move(response).problem();
-  co_return json_response(200, std::move(response->bytes));
+  CO_TRY(list, co_await context.call(context.user(), user::list_sessions{context.caller->session}));
+  co_return json_response(200, std::move(list));
 }
 
 handler_result end_session(request_context& context) {
-  const auto& text = context.path_parameters.at(0);
-  std::uint64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error != std::errc{} || end != text.data() + text.size())
+  // No session has the number 0.
+  const auto number = parse_number<std::uint64_t>(context.path_parameters.at(0)).value_or(0);
+  CO_TRY(state, co_await context.call(context.user(), user::read_session{number}));
+  if (!state.alive || state.rights.is_api_key())
     co_return problem{code::not_found, "You have no session with this id."};
-  auto state = unpack_answer<user::session_validity>(co_await context.send(
-      context.query<user::query>(context.user(), user::read_session{number})));
-  if (!state) co_return std::move(state).problem();
-  if (!state->alive || state->rights.is_api_key())
-    co_return problem{code::not_found, "You have no session with this id."};
-  auto response = co_await context.send(
-      context.command<user::command>(context.user(), user::end_session{number}));
-  if (!response) co_return std::move(response).problem();
+  CO_TRY_VOID(co_await context.call(context.user(), user::end_session{number}));
   end_session_on_all_loops(context.services(), context.user(), number);
-  auto out = json_response(204, {});
+  auto out = no_content();
   if (number == context.caller->session && uses_cookie_auth(context.request))
     delete_session_cookies(out);
   co_return out;
 }
 
 handler_result read_key_set(request_context& context) {
-  co_return json_response(200, context.services().tokens.key_set_json(context.services().now()));
+  co_return json_response(
+      200, raw_json{context.services().tokens.key_set_json(context.services().now())});
 }
 
 }  // namespace
@@ -273,7 +254,7 @@ user::client client_info_of_request(const request_context& context) {
 handler_result start_session(const request_context& context, const user_id& account,
                              const user::sign_in_evidence& evidence,
                              const session_choices& choices) {
-  auto request = context.internal_command<user::command>(
+  auto request = context.gateway_request_to(
       account, user::open_session{.client = client_info_of_request(context),
                                   .merge = merge_at_sign_in(context, choices.guest_token),
                                   .evidence = evidence});
@@ -285,20 +266,18 @@ handler_result start_session(const request_context& context, const user_id& acco
 handler_result start_first_session(const request_context& context, const user_id& account,
                                    std::string_view key, user::sign_up& command,
                                    const session_choices& choices) {
-  const auto screened = co_await screen_text(context, moderation::content_kind::profile,
-                                             command.profile.display_name.value);
-  if (!screened) co_return screened.problem();
-  command.name_screening = *screened;
+  CO_TRY(screened, co_await screen_text(context, moderation::content_kind::profile,
+                                        command.profile.display_name.value));
+  command.name_screening = screened;
   // A refused registration would store the profile in an account that nobody can delete.
-  auto lookup = context.internal_query<email_claim::query>(
+  const auto owner = co_await context.call(context.gateway_request_to(
       email_claim::derive_id(command.profile.email.value, context.parts()),
-      email_claim::read_owner{});
-  const auto owner = unpack_answer<email_claim::owner>(co_await context.send(std::move(lookup)));
+      email_claim::read_owner{}));
   if (owner && owner->user_id != account)
     co_return problem{code::already_exists, "An account with this e-mail address exists already."};
   command.client = client_info_of_request(context);
   command.merge = merge_at_sign_in(context, choices.guest_token);
-  auto request = context.internal_command<user::command>(account, command);
+  auto request = context.gateway_request_to(account, command);
   // Two people who sign up are both anonymous and may have chosen the same key.
   request.id = derive_request_id("signup", key, command.profile.email.value);
   auto response = co_await context.send(std::move(request));
@@ -345,19 +324,16 @@ api_resource session_routes() {
         "x": "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo"
       })",
       .routes = {
-          {.method = post,
-           .pattern = "/v1/auth/guest",
+          {.at = {post, "/v1/auth/guest"},
            .summary = "Returns a token with which a visitor can fill a cart.",
            .description = "Send it as `guest_token` when you sign up or in: the items then move to "
                           "the cart of the account, once. The sign-in does not wait for that.",
            .caller = access::anonymous,
-           .body = &json_body<empty_body>,
            .handler = start_as_guest,
            .responses = {json_response_spec<guest_view>(201, "The token of a new guest.")},
            .example_values =
                R"({"access_token": "gt_AAABnxQ2dXNyX1ZGNDE", "expires_in": 2592000})"},
-          {.method = post,
-           .pattern = "/v1/auth/refresh",
+          {.at = {post, "/v1/auth/refresh"},
            .summary = "Exchanges a refresh token for new tokens.",
            .description = "Call this before the access token expires. Each refresh token is valid "
                           "once. If it is used again within 30 seconds, the response has the same "
@@ -365,35 +341,27 @@ api_resource session_routes() {
                           "`session_revoked`. Without `refresh_token` in the body, the one in the "
                           "cookies is used.",
            .caller = access::anonymous,
-           .body = &refresh_body,
-           .handler = refresh_session,
+           .handler = with_optional_body<refresh_session>,
            .responses = {session_response_spec(200,
                                                "The user and the next tokens of the session.")},
            .problems = {code::unauthenticated, code::session_revoked, code::forbidden}},
-          {.method = post,
-           .pattern = "/v1/auth/logout",
+          {.at = {post, "/v1/auth/logout"},
            .summary = "Ends a session.",
            .description = "The session's access token stops working as well, and its live "
                           "connections are closed.",
            .caller = access::anonymous,
-           .body = &refresh_body,
-           .handler = logout,
-           .responses = {{.status = 204}},
+           .handler = with_optional_body<logout>,
            .problems = {code::unauthenticated, code::forbidden}},
-          {.method = get,
-           .pattern = "/v1/auth/sessions",
+          {.at = {get, "/v1/auth/sessions"},
            .summary = "Lists your sessions, newest first.",
            .handler = list_sessions,
            .responses = {json_response_spec<user::session_list>(200, "All your sessions.")}},
-          {.method = del,
-           .pattern = "/v1/auth/sessions/{id}",
+          {.at = {del, "/v1/auth/sessions/{id}"},
            .summary = "Ends one of your sessions.",
            .description = "Its access token stops working, and its live connections are closed.",
            .handler = end_session,
-           .responses = {{.status = 204}},
            .allows_suspended = true},
-          {.method = get,
-           .pattern = "/.well-known/jwks.json",
+          {.at = {get, "/.well-known/jwks.json"},
            .summary = "Returns the public keys of access tokens.",
            .description = "With this JSON Web Key Set (RFC 7517) other services can check the "
                           "signature of our access tokens.",

@@ -14,8 +14,8 @@ namespace resalehub {
 task<result<user::credentials>> find_account(const request_context& context,
                                              const std::string& identifier) {
   const auto claim = email_claim::derive_id(identifier, context.parts());
-  auto request = context.internal_query<email_claim::query>(claim, email_claim::read_owner{});
-  const auto owner = unpack_answer<email_claim::owner>(co_await context.send(std::move(request)));
+  const auto owner =
+      co_await context.call(context.gateway_request_to(claim, email_claim::read_owner{}));
   if (!owner && owner.problem().code != code::not_found) co_return owner.problem();
   // Without an owner, an absent user is read, which takes as many steps.
   const auto id = owner ? owner->user_id : user_id{claim.slot, claim.unique};
@@ -25,13 +25,6 @@ task<result<user::credentials>> find_account(const request_context& context,
   if (found && found->email != identifier && found->sign_in.provider != identifier)
     co_return user::credentials{};
   co_return found;
-}
-
-handler_result change_own_account(const request_context& context, std::string packed_command) {
-  auto request = context.packed_command(context.user(), std::move(packed_command));
-  const auto response = co_await context.send(std::move(request));
-  if (!response) co_return response.problem();
-  co_return json_response(204, {});
 }
 
 task<result<client_response>> fetch_from_server(request_context& context,
@@ -90,8 +83,7 @@ RESALEHUB_DESCRIBE(sign_in_methods_view, signup_needs_code, signup_needs_invitat
 RESALEHUB_DESCRIBE(sign_in_settings_view, phone, has_password, has_two_steps, has_provider,
                    passkeys)
 
-handler_result login(request_context& context) {
-  const auto& body = context.body<login_body>();
+handler_result login(request_context& context, const login_body& body) {
   auto& passwords = *context.services().passwords;
   const auto email = email_claim::normalize_email(body.email.value);
   result<user::credentials> account = user::credentials{};
@@ -106,18 +98,15 @@ handler_result login(request_context& context) {
     const auto limit = co_await take_rate_limit_permit(context.loop, rate_class::login, bucket);
     if (!limit.allowed) co_return rate_limited_problem(limit);
   }
-  const auto matches = co_await passwords.matches(body.password.value, account->password_hash);
-  if (!matches) co_return matches.problem();
-  if (!*matches)
+  CO_TRY(matches, co_await passwords.matches(body.password.value, account->password_hash));
+  if (!matches)
     co_return problem{code::unauthenticated, "The e-mail address or the password is wrong."};
   const user::sign_in_evidence evidence{.epoch = account->sign_in.epoch};
   if (passwords.is_outdated(account->password_hash)) {
-    const auto hash = co_await passwords.hash(body.password.value);
-    if (!hash) co_return hash.problem();
-    auto request = context.internal_command<user::command>(
-        account->user_id, user::rehash_password{.epoch = evidence.epoch, .password_hash = *hash});
-    const auto stored = co_await context.send(std::move(request));
-    if (!stored) co_return stored.problem();
+    CO_TRY(hash, co_await passwords.hash(body.password.value));
+    auto request = context.gateway_request_to(
+        account->user_id, user::rehash_password{.epoch = evidence.epoch, .password_hash = hash});
+    CO_TRY_VOID(co_await context.call(std::move(request)));
   }
   const auto channel = body.channel.value_or(code_channel::email);
   if (account->sign_in.has_two_steps)
@@ -125,58 +114,52 @@ handler_result login(request_context& context) {
   co_return co_await start_session(context, account->user_id, evidence, body.choices);
 }
 
-handler_result login_with_code(request_context& context) {
-  const auto& body = context.body<login_code_body>();
-  const auto sent = co_await redeem_code(context, body.entry, code_purpose::sign_in);
-  if (!sent) co_return sent.problem();
-  const user::sign_in_evidence evidence{.epoch = sent->epoch, .has_code = true};
-  co_return co_await start_session(context, sent->user, evidence, body.choices);
+handler_result login_with_code(request_context& context, const login_code_body& body) {
+  CO_TRY(sent, co_await redeem_code(context, body.entry, code_purpose::sign_in));
+  const user::sign_in_evidence evidence{.epoch = sent.epoch, .has_code = true};
+  co_return co_await start_session(context, sent.user, evidence, body.choices);
 }
 
-handler_result reauthenticate_by_password(request_context& context) {
-  const auto account = co_await fetch_credentials(context, context.user());
-  if (!account) co_return account.problem();
-  if (account->sign_in.is_email_verified)
+handler_result reauthenticate_by_password(request_context& context,
+                                          const reauthenticate_body& body) {
+  CO_TRY(account, co_await fetch_credentials(context, context.user()));
+  if (account.sign_in.is_email_verified)
     co_return problem{code::forbidden, "Your address is verified, so request a one-time code."};
-  const auto& password = context.body<reauthenticate_body>().current_password.value;
-  const auto matches =
-      co_await context.services().passwords->matches(password, account->password_hash);
-  if (!matches) co_return matches.problem();
-  if (!*matches)
+  const auto& password = body.current_password.value;
+  CO_TRY(matches, co_await context.services().passwords->matches(password, account.password_hash));
+  if (!matches)
     co_return invalid_field("/current_password", code::validation_failed,
                             "this is not your current password");
-  auto command = packed_as<user::command>(
-      user::prove_identity{.session = context.caller->session, .epoch = account->sign_in.epoch});
-  co_return co_await change_own_account(context, std::move(command));
+  const user::prove_identity proof{context.caller->session, account.sign_in.epoch};
+  CO_TRY_VOID(co_await context.call(context.user(), proof));
+  co_return no_content();
 }
 
 handler_result read_sign_in_methods(request_context& context) {
   const auto& settings = context.services().options;
   const auto& oidc = settings.sign_in.oidc;
   const sign_in_methods_view view{
-      .signup_needs_code = settings.sign_in.requires_code,
-      .signup_needs_invitation = settings.sign_in.requires_invitation,
+      .signup_needs_code = settings.sign_in.admission.requires_code,
+      .signup_needs_invitation = settings.sign_in.admission.requires_invitation,
       .provider_name = oidc ? std::optional{oidc->name} : std::nullopt,
       .passkey_origin = webauthn::relying_party_of(settings.messages->site_url).origin};
-  co_return json_response(200, to_json(view));
+  co_return json_response(200, view);
 }
 
 handler_result read_sign_in_settings(request_context& context) {
-  const auto account = co_await fetch_credentials(context, context.user());
-  if (!account) co_return account.problem();
-  sign_in_settings_view view{.phone = account->sign_in.phone,
-                             .has_password = !account->password_hash.empty(),
-                             .has_two_steps = account->sign_in.has_two_steps,
-                             .has_provider = account->sign_in.provider.has_value(),
+  CO_TRY(account, co_await fetch_credentials(context, context.user()));
+  sign_in_settings_view view{.phone = account.sign_in.phone,
+                             .has_password = !account.password_hash.empty(),
+                             .has_two_steps = account.sign_in.has_two_steps,
+                             .has_provider = account.sign_in.provider.has_value(),
                              .passkeys = {}};
-  for (const auto& one : account->sign_in.passkeys) view.passkeys.push_back(one.shown);
-  co_return json_response(200, to_json(view));
+  for (const auto& one : account.sign_in.passkeys) view.passkeys.push_back(one.shown);
+  co_return json_response(200, view);
 }
 
-handler_result choose_two_steps(request_context& context) {
-  const user::set_two_steps command{.session = context.caller->session,
-                                    .is_enabled = context.body<two_steps_body>().enabled};
-  return change_own_account(context, packed_as<user::command>(command));
+handler_result choose_two_steps(request_context& context, const two_steps_body& body) {
+  const user::set_two_steps command{.session = context.caller->session, .is_enabled = body.enabled};
+  return context.relay(context.user(), command);
 }
 
 template <user::identifier Which>
@@ -185,7 +168,7 @@ handler_result remove_own_identifier(request_context& context) {
       .session = context.caller->session,
       .which = Which,
       .payout_hold_ms = context.services().options.sign_in.payout_hold};
-  return change_own_account(context, packed_as<user::command>(command));
+  return context.relay(context.user(), command);
 }
 
 }  // namespace
@@ -193,70 +176,54 @@ handler_result remove_own_identifier(request_context& context) {
 std::vector<route> sign_in_routes() {
   using enum http_method;
   return {
-      {.method = post,
-       .pattern = "/v1/auth/login",
+      {.at = {post, "/v1/auth/login"},
        .summary = "Signs in with e-mail address and password.",
        .description = "A wrong password and an unknown address give the same response. A user has "
                       "at most 20 sessions; a further one ends the oldest. An account with two "
                       "steps gets a code on `channel` instead, for `/v1/auth/login/code`.",
        .caller = access::anonymous,
        .rate = rate_class::login,
-       .body = &json_body<login_body>,
-       .handler = login,
+       .handler = with_body<login>,
        .responses = {session_response_spec(200, "The user and the tokens of a new session."),
                      code_sent_response_spec()},
        .problems = {code::unauthenticated, code::account_suspended, code::not_verified,
                     code::otp_locked}},
-      {.method = post,
-       .pattern = "/v1/auth/login/code",
+      {.at = {post, "/v1/auth/login/code"},
        .summary = "Completes a sign-in in two steps.",
        .caller = access::anonymous,
-       .body = &json_body<login_code_body>,
-       .handler = login_with_code,
+       .handler = with_body<login_with_code>,
        .responses = {session_response_spec(200, "The user and the tokens of a new session.")},
        .problems = {code::unauthenticated, code::account_suspended, code::invalid_otp,
                     code::otp_locked}},
-      {.method = post,
-       .pattern = "/v1/auth/reauthenticate",
+      {.at = {post, "/v1/auth/reauthenticate"},
        .summary = "Gives a fresh proof of your identity with your password.",
        .description = "Once your e-mail address is verified, this takes a one-time code instead.",
        .rate = rate_class::login,
-       .body = &json_body<reauthenticate_body>,
-       .handler = reauthenticate_by_password,
-       .responses = {{.status = 204}},
+       .handler = with_body<reauthenticate_by_password>,
        .problems = {code::forbidden, code::invalid_otp},
        .allows_suspended = true},
-      {.method = get,
-       .pattern = "/v1/auth/methods",
+      {.at = {get, "/v1/auth/methods"},
        .summary = "Says how people sign up and in at this marketplace.",
        .caller = access::anonymous,
        .handler = read_sign_in_methods,
        .responses = {json_response_spec<sign_in_methods_view>()}},
-      {.method = get,
-       .pattern = "/v1/me/sign-in",
+      {.at = {get, "/v1/me/sign-in"},
        .summary = "Returns your phone number, your passkeys and your other ways to sign in.",
        .handler = read_sign_in_settings,
        .responses = {json_response_spec<sign_in_settings_view>()},
        .example_values = R"({"phone": "+4915112345678"})"},
-      {.method = put,
-       .pattern = "/v1/me/two-steps",
+      {.at = {put, "/v1/me/two-steps"},
        .summary = "Chooses whether a sign-in without a passkey also needs a one-time code.",
-       .body = &json_body<two_steps_body>,
-       .handler = choose_two_steps,
-       .responses = {{.status = 204}},
+       .handler = with_body<choose_two_steps>,
        .problems = {code::not_verified},
        .needs_fresh_proof = true},
-      {.method = del,
-       .pattern = "/v1/me/phone",
+      {.at = {del, "/v1/me/phone"},
        .summary = "Removes your phone number.",
        .handler = remove_own_identifier<user::identifier::phone>,
-       .responses = {{.status = 204}},
        .needs_fresh_proof = true},
-      {.method = del,
-       .pattern = "/v1/me/oidc",
+      {.at = {del, "/v1/me/oidc"},
        .summary = "Removes the link to your account at the OpenID Connect provider.",
        .handler = remove_own_identifier<user::identifier::provider>,
-       .responses = {{.status = 204}},
        .needs_fresh_proof = true},
   };
 }

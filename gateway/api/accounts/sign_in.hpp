@@ -38,8 +38,6 @@ handler_result start_first_session(const request_context& context, const user_id
 /// the provider. They are empty if there is no such account.
 task<result<user::credentials>> find_account(const request_context& context,
                                              const std::string& identifier);
-/// Sends a command to the caller's account, and responds with 204.
-handler_result change_own_account(const request_context& context, std::string packed_command);
 /// Sends a request to a server that the operator has configured. The time that it takes is added to
 /// the deadline of `context`.
 task<result<client_response>> fetch_from_server(request_context& context,
@@ -48,7 +46,6 @@ std::vector<route> sign_in_routes();
 
 // -- sign_up.cpp ----------------------------------------------------------------------------------
 
-std::optional<problem> check_email_domain(const sign_in_options& rules, std::string_view email);
 /// Runs the hooks before sign-up. Returns the id for the new account, or signup_denied.
 task<result<user_id>> admit_account(request_context& context, std::string_view key,
                                     const user::profile& profile,
@@ -57,19 +54,9 @@ std::vector<route> sign_up_routes();
 
 // -- one_time_codes.cpp ---------------------------------------------------------------------------
 
-enum class code_purpose {
-  sign_up,
-  sign_in,
-  reset_password,
-  verify_email,
-  reauthenticate,
-  change_email,
-  change_phone
-};
-BOOST_DESCRIBE_ENUM(code_purpose, sign_up, sign_in, reset_password, verify_email, reauthenticate,
-                    change_email, change_phone)
-enum class code_channel { email, sms };
-BOOST_DESCRIBE_ENUM(code_channel, email, sms)
+BOOST_DEFINE_ENUM_CLASS(code_purpose, sign_up, sign_in, reset_password, verify_email,
+                        reauthenticate, change_email, change_phone)
+BOOST_DEFINE_ENUM_CLASS(code_channel, email, sms)
 
 /// The content of an `otp_id`, which binds a code to its purpose and its request.
 struct code_request {

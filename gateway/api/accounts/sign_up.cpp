@@ -38,10 +38,6 @@ RESALEHUB_DESCRIBE(signup_invitation, account, expires_at)
 RESALEHUB_DESCRIBE(invitation_view, invitation, url, expires_at)
 RESALEHUB_DESCRIBE(signup_hook_body, profile, client_address)
 
-problem signup_denied_problem(const std::string& reason, const std::string& sentence) {
-  return problem{code::signup_denied, sentence}.with("reason", reason);
-}
-
 client_request make_hook_request(const request_context& context, const user::profile& profile) {
   const auto& hook = *context.services().options.sign_in.hook;
   const auto& id = context.request.request_id;
@@ -70,44 +66,37 @@ std::optional<problem> check_hook_response(const signup_hook_options& hook,
   if (allows.value_or(hook.allows_on_failure)) return std::nullopt;
   if (!allows)
     return problem{code::provider_error, "The account cannot be checked now. Try again later."};
-  return signup_denied_problem("hook", "The marketplace has declined this account.");
+  return admission::denied_problem("hook", "The marketplace has declined this account.");
 }
 
 /// Proposes a slot in this node's region for the account. The address has the same partition
 /// everywhere, so a retry in another region gets the first proposal from the idempotency record.
-request_envelope make_home_choice(const request_context& context, std::string_view key,
-                                  std::string_view email, slot_number slot) {
-  auto request =
-      context.make_request(email_claim::derive_id(email, context.parts()), request_mode::keyed,
-                           packed_as<email_claim::command>(email_claim::propose_slot{slot}));
-  request.by = gateway_caller;
+auto make_home_choice(const request_context& context, std::string_view key, std::string_view email,
+                      slot_number slot) {
+  auto request = context.gateway_request_to(email_claim::derive_id(email, context.parts()),
+                                            email_claim::propose_slot{slot});
+  request.mode = request_mode::keyed;
   request.id = derive_request_id("home", key, email);
   request.fingerprint = 0;  // the sign-up itself compares the bodies
   return request;
 }
 
-handler_result sign_up_with_password(request_context& context) {
-  const auto& body = context.body<signup_body>();
-  const auto email = email_claim::normalize_email(body.profile.email.value);
-  if (!email) co_return email.problem();
-  if (!body.otp_id && context.services().options.sign_in.requires_code)
+handler_result sign_up_with_password(request_context& context, const signup_body& body) {
+  CO_TRY(email, email_claim::normalize_email(body.profile.email.value));
+  if (!body.otp_id && context.services().options.sign_in.admission.requires_code)
     co_return problem{code::not_verified, "Request a code with the purpose sign_up first."};
   user::sign_up command{.profile = body.profile, .password_hash = {}};
-  command.profile.email = *email;
-  const auto account =
-      co_await admit_account(context, context.key, command.profile, body.invitation);
-  if (!account) co_return account.problem();
-  auto hash = co_await context.services().passwords->hash_new(body.password.value, "/password");
-  if (!hash) co_return std::move(hash).problem();
-  command.password_hash = *std::move(hash);
+  command.profile.email = email;
+  CO_TRY(account, co_await admit_account(context, context.key, command.profile, body.invitation));
+  CO_TRY(hash, co_await context.services().passwords->hash_new(body.password.value, "/password"));
+  command.password_hash = std::move(hash);
   if (body.otp_id) {
     const code_entry entry{.otp_id = *body.otp_id, .code = body.code.value_or("")};
-    const auto sent = co_await redeem_code(context, entry, code_purpose::sign_up);
-    if (!sent) co_return sent.problem();
-    if (sent->address != *email) co_return one_time_code::invalid_code_problem();
+    CO_TRY(sent, co_await redeem_code(context, entry, code_purpose::sign_up));
+    if (sent.address != email) co_return one_time_code::invalid_code_problem();
     command.sign_in.is_email_verified = true;
   }
-  co_return co_await start_first_session(context, *account, context.key, command, body.choices);
+  co_return co_await start_first_session(context, account, context.key, command, body.choices);
 }
 
 handler_result create_invitation(request_context& context) {
@@ -122,48 +111,36 @@ handler_result create_invitation(request_context& context) {
       .invitation = token,
       .url = shared.options.messages->site_url + "/sign-up?invitation=" + token,
       .expires_at = invitation.expires_at};
-  co_return json_response(201, to_json(view));
+  co_return json_response(201, view);
 }
 
 }  // namespace
-
-std::optional<problem> check_email_domain(const sign_in_options& rules, std::string_view email) {
-  for (const auto& domain : rules.denied_domains)
-    if (email.ends_with("@" + domain) || email.ends_with("." + domain))
-      return signup_denied_problem("domain", "Use an e-mail address of another domain.");
-  return std::nullopt;
-}
 
 task<result<user_id>> admit_account(request_context& context, std::string_view key,
                                     const user::profile& profile,
                                     const std::optional<signed_value_text>& invitation) {
   const auto& shared = context.services();
   const auto& rules = shared.options.sign_in;
-  if (auto refusal = check_email_domain(rules, profile.email.value)) co_return *std::move(refusal);
-  auto account = user::id_for_signup(key, profile.email.value);
+  const auto& email = profile.email.value;
+  const auto invited = read_signed_value<signup_invitation>(
+      shared.keys, invitation.value_or("").value, shared.now());
+  CO_TRY_VOID(admission::check_sign_up(rules.admission, email, static_cast<bool>(invited)));
+  auto account = user::id_for_signup(key, email);
   account.slot = context.home_slot(account.slot);
-  if (rules.requires_invitation) {
-    const auto invited = read_signed_value<signup_invitation>(
-        shared.keys, invitation.value_or("").value, shared.now());
-    if (!invited) co_return signup_denied_problem("invitation", "You need a valid invitation.");
-    account = invited->account;
-  }
+  if (rules.admission.requires_invitation) account = invited->account;
   if (rules.hook) {
     const auto request = make_hook_request(context, profile);
     const auto response = co_await fetch_from_server(context, request);
-    if (auto refusal = check_hook_response(*rules.hook, response)) co_return *std::move(refusal);
+    CO_TRY_VOID(check_hook_response(*rules.hook, response));
   }
-  if (!shared.options.has_homes() || rules.requires_invitation) co_return account;
-  auto choice = make_home_choice(context, key, profile.email.value, account.slot);
-  const auto slot = unpack_answer<slot_number>(co_await context.send(std::move(choice)));
-  if (!slot) co_return slot.problem();
-  co_return user_id(*slot, account.unique);
+  if (!shared.options.has_homes() || rules.admission.requires_invitation) co_return account;
+  CO_TRY(slot, co_await context.call(make_home_choice(context, key, email, account.slot)));
+  co_return user_id(slot, account.unique);
 }
 
 std::vector<route> sign_up_routes() {
   return {
-      {.method = http_method::post,
-       .pattern = "/v1/auth/signup",
+      {.at = {http_method::post, "/v1/auth/signup"},
        .summary = "Creates an account and signs in.",
        .description =
            "An e-mail address or an invitation can have one account: for another one the response "
@@ -172,16 +149,13 @@ std::vector<route> sign_up_routes() {
        .caller = access::anonymous,
        .key = idempotency_key_rule::required,
        .rate = rate_class::sign_up,
-       .body = &json_body<signup_body>,
-       .handler = sign_up_with_password,
+       .handler = with_body<sign_up_with_password>,
        .responses = {session_response_spec(201, "The new user and the tokens of a session.")},
        .problems = {code::already_exists, code::signup_denied, code::not_verified,
                     code::invalid_otp, code::otp_locked, code::provider_error},
        .example_values = R"({"otp_id": null, "code": null})"},
-      admin_route({.method = http_method::post,
-                   .pattern = "/admin/invitations",
+      admin_route({.at = {http_method::post, "/admin/invitations"},
                    .summary = "Returns an invitation for one account, which is valid for 14 days.",
-                   .body = &json_body<empty_body>,
                    .handler = create_invitation,
                    .responses = {json_response_spec<invitation_view>(201)},
                    .example_values =

@@ -5,6 +5,7 @@
 #include "actors/market/category_tree.hpp"
 #include "gateway/api/catalog/csv.hpp"
 #include "gateway/api/catalog/listing_files.hpp"
+#include "gateway/api/catalog/listing_quotes.hpp"
 #include "gateway/api/shared/screening.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/idempotency.hpp"
@@ -71,21 +72,18 @@ struct import_checker {
   }
 };
 
-/// Returns the packed command that starts the job. Other requests of the loop run between lines.
-task<result<std::string>> read_import_file(const request_context& context, job_id job) {
-  const auto format = import_format_of(context.request);
-  if (!format) co_return format.problem();
+/// Returns the command that starts the job. Other requests of the loop run between lines.
+task<result<import_job::start>> read_import_file(const request_context& context, job_id job) {
+  CO_TRY(format, import_format_of(context.request));
   if (context.request.body.size() > import_file_bytes_max) co_return import_too_large();
-  const auto text = csv::decode_text(context.request.body);
-  if (!text) co_return text.problem();
-  auto file = listing_files::reader::open(*text, *format, context.services().options.main_currency);
-  if (!file) co_return file.problem();
+  CO_TRY(text, csv::decode_text(context.request.body));
+  CO_TRY(file, listing_files::reader::open(text, format, context.services().options.main_currency));
   const boost::asio::use_awaitable_t<loop_executor> resume_later;
   import_checker checker{.context = context, .job = job};
-  while (!file->is_at_end()) {
-    const auto line = file->line();
-    auto entry = file->next();
-    if (file->is_broken())
+  while (!file.is_at_end()) {
+    const auto line = file.line();
+    auto entry = file.next();
+    if (file.is_broken())
       co_return problem{code::validation_failed,
                         "Line " + std::to_string(line) + ": " + entry->problem().detail + "."};
     if (entry) checker.add(line, *std::move(entry));
@@ -97,46 +95,37 @@ task<result<std::string>> read_import_file(const request_context& context, job_i
   for (auto& one : checker.checked.lines) {
     if (one.command.mode == listing::import_mode::draft) continue;
     const auto shown = listing::moderated_text(one.command.fields.values);
-    auto screened = co_await screen_text(context, moderation::content_kind::listing, shown);
-    if (!screened) co_return screened.problem();
-    one.command.screening = *std::move(screened);
+    CO_TRY(screened, co_await screen_text(context, moderation::content_kind::listing, shown));
+    one.command.screening = std::move(screened);
     co_await boost::asio::post(context.loop.executor, resume_later);
   }
-  checker.checked.ignored_columns = file->ignored_columns();
-  auto command = packed_as<import_job::command>(checker.checked);
-  if (command.size() > import_command_bytes_max) co_return import_too_large();
-  co_return command;
+  checker.checked.ignored_columns = file.ignored_columns();
+  co_return std::move(checker.checked);
 }
 
 handler_result start_import(request_context& context) {
-  auto request = context.internal_query<user::query>(context.user(), user::read_seller_status{});
-  const auto seller = unpack_answer<user::seller_status>(co_await context.send(std::move(request)));
-  if (!seller) co_return seller.problem();
-  if (!seller->is_seller)
-    co_return problem{code::seller_not_ready, "Open your seller account first."};
+  CO_TRY_VOID(co_await check_seller(context));
   const job_id job{context.user().slot, context.ulid_from_idempotency_key("import")};
-  auto command = co_await read_import_file(context, job);
-  if (!command) co_return command.problem();
-  request = context.packed_command(job, *std::move(command));
+  CO_TRY(command, co_await read_import_file(context, job));
+  auto request = context.request_to(job, command);
+  if (request.body.size() > import_command_bytes_max) co_return import_too_large();
   request.deadline = context.services().deadline();  // reading a large file takes time
   request.fingerprint =
       body_fingerprint_of(context.services().keys.fingerprint,
                           context.query_parameters.canonical_filters() + context.request.body);
-  co_return to_http_response(co_await context.send(std::move(request)));
+  co_return co_await context.relay(std::move(request));
 }
 
 handler_result list_jobs(request_context& context) {
-  return respond_with_entity_list(context,
-                                  {.index = import_job::seller_jobs_index(context.user()),
-                                   .slot = context.user().slot,
-                                   .kind = job_id::kind,
-                                   .query = packed_as<import_job::query>(import_job::read{})});
+  return respond_with_entity_list(
+      context,
+      {.index = import_job::seller_jobs_index(context.user()), .slot = context.user().slot},
+      import_job::read{});
 }
 
 handler_result list_job_errors(request_context& context) {
-  return respond_with_rows_of_entity(context, job_id::kind,
-                                     packed_as<import_job::query>(import_job::read{}),
-                                     import_job::errors_index);
+  return respond_with_rows_of_entity<import_job::line_error>(context, import_job::read{},
+                                                             import_job::errors_index);
 }
 
 // -- export ---------------------------------------------------------------------------------------
@@ -144,8 +133,8 @@ handler_result list_job_errors(request_context& context) {
 http_response export_response(const request_context& context, listing_files::format format,
                               std::string file, std::string_view last_key) {
   const bool is_csv = format != listing_files::format::ndjson;
-  auto out = list_response(context, {}, last_key);  // for the header Link
-  out.body = std::move(file);
+  http_response out{.body = std::move(file)};
+  link_next_page(context, last_key, out);
   out.content_type = is_csv ? "text/csv; charset=utf-8" : "application/x-ndjson";
   out.fields.emplace_back("Content-Disposition", std::string{"attachment; filename=listings."} +
                                                      (is_csv ? "csv" : "ndjson"));
@@ -154,8 +143,7 @@ http_response export_response(const request_context& context, listing_files::for
 
 /// Responds with a file that is small enough for an import.
 handler_result export_listings(request_context& context, listing_files::format format) {
-  auto page = page_request_of(context);
-  if (!page) co_return page.problem();
+  CO_TRY(page, page_request_of(context));
   const list_query oldest_first{
       .index = listing::creation_time_index(listing::seller_index_group(context.user())),
       .descending = true,
@@ -163,24 +151,19 @@ handler_result export_listings(request_context& context, listing_files::format f
   auto file = listing_files::file_head(format);
   for (std::size_t count = 0;;) {
     context.deadline = context.services().deadline();
-    auto next = make_scan_after_key(context, oldest_first, page->after, export_scan_rows);
-    const auto rows = co_await context.loop.entities->scan_index(std::move(next));
-    if (!rows) co_return rows.problem();
-    if (rows->empty()) co_return export_response(context, format, std::move(file), {});
-    std::vector<request_envelope> queries;
-    for (const auto& row : *rows)
-      queries.push_back(
-          context.query<listing::query>(*row_key::id_at_end<listing_id>(row.key), listing::read{}));
-    const auto responses = co_await context.loop.entities->send_all(std::move(queries));
-    for (std::size_t at = 0; at < responses.size(); ++at) {
-      if (!responses[at]) co_return responses[at].problem();
-      const auto shown = from_own_json<listing::view>(responses[at]->bytes);
-      if (!shown) co_return shown.problem();
+    auto next = make_scan_after_key(context, oldest_first, page.after, export_scan_rows);
+    CO_TRY(rows, co_await context.loop.entities->scan_index(std::move(next)));
+    if (rows.empty()) co_return export_response(context, format, std::move(file), {});
+    std::vector<listing_id> ids;
+    for (const auto& row : rows) ids.push_back(*row_key::id_at_end<listing_id>(row.key));
+    const auto listings = co_await context.call_each(ids, listing::read{});
+    for (std::size_t at = 0; at < listings.size(); ++at) {
+      if (!listings[at]) co_return listings[at].problem();
       const auto size_before = file.size();
-      listing_files::append_listing(file, format, *shown);
+      listing_files::append_listing(file, format, *listings[at]);
       if (++count > export_listings_max || file.size() > import_file_bytes_max)
-        co_return export_response(context, format, file.substr(0, size_before), *page->after);
-      page->after = (*rows)[at].key;
+        co_return export_response(context, format, file.substr(0, size_before), *page.after);
+      page.after = rows[at].key;
     }
   }
 }
@@ -190,6 +173,7 @@ handler_result export_csv(request_context& context) {
   return export_listings(
       context, has_commas ? listing_files::format::csv : listing_files::format::csv_semicolon);
 }
+
 handler_result export_ndjson(request_context& context) {
   return export_listings(context, listing_files::format::ndjson);
 }
@@ -198,7 +182,7 @@ handler_result export_ndjson(request_context& context) {
 
 api_resource import_routes() {
   using enum http_method;
-  using api = entity_routes<job_id, import_job::command, import_job::query, import_job::view>;
+  using api = entity_routes<import_job::protocol>;
   return {
       .name = "Import and export",
       .description = "Creates, changes and downloads many listings as CSV or NDJSON.",
@@ -211,8 +195,7 @@ api_resource import_routes() {
         "line": 7, "code": "validation_failed", "detail": "quantity: must be a whole number"
       })",
       .routes = {
-          {.method = post,
-           .pattern = "/v1/imports",
+          {.at = {post, "/v1/imports"},
            .summary = "Starts a job that imports a file of listings.",
            .description = "Send the file as the body, with the Content-Type `text/csv` or "
                           "`application/x-ndjson`. It may have 5,000 listings and 1 MiB. A line "
@@ -230,24 +213,17 @@ api_resource import_routes() {
            .problems = {code::seller_not_ready, code::unsupported_media, code::validation_failed,
                         code::limit_exceeded},
            .takes_raw_body = true},
-          {.method = get,
-           .pattern = "/v1/jobs",
-           .summary = "Lists your imports, newest first.",
-           .parameters = {limit_parameter, cursor_parameter},
-           .handler = list_jobs,
-           .responses = {page_response_spec<import_job::view>()}},
-          api::query<import_job::read>({.method = get,
-                                        .pattern = "/v1/jobs/{id}",
-                                        .summary = "Returns the progress of an import."}),
-          {.method = get,
-           .pattern = "/v1/jobs/{id}/errors",
-           .summary = "Lists the lines of an import that have failed.",
-           .description = "The list is complete when the job is `completed`.",
-           .parameters = {limit_parameter, cursor_parameter},
-           .handler = list_job_errors,
-           .responses = {page_response_spec<import_job::line_error>()}},
-          {.method = get,
-           .pattern = "/v1/exports/csv",
+          list_route<import_job::view>({.at = {get, "/v1/jobs"},
+                                        .summary = "Lists your imports, newest first.",
+                                        .handler = list_jobs}),
+          api::query<import_job::read>(
+              {.at = {get, "/v1/jobs/{id}"}, .summary = "Returns the progress of an import."}),
+          list_route<import_job::line_error>(
+              {.at = {get, "/v1/jobs/{id}/errors"},
+               .summary = "Lists the lines of an import that have failed.",
+               .description = "The list is complete when the job is `completed`.",
+               .handler = list_job_errors}),
+          {.at = {get, "/v1/exports/csv"},
            .summary = "Returns your listings as a CSV file, oldest first.",
            .description = "After 2,000 listings or 1 MiB, the header Link names the next file.",
            .parameters = {{.name = "separator",
@@ -258,8 +234,7 @@ api_resource import_routes() {
                           cursor_parameter},
            .handler = export_csv,
            .responses = {text_response_spec("text/csv", "id,title,description,category,...")}},
-          {.method = get,
-           .pattern = "/v1/exports/ndjson",
+          {.at = {get, "/v1/exports/ndjson"},
            .summary = "Returns your listings as lines of JSON, oldest first.",
            .description = "After 2,000 listings or 1 MiB, the header Link names the next file.",
            .parameters = {cursor_parameter},

@@ -168,22 +168,19 @@ result<entry> entry_of(result<json_fields> read) {
   if (!fields.contains("id")) {
     fields.try_emplace("description", raw_json{R"("")"});
     fields.try_emplace("quantity", raw_json{"1"});
-    auto body = from_json<listing::create_body>(to_json(fields));
-    if (!body) return std::move(body).problem();
-    out.fields.values = std::move(body->details);
+    TRY(body, from_json<listing::create_body>(to_json(fields)));
+    out.fields.values = std::move(body.details);
     out.fields.present = (std::uint64_t{1} << members_of<listing::details>.places.size()) - 1;
-    out.quantity = body->quantity.value;
+    out.quantity = body.quantity.value;
     return out;
   }
   json_fields others;
   for (const auto* name : {"id", "quantity"}) others.insert(fields.extract(name));
-  auto target = from_json<change_target>(to_json(others));
-  if (!target) return std::move(target).problem();
-  auto changes = from_json<listing::edit_body>(to_json(fields));
-  if (!changes) return std::move(changes).problem();
-  out.id = target->id;
-  out.fields = *std::move(changes);
-  if (target->quantity) out.quantity = target->quantity->value;
+  TRY(target, from_json<change_target>(to_json(others)));
+  TRY(changes, from_json<listing::edit_body>(to_json(fields)));
+  out.id = target.id;
+  out.fields = std::move(changes);
+  if (target.quantity) out.quantity = target.quantity->value;
   return out;
 }
 

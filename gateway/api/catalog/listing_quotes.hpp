@@ -13,10 +13,10 @@
 
 namespace resalehub {
 
-/// Reads a listing's current price and stock. Fails with not_found for a draft or removed listing.
-task<result<listing::quote>> fetch_quote(const request_context& context, listing_id id);
+/// Refuses with seller_not_ready unless the caller has opened a seller account.
+task<std::optional<problem>> check_seller(const request_context& context);
 
-/// Like `fetch_quote`, but fails with user_blocked if the seller has blocked the caller.
+/// Reads a listing's quote. Fails with user_blocked if the seller has blocked the caller.
 task<result<listing::quote>> fetch_quote_to_contact_seller(const request_context& context,
                                                            listing_id id);
 
@@ -33,12 +33,13 @@ task<result<coupon::terms>> fetch_coupon(const request_context& context,
 /// Chooses the response to a command that was sent even if its quote could not be read. `facts` is
 /// the quote or the problem. A retry gets its stored response in any case; a first attempt without
 /// a quote gets the problem.
-template <class Facts>
-result<answer> replayed_response_or_problem(result<answer>&& response, const result<Facts>& facts) {
-  const bool replayed = response ? response->replayed : response.problem().replayed;
-  if (facts || replayed) return std::move(response);
-  if (!response && response.problem().code == code::idempotency_key_reused)
-    return std::move(response);
+template <class Reply, class Facts>
+result<http_response> replayed_response_or_problem(result<replied<Reply>> response,
+                                                   const result<Facts>& facts) {
+  const bool is_retry = response ? response->replayed
+                                 : response.problem().replayed ||
+                                       response.problem().code == code::idempotency_key_reused;
+  if (facts || is_retry) return to_http_response(std::move(response));
   return facts.problem();
 }
 

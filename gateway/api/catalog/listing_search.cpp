@@ -112,20 +112,17 @@ parameter_specs search_filter_parameters(const parameter_specs& more) {
 
 result<search::request> read_search_request(const request_context& context) {
   const auto& given = context.query_parameters;
-  auto criteria = read_search_criteria(given);
-  if (!criteria) return std::move(criteria).problem();
-  auto commits = read_min_commits(context);
-  if (!commits) return std::move(commits).problem();
+  TRY(criteria, read_search_criteria(given));
+  TRY(commits, read_min_commits(context));
   const auto sort = given.text_value("sort").value_or("");
   // Amounts of different currencies cannot be compared.
-  if (!criteria->currency &&
-      (criteria->price_min || criteria->price_max || sort.ends_with("price")))
-    criteria->currency = context.services().options.main_currency;
+  if (!criteria.currency && (criteria.price_min || criteria.price_max || sort.ends_with("price")))
+    criteria.currency = context.services().options.main_currency;
   return search::request{
-      .criteria = *std::move(criteria),
+      .criteria = std::move(criteria),
       .sort = sort_order_from_text(sort),
       .limit = static_cast<std::uint32_t>(given.integer_value("limit").value_or(0)),
-      .min_commits = *std::move(commits)};
+      .min_commits = std::move(commits)};
 }
 
 task<result<search::results>> run_search(loop_state& loop, const search::request& wanted,

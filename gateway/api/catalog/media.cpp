@@ -1,8 +1,7 @@
 #include "gateway/api/catalog/media.hpp"
 
-#include <charconv>
-
 #include "actors/entity/refusals.hpp"
+#include "base/text.hpp"
 #include "gateway/api/shared/picture_files.hpp"
 #include "gateway/routing/content_negotiation.hpp"
 
@@ -14,12 +13,6 @@ struct byte_range {
   std::size_t end;  ///< after the last byte
 };
 
-std::optional<std::size_t> parse_byte_position(std::string_view digits) {
-  std::size_t number = 0;
-  const auto [end, error] = std::from_chars(digits.begin(), digits.end(), number);
-  return error == std::errc{} && end == digits.end() ? std::optional{number} : std::nullopt;
-}
-
 /// Returns nothing if the whole file is to be sent, which RFC 9110 allows for a malformed header
 /// and for several ranges. A range outside of the file is empty.
 std::optional<byte_range> requested_byte_range(const http_request& request, std::string_view tag,
@@ -30,9 +23,10 @@ std::optional<byte_range> requested_byte_range(const http_request& request, std:
   if (request.method != http_method::get || request.field("if-range").value_or(tag) != tag ||
       !range.starts_with(unit) || dash == std::string_view::npos)
     return std::nullopt;
-  const auto first = parse_byte_position(range.substr(unit.size(), dash - unit.size()));
-  const auto last =
-      dash + 1 == range.size() && first ? SIZE_MAX : parse_byte_position(range.substr(dash + 1));
+  const auto first = parse_number<std::size_t>(range.substr(unit.size(), dash - unit.size()));
+  const auto last = dash + 1 == range.size() && first
+                        ? SIZE_MAX
+                        : parse_number<std::size_t>(range.substr(dash + 1));
   if (last && dash == unit.size()) return byte_range{size - std::min(*last, size), size};
   if (!first || !last || *last < *first) return std::nullopt;
   return byte_range{std::min(*first, size), std::min(*last, size - 1) + 1};
@@ -63,20 +57,18 @@ std::size_t file_number_for_width(const picture::manifest& of, std::int64_t widt
 }
 
 handler_result read_media(request_context& context, data_age* age) {
-  const auto id = context.path_id<picture_id>();
-  if (!id) co_return id.problem();
-  const auto found = co_await load_picture(context.loop, *id, age);
-  if (!found) co_return found.problem();
+  CO_TRY(id, context.path_id<picture_id>());
+  CO_TRY(found, co_await load_picture(context.loop, id, age));
   const bool is_review = context.row.caller != access::anonymous;
-  const bool may_see = is_review ? context.user() == found->source.owner ||
+  const bool may_see = is_review ? context.user() == found.source.owner ||
                                        context.rights.has_role(staff_role::moderator)
-                                 : found->is_public();
-  if (found->phase != picture::phase::ready || !may_see) co_return entity_not_found();
+                                 : found.is_public();
+  if (found.phase != picture::phase::ready || !may_see) co_return entity_not_found();
 
   const auto width = context.query_parameters.integer_value("width").value_or(INT64_MAX);
-  const auto number = file_number_for_width(found->manifest, width);
-  const auto tag = '"' + found->manifest.files[number].sha256 + '"';
-  http_response out{.content_type = found->manifest.content_type};
+  const auto number = file_number_for_width(found.manifest, width);
+  const auto tag = '"' + found.manifest.files[number].sha256 + '"';
+  http_response out{.content_type = found.manifest.content_type};
   out.fields = {{"ETag", tag},
                 {"Cache-Control", is_review ? "no-store" : "public, max-age=31536000, immutable"},
                 {"Accept-Ranges", "bytes"},
@@ -85,9 +77,8 @@ handler_result read_media(request_context& context, data_age* age) {
     out.status = 304;
     co_return out;
   }
-  auto bytes = co_await read_picture_file(context.loop, *found, number, age);
-  if (!bytes) co_return bytes.problem();
-  out.body = *std::move(bytes);
+  CO_TRY(bytes, co_await read_picture_file(context.loop, found, number, age));
+  out.body = std::move(bytes);
   co_return cut_to_requested_range(context.request, tag, std::move(out));
 }
 

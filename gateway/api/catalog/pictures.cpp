@@ -36,8 +36,7 @@ RESALEHUB_DESCRIBE(upload_token, id, upload, bytes, expires_at)
 
 // -- the address ----------------------------------------------------------------------------------
 
-result<picture::source> announced_source(const request_context& context) {
-  const auto& body = context.body<upload_body>();
+result<picture::source> announced_source(const request_context& context, const upload_body& body) {
   const auto& type = body.content_type.value;
   const auto digest = from_hex(body.sha256.value);
   const auto bytes_max = context.services().options.pictures.upload_bytes_max;
@@ -82,18 +81,15 @@ upload_view make_upload_address(const gateway_services& shared, const picture::s
           .max_bytes = file.bytes};
 }
 
-handler_result start_upload(request_context& context) {
-  const auto file = announced_source(context);
-  if (!file) co_return file.problem();
+handler_result start_upload(request_context& context, const upload_body& body) {
+  CO_TRY(file, announced_source(context, body));
   const auto& set = context.services().options.pictures;
   const picture::announce command{
-      .source = *file,
+      .source = file,
       .terms = {.store = set.store, .upload_ms = set.upload_ms, .unused_ms = set.unused_ms}};
-  auto response = co_await context.send(context.command<picture::command>(file->id, command));
-  const auto given = unpack_answer<picture::grant>(result<answer>{response});
-  if (!given) co_return given.problem();
-  response->bytes = to_json(make_upload_address(context.services(), *file, *given));
-  co_return to_http_response(std::move(response));
+  CO_TRY(response, co_await context.send(context.request_to(file.id, command)));
+  const auto address = make_upload_address(context.services(), file, response.reply);
+  co_return to_http_response(response, to_document(address));
 }
 
 constexpr parameter_spec upload_token_parameter{.name = "token",
@@ -114,80 +110,75 @@ result<upload_token> read_upload_token(const gateway_services& shared,
 
 result<std::shared_ptr<void>> admit_upload(gateway_services& shared, const http_request& request,
                                            std::uint64_t bytes) {
-  const auto token = read_upload_token(shared, request);
-  if (!token) return token.problem();
-  if (shared.now() >= token->expires_at)
+  TRY(token, read_upload_token(shared, request));
+  if (shared.now() >= token.expires_at)
     return problem{code::forbidden, "This upload address has expired."};
-  if (bytes > token->bytes)
+  if (bytes > token.bytes)
     return problem{code::payload_too_large, "The file is larger than announced."};
-  return shared.pictures->admit(token->id);
+  return shared.pictures->admit(token.id);
 }
 
 // -- the file -------------------------------------------------------------------------------------
 
 /// Decodes and stores the file of the picture's open upload. The upload stays open after a failure
 /// that another attempt can overcome.
-handler_result process_upload(loop_state& loop, const picture::state& of, std::string_view bytes) {
+handler_result process_upload(const request_context& context, const picture::state& of,
+                              std::string_view bytes) {
+  auto& loop = context.loop;
   const auto decoded = co_await loop.shared.pictures->decode(of.source, bytes);
   if (!decoded) {
     const auto& why = decoded.problem();
-    const auto refusal = packed_as<picture::command>(picture::refuse{of.upload});
     // If this command is lost, the picture's timer ends the upload.
     if (!why.retryable() && why.code != code::upload_mismatch)
-      std::ignore = co_await send_to_picture(loop, of.source.id, refusal);
+      std::ignore = co_await loop.entities->call(
+          picture_request(loop, of.source.id, picture::refuse{of.upload}));
     co_return why;
   }
-  const auto screened =
-      co_await screen_picture(loop, of.source.owner, decoded->manifest.perceptual_hash);
-  if (!screened) co_return screened.problem();
+  CO_TRY(screened,
+         co_await screen_picture(loop, of.source.owner, decoded->manifest.perceptual_hash));
   if (of.phase != picture::phase::ready) {
     const auto failure = co_await write_picture_files(loop, of, decoded->manifest, decoded->files);
     if (failure) co_return *failure;
   }
-  const picture::finish finish{.upload = of.upload, .screening = *screened};
-  co_return to_http_response(
-      co_await send_to_picture(loop, of.source.id, packed_as<picture::command>(finish)));
+  const picture::finish finish{.upload = of.upload, .screening = screened};
+  co_return co_await context.relay(picture_request(loop, of.source.id, finish));
 }
 
 handler_result receive_upload(request_context& context) {
   const auto& request = context.request;
-  if (const auto id = context.path_id<picture_id>(); !id) co_return id.problem();
-  const auto token = read_upload_token(context.services(), request);
-  if (!token) co_return token.problem();
+  CO_TRY_VOID(context.path_id<picture_id>());
+  CO_TRY(token, read_upload_token(context.services(), request));
   result<std::shared_ptr<void>> permit = request.large_body_permit;
   if (*permit == nullptr) permit = admit_upload(context.services(), request, request.body.size());
   if (!permit) co_return permit.problem();
-  const auto found = co_await load_picture(context.loop, token->id);
-  if (!found) co_return found.problem();
-  if (!found->is_open(token->upload)) co_return picture::used_upload_problem();
-  if (request.field("content-type") != found->source.content_type)
+  CO_TRY(found, co_await load_picture(context.loop, token.id));
+  if (!found.is_open(token.upload)) co_return picture::used_upload_problem();
+  if (request.field("content-type") != found.source.content_type)
     co_return problem{code::unsupported_media, "Send the announced type as Content-Type."};
-  co_return co_await process_upload(context.loop, *found, request.body);
+  co_return co_await process_upload(context, found, request.body);
 }
 
 handler_result complete_upload(request_context& context) {
-  const auto id = context.path_id<picture_id>();
-  if (!id) co_return id.problem();
-  const auto found = co_await load_picture(context.loop, *id);
-  if (!found) co_return found.problem();
-  if (found->source.owner != context.user()) co_return entity_not_found();
-  if (found->phase == picture::phase::ready)
-    co_return json_response(200, picture::view_json(*found, context.user()));
-  if (found->phase == picture::phase::deleted)
+  CO_TRY(id, context.path_id<picture_id>());
+  CO_TRY(found, co_await load_picture(context.loop, id));
+  if (found.source.owner != context.user()) co_return entity_not_found();
+  if (found.phase == picture::phase::ready)
+    co_return json_response(200, picture::view_of(found, context.user()));
+  if (found.phase == picture::phase::deleted)
     co_return problem{code::gone, "The upload was refused or has expired."};
   const problem not_sent{code::invalid_transition, "Send the file to the upload address first."};
-  if (!found->awaits_direct_upload()) co_return not_sent;
+  if (!found.awaits_direct_upload()) co_return not_sent;
 
-  const auto permit = context.services().pictures->admit(*id);
+  const auto permit = context.services().pictures->admit(id);  // held until the response
   if (!permit) co_return permit.problem();
-  const auto key = picture::source_key(*id, found->upload);
-  const auto bytes = co_await read_from_bucket(context.loop, key, found->source.bytes);
+  const auto key = picture::source_key(id, found.upload);
+  const auto bytes = co_await read_from_bucket(context.loop, key, found.source.bytes);
   if (!bytes) co_return bytes.problem().code == code::not_found ? not_sent : bytes.problem();
-  auto response = co_await process_upload(context.loop, *found, *bytes);
+  auto response = co_await process_upload(context, found, *bytes);
   // An empty object replaces the original with its metadata, and keeps the address from being used
   // again. The picture's timer deletes the object, also if this write fails.
   if (response || !response.problem().retryable())
-    std::ignore = co_await write_to_bucket(context.loop, key, found->source.content_type, "");
+    std::ignore = co_await write_to_bucket(context.loop, key, found.source.content_type, "");
   co_return response;
 }
 
@@ -217,22 +208,19 @@ api_resource picture_routes() {
         "url": "/v1/media/pic_VF413HFM8DKN4HV8VW6KXXS31Z5N3"
       })",
       .routes = {
-          {.method = post,
-           .pattern = "/v1/uploads",
+          {.at = {post, "/v1/uploads"},
            .summary = "Returns a signed address for the upload of one picture.",
            .description = "The address takes the JPEG, PNG or WebP file with this size and hash, "
                           "once. It is a path of this server, or the URL of a bucket.",
            .key = idempotency_key_rule::required,
            .rate = rate_class::upload,
-           .body = &json_body<upload_body>,
-           .handler = start_upload,
+           .handler = with_body<start_upload>,
            .responses = {json_response_spec<upload_view>(201)},
            .example_values = R"({
              "url": "/v1/uploads/pic_VF413HFM8DKN4HV8VW6KXXS31Z5N3/file?token=hKJpZMQS",
              "method": "PUT", "headers": {"content-type": "image/jpeg"}, "max_bytes": 184320
            })"},
-          {.method = put,
-           .pattern = "/v1/uploads/{id}/file",
+          {.at = {put, "/v1/uploads/{id}/file"},
            .summary = "Takes the file of an upload.",
            .description =
                "Send the file as the body, with its Content-Length and the upload's `headers`. If "
@@ -246,19 +234,16 @@ api_resource picture_routes() {
                         code::provider_error},
            .takes_raw_body = true,
            .admit_large_body = admit_upload},
-          {.method = post,
-           .pattern = "/v1/uploads/{id}/complete",
+          {.at = {post, "/v1/uploads/{id}/complete"},
            .summary = "Completes an upload and returns its picture.",
            .description = "A file that was sent to a bucket is decoded now. The size and the hash "
                           "in the response are those of the widest stored file.",
-           .body = &json_body<empty_body>,
            .handler = complete_upload,
            .responses = {json_response_spec<picture::view>(200, "The stored picture.")},
            .problems = {code::invalid_transition, code::gone, code::upload_url_used,
                         code::upload_mismatch, code::image_too_large, code::image_damaged,
                         code::provider_error}},
-          {.method = get,
-           .pattern = "/v1/media/{hash}",
+          {.at = {get, "/v1/media/{hash}"},
            .summary = "Returns a picture as JPEG, or as WebP if it has transparency.",
            .description = "It may be cached for a year. The header Range may name one range.",
            .caller = access::anonymous,
@@ -273,8 +258,7 @@ api_resource picture_routes() {
                          picture_file_spec(206, "The requested range of the file.")},
            .problems = {code::range_not_satisfiable, code::provider_error},
            .supports_if_none_match = true},
-          {.method = get,
-           .pattern = "/v1/media/{hash}/review",
+          {.at = {get, "/v1/media/{hash}/review"},
            .summary = "Returns a picture to its owner or a moderator, even while it is hidden.",
            .handler = serve_media,
            .responses = {picture_file_spec(200, "The widest file.")},

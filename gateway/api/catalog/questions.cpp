@@ -9,51 +9,40 @@ namespace {
 
 using question::question_id;
 
-handler_result ask_question(request_context& context) {
-  const auto listing = context.path_id<listing_id>();
-  if (!listing) co_return listing.problem();
-  const auto quote = co_await fetch_quote_to_contact_seller(context, *listing);
-  const auto& body = context.body<question::text_body>();
-  const auto screened =
-      co_await screen_text(context, moderation::content_kind::question, body.text.value);
-  if (!screened) co_return screened.problem();
-  const question_id id{listing->slot, context.ulid_from_idempotency_key("question")};
+handler_result ask_question(request_context& context, const question::text_body& body) {
+  CO_TRY(listing, context.path_id<listing_id>());
+  const auto quote = co_await fetch_quote_to_contact_seller(context, listing);
+  CO_TRY(screened,
+         co_await screen_text(context, moderation::content_kind::question, body.text.value));
+  const question_id id{listing.slot, context.ulid_from_idempotency_key("question")};
   question::submit command{.details = {.id = id,
-                                       .listing_id = *listing,
+                                       .listing_id = listing,
                                        .seller_id = quote ? quote->seller_id : user_id{},
                                        .author = {.id = context.user()},
                                        .text = body.text,
                                        .created_at = {}},
-                           .screening = *screened};
+                           .screening = screened};
   // Send the command even if the listing could not be read: if this is a retry, the question
   // returns its first response.
-  auto response = co_await context.send(context.command<question::command>(id, command));
-  co_return to_http_response(replayed_response_or_problem(std::move(response), quote));
+  auto response = co_await context.send(context.request_to(id, command));
+  co_return replayed_response_or_problem(std::move(response), quote);
 }
 
-handler_result answer_question(request_context& context) {
-  const auto& body = context.body<question::text_body>();
-  const auto screened =
-      co_await screen_text(context, moderation::content_kind::question, body.text.value);
-  if (!screened) co_return screened.problem();
-  auto command =
-      packed_as<question::command>(question::answer_{.body = body, .screening = *screened});
-  co_return co_await send_to_entity(context, question_id::kind, request_mode::command,
-                                    std::move(command));
+handler_result answer_question(request_context& context, const question::text_body& body) {
+  CO_TRY(screened,
+         co_await screen_text(context, moderation::content_kind::question, body.text.value));
+  const question::answer_ command{.body = body, .screening = screened};
+  co_return co_await context.relay_to_path(command);
 }
 
 handler_result list_questions(request_context& context) {
-  const auto listing = context.path_id<listing_id>();
-  if (!listing) co_return listing.problem();
+  CO_TRY(listing, context.path_id<listing_id>());
   // Refuse an invalid cursor before reading the listing, as for any other invalid parameter.
-  if (auto page = page_request_of(context); !page) co_return std::move(page).problem();
-  if (const auto quote = co_await fetch_quote(context, *listing); !quote) co_return quote.problem();
+  CO_TRY_VOID(page_request_of(context));
+  CO_TRY_VOID(co_await context.call(listing, listing::read_quote{}));
   // The list leaves out questions that the caller may not see: they answer with not_found.
-  list_query questions{.index = question::listing_questions_index(*listing),
-                       .slot = listing->slot,
-                       .kind = question_id::kind,
-                       .query = packed_as<question::query>(question::read{})};
-  co_return co_await respond_with_entity_list(context, std::move(questions));
+  list_query questions{.index = question::listing_questions_index(listing), .slot = listing.slot};
+  co_return co_await respond_with_entity_list(context, std::move(questions), question::read{});
 }
 
 }  // namespace
@@ -73,28 +62,22 @@ api_resource question_routes() {
         "allowed_actions": []
       })",
           .routes = {
-              {.method = post,
-               .pattern = "/v1/listings/{id}/questions",
+              {.at = {post, "/v1/listings/{id}/questions"},
                .summary = "Asks a public question about a listing.",
                .key = idempotency_key_rule::required,
-               .body = &json_body<question::text_body>,
-               .handler = ask_question,
+               .handler = with_body<ask_question>,
                .responses = {json_response_spec<question::view>(201)},
                .problems = {code::forbidden, code::user_blocked},
                .checks_standing = true},
-              {.method = get,
-               .pattern = "/v1/listings/{id}/questions",
-               .summary = "Lists the questions about a listing, newest first.",
-               .caller = access::optional_sign_in,
-               .parameters = {limit_parameter, cursor_parameter},
-               .handler = list_questions,
-               .responses = {page_response_spec<question::view>()}},
+              list_route<question::view>(
+                  {.at = {get, "/v1/listings/{id}/questions"},
+                   .summary = "Lists the questions about a listing, newest first.",
+                   .caller = access::optional_sign_in,
+                   .handler = list_questions}),
 
-              {.method = post,
-               .pattern = "/v1/questions/{id}/answer",
+              {.at = {post, "/v1/questions/{id}/answer"},
                .summary = "Answers a question about one of your listings.",
-               .body = &json_body<question::text_body>,
-               .handler = answer_question,
+               .handler = with_body<answer_question>,
                .responses = {json_response_spec<question::view>()},
                .problems = {code::forbidden, code::invalid_transition, code::content_blocked},
                .example_values = R"({

@@ -1,7 +1,6 @@
 #include "gateway/api/catalog/listing_search.hpp"
 #include "gateway/api/catalog/sponsored_hits.hpp"
 #include "gateway/routing/entity_lists.hpp"
-#include "gateway/routing/nearest_reads.hpp"
 #include "gateway/routing/route_templates.hpp"
 #include "search/client.hpp"
 #include "search/listing_index.hpp"
@@ -16,7 +15,6 @@ struct search_summary {
   bool approximate;
   std::uint64_t index_seq;
 };
-// The next two describe responses whose hits arrive as JSON.
 struct search_page {
   std::vector<search::hit_view> hits;
   page_position page;
@@ -34,89 +32,76 @@ RESALEHUB_DESCRIBE(search_page, hits, page, summary)
 RESALEHUB_DESCRIBE(similar_listings, hits, page)
 RESALEHUB_DESCRIBE(search_suggestions, suggestions)
 
-http_response hits_response(const request_context& context, std::vector<search::hit> hits,
-                            std::string_view last_key) {
-  std::vector<std::string> items;
+std::vector<search::hit_view> views_of_hits(std::vector<search::hit> hits) {
+  std::vector<search::hit_view> views;
   for (auto& hit : hits)
-    if (!hit.json.empty()) items.push_back(std::move(hit.json));
-  return list_response(context, items, last_key, "hits");
+    if (hit.view) views.push_back(*std::move(hit.view));
+  return views;
 }
 
 /// A cursor begins with the word mode of the first page, so that all pages have the same matches.
 handler_result search_listings(request_context& context) {
-  auto wanted = read_search_request(context);
-  if (!wanted) co_return std::move(wanted).problem();
-  const auto page = page_request_of(context);
-  if (!page) co_return page.problem();
-  if (page->after) {
-    wanted->words = static_cast<search::word_mode>(page->after->front());
-    wanted->after = page->after->substr(1);
+  CO_TRY(wanted, read_search_request(context));
+  CO_TRY(page, page_request_of(context));
+  if (page.after) {
+    wanted.words = static_cast<search::word_mode>(page.after->front());
+    wanted.after = page.after->substr(1);
   }
-  wanted->with_counts = context.query_parameters.text_value("facets") == "true";
-  if (!page->after && context.query_parameters.text_value("sponsored") == "true")
-    wanted->auction_seed = context.services().ports.entropy.next();
-  auto found = co_await run_search(context.loop, *wanted, context.deadline, &context.age);
-  if (found && found->hits.empty() && wanted->criteria.q && !page->after) {
-    wanted->words = search::word_mode::approximate;
-    found = co_await run_search(context.loop, *wanted, context.deadline, &context.age);
+  wanted.with_counts = context.query_parameters.text_value("facets") == "true";
+  if (!page.after && context.query_parameters.text_value("sponsored") == "true")
+    wanted.auction_seed = context.services().ports.entropy.next();
+  auto found = co_await run_search(context.loop, wanted, context.deadline, &context.age);
+  if (found && found->hits.empty() && wanted.criteria.q && !page.after) {
+    wanted.words = search::word_mode::approximate;
+    found = co_await run_search(context.loop, wanted, context.deadline, &context.age);
   }
   if (!found) co_return std::move(found).problem();
   std::string last_key;
-  if (found->has_more) last_key = static_cast<char>(wanted->words) + found->hits.back().key;
-  if (wanted->auction_seed) insert_sponsored_hits(context, *wanted->auction_seed, *found);
+  if (found->has_more) last_key = static_cast<char>(wanted.words) + found->hits.back().key;
+  if (wanted.auction_seed) insert_sponsored_hits(context, *wanted.auction_seed, *found);
   search_summary summary{.total = {},
                          .facets = {},
-                         .approximate = wanted->words == search::word_mode::approximate,
+                         .approximate = wanted.words == search::word_mode::approximate,
                          .index_seq = found->index_seq};
-  if (wanted->with_counts) {
+  if (wanted.with_counts) {
     summary.total = found->total;
     summary.facets = std::move(found->facets);
   }
-  auto response = hits_response(context, std::move(found->hits), last_key);
-  response.body.back() = ',';  // joins the two JSON objects
-  response.body.append(to_json(summary), 1);
-  co_return response;
+  search_page shown{views_of_hits(std::move(found->hits)), {}, std::move(summary)};
+  co_return page_response(context, std::move(shown), last_key);
 }
 
 handler_result suggest_searches(request_context& context) {
-  auto wanted = read_search_request(context);
-  if (!wanted) co_return std::move(wanted).problem();
-  const auto limit = wanted->limit;
-  wanted->limit *= 4;  // the most frequent words of all nodes need not be the first on each
-  wanted->words = search::word_mode::complete;
-  const auto found = co_await run_search(context.loop, *wanted, context.deadline, &context.age);
-  if (!found) co_return found.problem();
+  CO_TRY(wanted, read_search_request(context));
+  const auto limit = wanted.limit;
+  wanted.limit *= 4;  // the most frequent words of all nodes need not be the first on each
+  wanted.words = search::word_mode::complete;
+  CO_TRY(found, co_await run_search(context.loop, wanted, context.deadline, &context.age));
   const auto typed = context.query_parameters.text_value("q").value_or("");
   const auto words = search::split_words(typed, search::query_words_max);
   search_suggestions out;
-  for (const auto& completion : search::most_frequent(found->completions, limit))
+  for (const auto& completion : search::most_frequent(found.completions, limit))
     out.suggestions.push_back(std::string(typed.data(), words.back().data()) + completion.first);
-  co_return json_response(200, to_json(out));
+  co_return json_response(200, out);
 }
 
 handler_result list_similar_listings(request_context& context) {
-  auto wanted = read_search_request(context);
-  if (!wanted) co_return std::move(wanted).problem();
-  const auto id = context.path_id<listing_id>();
-  if (!id) co_return id.problem();
-  std::vector read{context.query<listing::query>(*id, listing::read{})};
-  auto* age = wanted->min_commits.empty() ? &context.age : nullptr;
-  const auto responses = co_await query_nearest(context.loop, std::move(read), age);
-  const auto& response = responses.front();
-  if (!response) co_return response.problem();
-  const auto original = from_own_json<listing::view>(response->bytes);
-  if (!original) co_return original.problem();
-  const auto& category = original->details.category.value;
-  wanted->criteria.category = category.substr(0, category.find('.'));
-  wanted->criteria.q = original->details.title.value;
-  wanted->words = search::word_mode::optional;
-  wanted->with_counts = false;
-  const std::size_t limit = wanted->limit++;  // the listing itself may be among the hits
-  auto found = co_await run_search(context.loop, *wanted, context.deadline, &context.age);
-  if (!found) co_return std::move(found).problem();
-  std::erase_if(found->hits, [&](const search::hit& hit) { return hit.id == *id; });
-  found->hits.resize(std::min(limit, found->hits.size()));
-  co_return hits_response(context, std::move(found->hits), {});
+  CO_TRY(wanted, read_search_request(context));
+  CO_TRY(id, context.path_id<listing_id>());
+  const std::vector ids{id};
+  auto* age = wanted.min_commits.empty() ? &context.age : nullptr;
+  auto read = co_await context.call_each(ids, listing::read{}, age);
+  CO_TRY(original, std::move(read.front()));
+  const auto& category = original.details.category.value;
+  wanted.criteria.category = category.substr(0, category.find('.'));
+  wanted.criteria.q = original.details.title.value;
+  wanted.words = search::word_mode::optional;
+  wanted.with_counts = false;
+  const std::size_t limit = wanted.limit++;  // the listing itself may be among the hits
+  CO_TRY(found, co_await run_search(context.loop, wanted, context.deadline, &context.age));
+  std::erase_if(found.hits, [&](const search::hit& hit) { return hit.id == id; });
+  found.hits.resize(std::min(limit, found.hits.size()));
+  co_return page_response(context, similar_listings{views_of_hits(std::move(found.hits)), {}}, {});
 }
 
 handler_result verify_search_index(request_context& context) {
@@ -125,15 +110,14 @@ handler_result verify_search_index(request_context& context) {
   scan page;
   page.index = search::verification_index;
   do {
-    const auto rows = co_await context.loop.entities->scan_index(page);
-    if (!rows) co_return rows.problem();
-    search::index_check part;
-    check(unpack(rows->front().value, part), "this node's check of its index can be read");
+    CO_TRY(rows, co_await context.loop.entities->scan_index(page));
+    auto part = unpack_trusted<search::index_check>(rows.front().value,
+                                                    "this node's check of its index can be read");
     all.listings_checked += part.listings_checked;
     all.differences.insert(all.differences.end(), part.differences.begin(), part.differences.end());
-    page.from = rows->front().key;
+    page.from = rows.front().key;
   } while (!page.from.empty() && all.differences.size() < differences_max);
-  co_return json_response(200, to_json(all));
+  co_return json_response(200, all);
 }
 
 }  // namespace
@@ -158,8 +142,7 @@ api_resource search_routes() {
         "suggestions": ["city bicycle"], "differences": [], "sponsored": false, "ad_token": null
       })",
       .routes = {
-          {.method = get,
-           .pattern = "/v1/search",
+          {.at = {get, "/v1/search"},
            .summary = "Searches the published listings.",
            .description = "A listing must have all words in its title or description, in any form "
                           "of the word. If none has, typos and beginnings of words count too, and "
@@ -199,8 +182,7 @@ api_resource search_routes() {
            .handler = search_listings,
            .responses = {json_response_spec<search_page>(200, "One page of the hits.")},
            .problems = lagging},
-          {.method = get,
-           .pattern = "/v1/search/suggest",
+          {.at = {get, "/v1/search/suggest"},
            .summary = "Completes the last word of a search.",
            .description = "The words come from the titles of listings that match the other words "
                           "and the filters. The most frequent one is first.",
@@ -211,8 +193,7 @@ api_resource search_routes() {
            .handler = suggest_searches,
            .responses = {json_response_spec<search_suggestions>(200, "The completed texts.")},
            .problems = lagging},
-          {.method = get,
-           .pattern = "/v1/listings/{id}/similar",
+          {.at = {get, "/v1/listings/{id}/similar"},
            .summary = "Lists published listings that resemble this one.",
            .description = "They have the same main category. Those that share most words of the "
                           "title come first.",
@@ -221,8 +202,7 @@ api_resource search_routes() {
            .handler = list_similar_listings,
            .responses = {json_response_spec<similar_listings>(200, "The only page of the hits.")},
            .problems = lagging},
-          admin_route({.method = get,
-                       .pattern = "/admin/index/verify",
+          admin_route({.at = {get, "/admin/index/verify"},
                        .summary = "Compares this node's search index with its stored listings.",
                        .description = "The index is right if `differences` is empty.",
                        .handler = verify_search_index,

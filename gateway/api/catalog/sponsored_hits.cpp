@@ -1,7 +1,6 @@
 #include "gateway/api/catalog/sponsored_hits.hpp"
 
 #include "actors/promotion/auction.hpp"
-#include "base/json.hpp"
 #include "gateway/auth/ad_token.hpp"
 #include "gateway/server/client_address.hpp"
 
@@ -15,13 +14,13 @@ void insert_sponsored_hits(const request_context& context, std::uint64_t auction
   const auto visitor = context.caller ? to_text(context.user()) : client_limit_key(context.request);
   std::vector<auction::bid> ranking;
   for (const auto& one : found.bids) auction::add_bid(ranking, one.bid, auction_seed);
-  std::erase_if(found.hits, [](const search::hit& hit) { return hit.json.empty(); });
+  std::erase_if(found.hits, [](const search::hit& hit) { return !hit.view; });
   std::vector<search::hit> sponsored;
   for (const auto& winner :
        auction::choose_winners(ranking, found.hits.size(), services.options.ad_bid_min)) {
     const auto offered = std::ranges::find_if(
         found.bids, [&](const auto& one) { return one.bid.listing == winner.listing; });
-    auto view = from_own_json<search::hit_view>(offered->json);
+    auto view = offered->view;
     if (!view) continue;  // the listing has just ceased to match
     view->sponsored = true;
     view->ad_token = issue_ad_token(key, {.campaign = winner.campaign,
@@ -31,7 +30,7 @@ void insert_sponsored_hits(const request_context& context, std::uint64_t auction
                                           .nonce = services.ports.entropy.next(),
                                           .visitor = u64_at(mac_of(key, visitor), 0)});
     std::erase_if(found.hits, [&](const search::hit& hit) { return hit.id == winner.listing; });
-    sponsored.push_back({.key = {}, .id = winner.listing, .json = to_json(*view)});
+    sponsored.push_back({.key = {}, .id = winner.listing, .view = std::move(view)});
   }
   for (std::size_t rank = 0; rank < sponsored.size(); ++rank)
     found.hits.insert(

@@ -43,23 +43,21 @@ RESALEHUB_DESCRIBE(notifications_read_body, up_to)
 RESALEHUB_DESCRIBE(device_list, data, application_server_key)
 
 task<result<inbox::overview>> read_inbox(const request_context& context, const user_id& owner) {
-  auto request = context.query<inbox::query>(messaging::inbox_of(owner), inbox::read{});
+  auto request = context.request_to(messaging::inbox_of(owner), inbox::read{});
   request.by = owner;
-  auto response = co_await context.send(std::move(request));
-  co_return unpack_answer<inbox::overview>(std::move(response));
+  return context.call(std::move(request));
+}
+
+handler_result without_etag(handler_result responding) {
+  CO_TRY(response, co_await std::move(responding));
+  std::erase_if(response.fields, [](const auto& field) { return field.first == "ETag"; });
+  co_return response;
 }
 
 /// Responds without an ETag, because the version of an inbox changes with every notification.
-handler_result relay_inbox_reply(const request_context& context, request_envelope request) {
-  auto response = co_await context.send(std::move(request));
-  if (!response) co_return std::move(response).problem();
-  if (response->bytes.empty()) co_return json_response(204, {});
-  co_return json_response(response->created ? 201 : 200, std::move(response->bytes));
-}
-
-handler_result send_to_inbox(const request_context& context, const inbox::command& command) {
-  return relay_inbox_reply(
-      context, context.packed_command(messaging::inbox_of(context.user()), packed(command)));
+template <class Command>
+handler_result send_to_inbox(const request_context& context, const Command& command) {
+  return without_etag(context.relay(messaging::inbox_of(context.user()), command));
 }
 
 // -- notifications --------------------------------------------------------------------------------
@@ -74,64 +72,58 @@ notification_view view_of_notification(const inbox::notification& one, const lan
           .subject = std::move(rendered.subject),
           .text = std::move(rendered.text),
           .link = one.notice.link,
-          .data = {one.notice.values},
+          .data = json_of_any_format<messaging::notice_fields>(one.notice.values),
           .channels = one.channels,
           .created_at = one.created_at,
           .seen_at = mark != status.marks.end() ? std::optional{mark->at} : std::nullopt};
 }
 
 handler_result list_notifications(request_context& context) {
-  const auto overview = co_await read_inbox(context, context.user());
-  if (!overview) co_return overview.problem();
+  CO_TRY(overview, co_await read_inbox(context, context.user()));
   // Newer rows than the overview are left out, so that the page agrees with `unread`.
   const list_query list{.index = inbox::notifications_index(context.user()),
-                        .to = row_key::ascending(overview->status.last_seq + 1),
+                        .to = row_key::ascending(overview.status.last_seq + 1),
                         .descending = true,
                         .slot = context.user().slot};
-  const auto page = co_await read_index_page(context, list);
-  if (!page) co_return page.problem();
+  CO_TRY(page, co_await read_index_page(context, list));
   const auto& texts = context.services().options.messages->texts.for_locale(
-      context.query_parameters.text_value("locale").value_or(overview->locale));
-  std::vector<std::string> items;
-  for (const auto& row : page->rows) {
-    inbox::notification one{};
-    if (!unpack(row.value, one))
-      co_return problem{code::internal, "The server could not read a stored notification."};
-    items.push_back(to_json(view_of_notification(one, texts, overview->status)));
+      context.query_parameters.text_value("locale").value_or(overview.locale));
+  notification_page shown{.data = {}, .page = {}, .unread = overview.status.unread()};
+  for (const auto& row : page.rows) {
+    CO_TRY(one, decode_packed<inbox::notification>(row.value));
+    shown.data.push_back(view_of_notification(one, texts, overview.status));
   }
-  auto out = list_response(context, items, page->last_key);
-  out.body.insert(out.body.size() - 1, R"(,"unread":)" + std::to_string(overview->status.unread()));
-  co_return out;
+  co_return page_response(context, std::move(shown), page.last_key);
 }
 
-handler_result mark_notifications_read(request_context& context) {
-  const auto up_to = context.body<notifications_read_body>().up_to.value;
+handler_result mark_notifications_read(request_context& context,
+                                       const notifications_read_body& body) {
+  const auto up_to = body.up_to.value;
   return send_to_inbox(context, inbox::mark_read{static_cast<std::uint64_t>(up_to)});
 }
 
 // -- preferences and devices ----------------------------------------------------------------------
 
 handler_result get_notification_preferences(request_context& context) {
-  const auto overview = co_await read_inbox(context, context.user());
-  if (!overview) co_return overview.problem();
-  co_return json_response(200, to_json(inbox::with_all_topics(overview->preferences)));
+  CO_TRY(overview, co_await read_inbox(context, context.user()));
+  co_return json_response(200, inbox::with_all_topics(overview.preferences));
 }
 
-handler_result put_notification_preferences(request_context& context) {
-  return send_to_inbox(context, inbox::set_preferences{context.body<inbox::preferences>()});
+handler_result put_notification_preferences(request_context& context,
+                                            const inbox::preferences& body) {
+  return send_to_inbox(context, inbox::set_preferences{body});
 }
 
 handler_result list_push_devices(request_context& context) {
-  const auto overview = co_await read_inbox(context, context.user());
-  if (!overview) co_return overview.problem();
+  CO_TRY(overview, co_await read_inbox(context, context.user()));
   const device_list list{
-      .data = overview->devices,
+      .data = overview.devices,
       .application_server_key = to_base64url(p256_public_key(context.services().keys.web_push))};
-  co_return json_response(200, to_json(list));
+  co_return json_response(200, list);
 }
 
-handler_result add_push_device(request_context& context) {
-  return send_to_inbox(context, inbox::add_device{context.body<inbox::push_subscription>()});
+handler_result add_push_device(request_context& context, const inbox::push_subscription& body) {
+  return send_to_inbox(context, inbox::add_device{body});
 }
 
 handler_result remove_push_device(request_context& context) {
@@ -145,21 +137,19 @@ handler_result follow_unsubscribe_link(request_context& context) {
   const auto mailing =
       read_unsubscribe_token(services.keys.unsubscribe, context.path_parameters.at(0));
   if (!mailing) co_return entity_not_found();
-  const auto overview = co_await read_inbox(context, mailing->user);
-  if (!overview) co_return overview.problem();
-  const bool is_post = context.row.method == http_method::post;
+  CO_TRY(overview, co_await read_inbox(context, mailing->user));
+  const bool is_post = context.row.at.method == http_method::post;
   if (is_post) {
-    auto request = context.command<inbox::command>(messaging::inbox_of(mailing->user),
-                                                   inbox::stop_emails{mailing->topic});
+    auto request =
+        context.request_to(messaging::inbox_of(mailing->user), inbox::stop_emails{mailing->topic});
     request.by = mailing->user;
-    const auto response = co_await context.send(std::move(request));
-    if (!response) co_return response.problem();
+    CO_TRY_VOID(co_await context.call(std::move(request)));
   }
   http_response out{.content_type = "text/html; charset=utf-8"};
   out.fields.emplace_back(
       "Content-Security-Policy",
       "default-src 'none'; style-src 'unsafe-inline'; img-src 'self'; frame-ancestors 'none'");
-  out.body = services.options.messages->unsubscribe_page(overview->locale, *mailing, is_post);
+  out.body = services.options.messages->unsubscribe_page(overview.locale, *mailing, is_post);
   co_return out;
 }
 
@@ -184,8 +174,7 @@ api_resource notification_routes() {
         "quiet_hours": {"from": "22:00", "until": "07:00"}, "utc_offset_minutes": 60
       })",
       .routes = {
-          {.method = get,
-           .pattern = "/v1/notifications",
+          {.at = {get, "/v1/notifications"},
            .summary = "Lists your notifications, newest first.",
            .parameters = {{.name = "locale",
                            .description =
@@ -194,54 +183,42 @@ api_resource notification_routes() {
                           cursor_parameter},
            .handler = list_notifications,
            .responses = {json_response_spec<notification_page>()}},
-          {.method = put,
-           .pattern = "/v1/notifications/read",
+          {.at = {put, "/v1/notifications/read"},
            .summary = "Marks your notifications as read, up to the one whose `seq` is `up_to`.",
-           .body = &json_body<notifications_read_body>,
-           .handler = mark_notifications_read,
+           .handler = with_body<mark_notifications_read>,
            .responses = {json_response_spec<inbox::unread_view>()},
            .allows_suspended = true},
-          {.method = get,
-           .pattern = "/v1/me/notification-preferences",
+          {.at = {get, "/v1/me/notification-preferences"},
            .summary = "Returns your channels for each topic, your quiet hours and your digest.",
            .handler = get_notification_preferences,
            .responses = {json_response_spec<inbox::preferences>()},
            .example_values = R"({"channels": {"orders": ["inbox", "email", "push"]}})"},
-          {.method = put,
-           .pattern = "/v1/me/notification-preferences",
+          {.at = {put, "/v1/me/notification-preferences"},
            .summary = "Replaces your notification preferences.",
            .description = "A field or a topic that is left out gets its default.",
-           .body = &json_body<inbox::preferences>,
-           .handler = put_notification_preferences,
+           .handler = with_body<put_notification_preferences>,
            .responses = {json_response_spec<inbox::preferences>()},
            .example_values = R"({"channels": {"chat": ["inbox", "push"]}})"},
-          {.method = get,
-           .pattern = "/v1/devices",
+          {.at = {get, "/v1/devices"},
            .summary =
                "Lists your devices for web push, with the key that a browser subscribes with.",
            .handler = list_push_devices,
            .responses = {json_response_spec<device_list>()}},
-          {.method = post,
-           .pattern = "/v1/devices",
+          {.at = {post, "/v1/devices"},
            .summary = "Adds the push subscription of a browser.",
            .description = "The eleventh device replaces the oldest.",
-           .body = &json_body<inbox::push_subscription>,
-           .handler = add_push_device,
+           .handler = with_body<add_push_device>,
            .responses = {json_response_spec<inbox::device_view>(201),
                          json_response_spec<inbox::device_view>(200, "The device is known.")}},
-          {.method = del,
-           .pattern = "/v1/devices/{id}",
+          {.at = {del, "/v1/devices/{id}"},
            .summary = "Stops web push to one of your devices.",
-           .handler = remove_push_device,
-           .responses = {{.status = 204}}},
-          {.method = get,
-           .pattern = "/v1/unsubscribe/{token}",
+           .handler = remove_push_device},
+          {.at = {get, "/v1/unsubscribe/{token}"},
            .summary = "Returns a page with a button that unsubscribes.",
            .caller = access::anonymous,
            .handler = follow_unsubscribe_link,
            .responses = {html_page}},
-          {.method = post,
-           .pattern = "/v1/unsubscribe/{token}",
+          {.at = {post, "/v1/unsubscribe/{token}"},
            .summary = "Turns off the e-mails of one topic; after a digest, those of all topics.",
            .description = "Mail programs send this request (RFC 8058). Its body is ignored.",
            .caller = access::anonymous,

@@ -10,10 +10,11 @@
 
 namespace resalehub {
 
-/// Returns the request that posts a chat message. The caller must set its deadline and its trace.
-request_envelope make_post_message_request(const secret_key& fingerprint_key, const room_id& room,
-                                           const user_id& sender, const room::post_body& body,
-                                           const moderation::screening& screened);
+/// Returns the request that posts a chat message. The caller must set its trace.
+request_for<room::post> make_post_message_request(const gateway_services& shared,
+                                                  const room_id& room, const user_id& sender,
+                                                  const room::post_body& body,
+                                                  const moderation::screening& screened);
 
 /// Handles GET /v1/messages (message_search.cpp).
 handler_result search_messages(request_context& context);

@@ -17,30 +17,25 @@ list_query sandbox_messages_query(messaging::channel channel, std::optional<std:
 
 handler_result list_sandbox_messages(request_context& context, messaging::channel channel) {
   const auto list = sandbox_messages_query(channel, context.query_parameters.text_value("to"));
-  const auto page = co_await read_index_page(context, list);
-  if (!page) co_return page.problem();
+  CO_TRY(page, co_await read_index_page(context, list));
   const auto& services = context.services();
-  std::vector<std::string> items;
-  for (const auto& row : page->rows) {
-    messaging::outgoing_message message{};
-    if (!unpack(row.value, message))
-      co_return problem{code::internal, "The server could not read a stored message."};
-    items.push_back(to_json(services.options.messages->render(message, services.keys)));
+  std::vector<document_ptr> items;
+  for (const auto& row : page.rows) {
+    CO_TRY(message, decode_packed<messaging::outgoing_message>(row.value));
+    items.push_back(to_document(services.options.messages->render(message, services.keys)));
   }
-  co_return list_response(context, items, page->last_key);
+  co_return list_response(context, items, page.last_key);
 }
 
 template <messaging::channel Channel>
 route sandbox_outbox_route(std::string_view pattern) {
-  return admin_route(
-      {.method = http_method::get,
-       .pattern = pattern,
+  return admin_route(list_route<rendered_message>(
+      {.at = {http_method::get, pattern},
        .summary = "Lists the latest messages of this kind in the sandbox, newest first.",
-       .parameters = {{.name = "to", .description = "Only the messages to this recipient."},
-                      limit_parameter,
-                      cursor_parameter},
-       .handler = [](request_context& context) { return list_sandbox_messages(context, Channel); },
-       .responses = {page_response_spec<rendered_message>()}});
+       .parameters = {{.name = "to", .description = "Only the messages to this recipient."}},
+       .handler = [](request_context& context) {
+         return list_sandbox_messages(context, Channel);
+       }}));
 }
 
 }  // namespace

@@ -57,39 +57,35 @@ const std::string& name_in_path(const request_context& context) {
   return context.path_parameters.at(0);
 }
 
-request_envelope make_command(const request_context& context, const command& what) {
-  const auto& name = context.path_parameters.empty() ? context.body<name_body>().consumer.value
-                                                     : name_in_path(context);
-  auto request = context.packed_command(derive_id(name), packed(what));
+template <class Message>
+auto request_to_consumer(const request_context& context, const std::string& name,
+                         const Message& message) {
+  auto request = context.request_to(derive_id(name), message);
   // Waiting for an unreachable partition may have used up the deadline of the HTTP request.
   request.deadline = context.services().deadline();
   return request;
 }
 
-handler_result send_command(const request_context& context, request_envelope request) {
-  auto response = co_await context.send(std::move(request));
-  if (response && response->bytes.empty()) co_return json_response(204, {});
-  co_return to_http_response(std::move(response));
+template <class Command>
+handler_result send_command(request_context& context, const Command& what) {
+  return context.relay(request_to_consumer(context, name_in_path(context), what));
 }
 
 template <class Command>
-handler_result send_empty_command(request_context& context) {
-  return send_command(context, make_command(context, Command{}));
+handler_result send_to_named(request_context& context, const name_body& body) {
+  return context.relay(request_to_consumer(context, body.consumer.value, Command{}));
 }
 
 task<result<state>> fetch_state(const request_context& context) {
-  auto request = context.query<query>(derive_id(name_in_path(context)), read_state{});
-  request.deadline = context.services().deadline();
-  co_return unpack_answer<state>(co_await context.send(std::move(request)));
+  return context.call(request_to_consumer(context, name_in_path(context), read_state{}));
 }
 
-handler_result define_consumer(request_context& context) {
+handler_result define_consumer(request_context& context, const define_body& body) {
   const auto& name = name_in_path(context);
   if (name.size() > name_bytes_max ||
       name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-_") != std::string::npos)
     co_return problem{code::validation_failed,
                       "A name has at most 64 of the characters a-z, 0-9, - and _."};
-  const auto& body = context.body<define_body>();
   const auto types = body.types.value_or(std::vector<std::string>{});
   if (types.size() > patterns_max ||
       !std::all_of(types.begin(), types.end(), is_known_event_pattern))
@@ -99,35 +95,33 @@ handler_result define_consumer(request_context& context) {
   const auto known_starts = co_await read_feed_starts(context.loop);
   std::vector<std::uint64_t> starts;
   for (const auto& start : known_starts) starts.push_back(start ? *start : 0);
-  auto request = make_command(
-      context,
-      define{.definition = {.name = name,
-                            .types = types,
-                            .lease_ms = milliseconds{body.lease_ms.value_or(30'000).value},
-                            .backoff_ms = milliseconds{body.backoff_ms.value_or(1'000).value},
-                            .attempts_max =
-                                static_cast<std::uint32_t>(body.attempts_max.value_or(10).value)},
-             .partitions = static_cast<std::uint32_t>(starts.size()),
-             .starts = starts});
-  co_return co_await send_command(context, std::move(request));
+  const define what{
+      .definition = {.name = name,
+                     .types = types,
+                     .lease_ms = milliseconds{body.lease_ms.value_or(30'000).value},
+                     .backoff_ms = milliseconds{body.backoff_ms.value_or(1'000).value},
+                     .attempts_max =
+                         static_cast<std::uint32_t>(body.attempts_max.value_or(10).value)},
+      .partitions = static_cast<std::uint32_t>(starts.size()),
+      .starts = starts};
+  co_return co_await send_command(context, what);
 }
 
 handler_result read_consumer(request_context& context) {
-  const auto s = co_await fetch_state(context);
-  if (!s) co_return s.problem();
+  CO_TRY(s, co_await fetch_state(context));
   const auto ends = co_await read_feed_ends(context.loop);
-  view out{.definition = s->definition,
+  view out{.definition = s.definition,
            .lag = 0,
-           .dead_letters = s->dead_letters.size(),
+           .dead_letters = s.dead_letters.size(),
            .partitions = {}};
   for (std::size_t i = 0; i < ends.size(); ++i) {
     if (!ends[i]) co_return ends[i].problem();
-    const auto at = progress_in(*s, i);
+    const auto at = progress_in(s, i);
     out.partitions.push_back(
         {.position = at.position, .lag = *ends[i] - at.position, .failures = at.failures});
     out.lag += out.partitions.back().lag;
   }
-  co_return json_response(200, to_json(out));
+  co_return json_response(200, out);
 }
 
 /// Lowers the end of each feed to the first barrier at which the consumer must wait.
@@ -150,40 +144,32 @@ task<void> apply_barriers(loop_state& loop, const state& s, std::vector<std::uin
 
 /// Takes the lease before it reads the events, so that competing members rarely choose the same
 /// partitions. If the reading fails, the lease expires like that of a member that has crashed.
-handler_result pull_events(request_context& context) {
+handler_result pull_events(request_context& context, const pull_body& body) {
   const auto ends = co_await read_feed_ends(context.loop);
   std::vector<std::uint64_t> reachable_ends;
   for (const auto& end : ends) reachable_ends.push_back(end ? *end : 0);
-  const auto s = co_await fetch_state(context);
-  if (!s) co_return s.problem();
+  CO_TRY(s, co_await fetch_state(context));
   if (context.services().ports.partitions.version() > 0)
-    co_await apply_barriers(context.loop, *s, reachable_ends);
-  const auto limit =
-      static_cast<std::uint64_t>(context.body<pull_body>().limit.value_or(100).value);
-  auto request = make_command(
-      context, take_lease{plan_lease(*s, reachable_ends, limit, context.services().now())});
-  const auto granted = unpack_answer<leased>(co_await context.send(std::move(request)));
-  if (!granted) co_return granted.problem();
-  if (granted->ranges.empty()) co_return json_response(200, to_json(pulled{}));
-  pulled out{.lease = granted->lease, .expires_at = granted->expires_at, .events = {}};
-  for (const auto& one : granted->ranges) {
+    co_await apply_barriers(context.loop, s, reachable_ends);
+  const auto limit = static_cast<std::uint64_t>(body.limit.value_or(100).value);
+  const take_lease wanted_lease{plan_lease(s, reachable_ends, limit, context.services().now())};
+  CO_TRY(granted,
+         co_await context.call(request_to_consumer(context, name_in_path(context), wanted_lease)));
+  if (granted.ranges.empty()) co_return json_response(200, pulled{});
+  pulled out{.lease = granted.lease, .expires_at = granted.expires_at, .events = {}};
+  for (const auto& one : granted.ranges) {
     const auto wanted = feed_range(one.partition, one.after, one.until - one.after);
-    const auto events = co_await read_events(context.loop, wanted);
-    if (!events) co_return events.problem();
-    for (const auto& found : *events)
-      if (matches_event_type(s->definition.types, found.type))
+    CO_TRY(events, co_await read_events(context.loop, wanted));
+    for (const auto& found : events)
+      if (matches_event_type(s.definition.types, found.type))
         out.events.push_back({.event = view_of_event(found), .partition = one.partition});
   }
-  co_return json_response(200, to_json(out));
-}
-
-handler_result acknowledge_lease(request_context& context) {
-  return send_command(context, make_command(context, context.body<acknowledge>()));
+  co_return json_response(200, out);
 }
 
 /// Finds the last event before the time in each partition, by bisection.
-handler_result replay_events(request_context& context) {
-  const auto from = context.body<replay_body>().from;
+handler_result replay_events(request_context& context, const replay_body& body) {
+  const auto from = body.from;
   const auto ends = co_await read_feed_ends(context.loop);
   const auto starts = co_await read_feed_starts(context.loop);
   replay what;
@@ -194,24 +180,20 @@ handler_result replay_events(request_context& context) {
     auto low = start;
     for (auto high = *ends[partition]; from && low < high;) {
       const auto middle = feed_range(partition, (low + high) / 2, 1);
-      const auto events = co_await read_events(context.loop, middle);
-      if (!events) co_return events.problem();
-      if (events->at(0).at < *from) low = middle.after + 1;
+      CO_TRY(events, co_await read_events(context.loop, middle));
+      if (events.at(0).at < *from) low = middle.after + 1;
       else high = middle.after;
     }
     if (from && start > 0 && low == start)
       co_return events_deleted_problem(feed_range(partition, 0, 0), start + 1);
     what.positions.push_back(low);
   }
-  auto request = make_command(context, what);
-  co_return co_await send_command(context, std::move(request));
+  co_return co_await send_command(context, what);
 }
-
-result<std::string> json_in_row(listed_row& row) { return std::move(row.value); }
 
 handler_result list_consumers(request_context& context) {
   list_query all{.index = std::string{consumers_index}, .slot = shared_slot};
-  return respond_with_index_rows(context, std::move(all), json_in_row);
+  return respond_with_index_rows(context, std::move(all), stored_row<definition>);
 }
 
 handler_result list_dead_letters(request_context& context) {
@@ -220,84 +202,59 @@ handler_result list_dead_letters(request_context& context) {
     letters.from = std::string{*name} + '\0';
     letters.to = std::string{*name} + '\1';
   }
-  return respond_with_index_rows(context, std::move(letters), json_in_row);
+  return respond_with_index_rows(context, std::move(letters), stored_row<dead_letter_view>);
 }
 
 std::vector<route> make_routes() {
   using enum http_method;
   return {
-      {.method = get,
-       .pattern = "/admin/consumers",
-       .summary = "Lists the consumers by name.",
-       .parameters = {limit_parameter, cursor_parameter},
-       .handler = list_consumers,
-       .responses = {page_response_spec<definition>()}},
-      {.method = put,
-       .pattern = "/admin/consumers/{name}",
+      list_route<definition>({.at = {get, "/admin/consumers"},
+                              .summary = "Lists the consumers by name.",
+                              .handler = list_consumers}),
+      {.at = {put, "/admin/consumers/{name}"},
        .summary = "Creates a consumer at the start of the feed, or changes its settings.",
        .description = "By default it gets all types; the example shows the other defaults.",
-       .body = &json_body<define_body>,
-       .handler = define_consumer,
+       .handler = with_body<define_consumer>,
        .responses = {json_response_spec<definition>(), json_response_spec<definition>(201)}},
-      {.method = get,
-       .pattern = "/admin/consumers/{name}",
+      {.at = {get, "/admin/consumers/{name}"},
        .summary = "Returns a consumer with its position and lag in each partition.",
        .handler = read_consumer,
        .responses = {json_response_spec<view>()}},
-      {.method = del,
-       .pattern = "/admin/consumers/{name}",
+      {.at = {del, "/admin/consumers/{name}"},
        .summary = "Deletes a consumer with its positions and dead letters.",
-       .handler = send_empty_command<remove>,
-       .responses = {{.status = 204}}},
-      {.method = post,
-       .pattern = "/admin/consumers/{name}/pull",
+       .handler = [](request_context& context) { return send_command(context, remove{}); }},
+      {.at = {post, "/admin/consumers/{name}/pull"},
        .summary = "Leases the next events to the caller.",
        .description = "If `lease` is null, nothing is available now. Acknowledge every other "
                       "lease, also if `types` has left none of its events.",
-       .body = &json_body<pull_body>,
-       .handler = pull_events,
+       .handler = with_body<pull_events>,
        .responses = {json_response_spec<pulled>()},
        .problems = {code::events_deleted},
        .example_values = event_example_values,
        .is_routine = true},
-      {.method = post,
-       .pattern = "/admin/consumers/{name}/ack",
+      {.at = {post, "/admin/consumers/{name}/ack"},
        .summary = "Acknowledges the events of a lease.",
        .description = "An event in `failures` and the later ones of its partition are delivered "
                       "again after a backoff. After `attempts_max` failures it is a dead letter.",
-       .body = &json_body<acknowledge>,
-       .handler = acknowledge_lease,
-       .responses = {{.status = 204}},
+       .handler = with_body<send_command<acknowledge>>,
        .problems = {code::lease_lost},
        .is_routine = true},
-      {.method = post,
-       .pattern = "/admin/consumers/{name}/replay",
+      {.at = {post, "/admin/consumers/{name}/replay"},
        .summary = "Moves a consumer to a time, or without one to the start of the feed.",
-       .body = &json_body<replay_body>,
-       .handler = replay_events,
-       .responses = {{.status = 204}},
+       .handler = with_body<replay_events>,
        .problems = {code::events_deleted}},
-      {.method = get,
-       .pattern = "/admin/dead-letters",
-       .summary = "Lists the events that consumers could not process.",
-       .parameters = {{.name = "consumer", .description = "Only those of this consumer."},
-                      limit_parameter,
-                      cursor_parameter},
-       .handler = list_dead_letters,
-       .responses = {page_response_spec<dead_letter_view>()}},
-      {.method = post,
-       .pattern = "/admin/dead-letters/redrive",
+      list_route<dead_letter_view>(
+          {.at = {get, "/admin/dead-letters"},
+           .summary = "Lists the events that consumers could not process.",
+           .parameters = {{.name = "consumer", .description = "Only those of this consumer."}},
+           .handler = list_dead_letters}),
+      {.at = {post, "/admin/dead-letters/redrive"},
        .summary = "Delivers the dead letters of a consumer once more.",
-       .body = &json_body<name_body>,
-       .handler = send_empty_command<redrive>,
-       .responses = {{.status = 204}},
+       .handler = with_body<send_to_named<redrive>>,
        .problems = {code::not_found}},
-      {.method = post,
-       .pattern = "/admin/dead-letters/discard",
+      {.at = {post, "/admin/dead-letters/discard"},
        .summary = "Empties the list of dead letters of a consumer.",
-       .body = &json_body<name_body>,
-       .handler = send_empty_command<discard_dead_letters>,
-       .responses = {{.status = 204}},
+       .handler = with_body<send_to_named<discard_dead_letters>>,
        .problems = {code::not_found}},
   };
 }

@@ -1,9 +1,9 @@
-#include <charconv>
 
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/integration/event_view.hpp"
 #include "actors/integration/webhook_endpoint.hpp"
+#include "base/text.hpp"
 #include "gateway/auth/webhook_secret.hpp"
 #include "gateway/routing/authentication.hpp"
 #include "gateway/routing/entity_lists.hpp"
@@ -29,19 +29,13 @@ RESALEHUB_DESCRIBE(delivery_view, id, status, event, next_attempt_at, attempts)
 namespace {
 
 /// Sends a command that makes a new secret, and adds this secret to the endpoint's reply.
-handler_result respond_with_secret(request_context& context, result<endpoint_id> id,
-                                   std::string packed_command) {
-  if (!id) co_return id.problem();
-  auto request = context.packed_command(*id, std::move(packed_command));
-  auto response = co_await context.send(std::move(request));
-  if (!response) co_return std::move(response).problem();
-  auto shown = from_own_json<view>(response->bytes);
-  if (!shown) co_return std::move(shown).problem();
-  shown->secret =
-      webhook_secret(context.services().keys, *id, shown->details.secret_version).text();
-  response->bytes = to_json(*shown);
-  response->version = shown->version;
-  co_return to_http_response(std::move(response));
+handler_result respond_with_secret(request_context& context, request_for<create> request) {
+  const endpoint_id id{request.to};
+  CO_TRY(response, co_await context.send(std::move(request)));
+  auto& shown = response.reply;
+  shown.secret = webhook_secret(context.services().keys, id, shown.details.secret_version).text();
+  response.version = shown.version;
+  co_return to_http_response(response, to_document(std::move(shown)));
 }
 
 /// Runs a handler that activates an endpoint. A password reset during the request may have missed
@@ -53,183 +47,140 @@ handler_result activate_within_session(request_context& context, result<endpoint
   const auto session = co_await check_session(context.loop, *context.caller, context.deadline);
   if (session) co_return response;
   if (session.problem().code == code::session_revoked) {
-    auto request = context.make_request(*id, request_mode::command, packed_as<command>(disable{}));
-    request.expected_version.reset();
-    const auto undone = co_await context.send(std::move(request));
-    if (!undone) co_return undone.problem();
+    context.expected_version.reset();
+    context.idempotent_request = {};  // the key belongs to the activation
+    CO_TRY_VOID(co_await context.call(*id, disable{}));
   }
   co_return session.problem();
 }
 
 handler_result enable_endpoint(request_context& context) {
   return activate_within_session(context, context.path_id<endpoint_id>(),
-                                 send_to_entity(context, endpoint_id::kind, request_mode::command,
-                                                packed_as<command>(enable{})));
+                                 context.relay_to_path(enable{}));
 }
 
-handler_result create_endpoint(request_context& context) {
+handler_result create_endpoint(request_context& context, const settings& body) {
   const endpoint_id id{context.user().slot, context.ulid_from_idempotency_key("webhook_endpoint")};
   return activate_within_session(
-      context, id,
-      respond_with_secret(context, id, packed_as<command>(create{context.body<settings>()})));
+      context, id, respond_with_secret(context, context.request_to(id, create{body})));
 }
 
-constexpr body_type optional_rotation_body = [] {
-  auto body = json_body<rotate_secret>;
-  body.may_be_absent = true;
-  return body;
-}();
-
-handler_result rotate_endpoint_secret(request_context& context) {
-  return respond_with_secret(context, context.path_id<endpoint_id>(),
-                             packed_as<command>(context.body<rotate_secret>()));
+handler_result rotate_endpoint_secret(request_context& context, const rotate_secret& command) {
+  CO_TRY(id, context.path_id<endpoint_id>());
+  co_return co_await respond_with_secret(context, context.request_to(id, command));
 }
 
 handler_result list_endpoints(request_context& context) {
-  list_query endpoints{.index = owner_index(context.user()),
-                       .slot = context.user().slot,
-                       .kind = endpoint_id::kind,
-                       .query = packed_as<query>(read{})};
-  return respond_with_entity_list(context, std::move(endpoints));
+  list_query endpoints{.index = owner_index(context.user()), .slot = context.user().slot};
+  return respond_with_entity_list(context, std::move(endpoints), read{});
 }
 
 delivery delivery_in_row(std::string_view value) {
-  delivery stored{};
-  check(unpack(value, stored), "a stored webhook delivery can be read");
-  return stored;
+  return unpack_trusted<delivery>(value, "a stored webhook delivery can be read");
 }
 
-result<std::string> delivery_json(listed_row& row) {
+result<document_ptr> delivery_document(listed_row& row) {
   auto stored = delivery_in_row(row.value);
-  return to_json(delivery_view{.id = stored.event.seq,
-                               .status = stored.status,
-                               .event = {view_of_event(stored.event)},
-                               .next_attempt_at = stored.next_attempt_at,
-                               .attempts = std::move(stored.attempts)});
+  return to_document(delivery_view{.id = stored.event.seq,
+                                   .status = stored.status,
+                                   .event = {view_of_event(stored.event)},
+                                   .next_attempt_at = stored.next_attempt_at,
+                                   .attempts = std::move(stored.attempts)});
 }
 
 handler_result list_deliveries(request_context& context) {
-  const auto id = context.path_id<endpoint_id>();
-  if (!id) co_return id.problem();
-  if (auto page = page_request_of(context); !page) co_return std::move(page).problem();
-  auto ownership = context.query<query>(*id, read{});
-  if (const auto own = co_await context.send(std::move(ownership)); !own) co_return own.problem();
-  list_query deliveries{.index = deliveries_index(*id), .descending = true, .slot = id->slot};
+  CO_TRY(id, context.path_id<endpoint_id>());
+  list_query deliveries{.index = deliveries_index(id), .descending = true, .slot = id.slot};
   if (const auto status = context.query_parameters.text_value("status"))
     deliveries.matches_row = [status](std::string_view value) {
       return name_of(delivery_in_row(value).status) == *status;
     };
-  co_return co_await respond_with_index_rows(context, std::move(deliveries), delivery_json);
+  std::optional<request_envelope> ownership = context.request_to(id, read{});
+  co_return co_await respond_with_index_rows(context, std::move(deliveries), delivery_document,
+                                             std::move(ownership));
 }
 
 handler_result redeliver_event(request_context& context) {
-  const auto id = context.path_id<endpoint_id>();
-  if (!id) co_return id.problem();
+  CO_TRY(id, context.path_id<endpoint_id>());
   const auto& digits = context.path_parameters.at(1);
-  std::uint64_t seq = 0;
-  std::from_chars(digits.data(), digits.data() + digits.size(), seq);
+  const auto seq = parse_number<std::uint64_t>(digits).value_or(0);
   if (std::to_string(seq) != digits) co_return entity_not_found();
-  scan one_row;
-  one_row.index = deliveries_index(*id);
-  one_row.from = row_key::ascending(seq);
-  one_row.to = one_row.from + '\0';
-  one_row.slot = id->slot;
-  one_row.deadline = context.deadline;
-  const auto rows = co_await context.loop.entities->scan_index(std::move(one_row));
-  if (!rows) co_return rows.problem();
+  const auto key = row_key::ascending(seq);
+  const scan one_row{.index = deliveries_index(id), .from = key, .to = key + '\0', .slot = id.slot};
+  CO_TRY(rows, co_await context.read_rows(one_row));
   // The endpoint gives the same refusal to anybody but its owner.
-  if (rows->empty()) co_return entity_not_found();
-  auto again = packed_as<command>(redeliver{delivery_in_row(rows->front().value)});
-  co_return co_await send_to_entity(context, endpoint_id::kind, request_mode::command,
-                                    std::move(again));
+  if (rows.empty()) co_return entity_not_found();
+  const redeliver again{delivery_in_row(rows.front().value)};
+  co_return co_await context.relay_to_path(again);
 }
 
 std::vector<route> endpoint_routes() {
   using enum http_method;
-  using api = entity_routes<endpoint_id, command, query, view>;
+  using api = entity_routes<protocol>;
   constexpr std::string_view with_secret = R"({"secret": "whsec_ZXhhbXBsZQ=="})";
   return {
-      {.method = post,
-       .pattern = "/v1/webhook-endpoints",
+      {.at = {post, "/v1/webhook-endpoints"},
        .summary = "Creates an endpoint that receives your events from now on.",
        .description = "Only this response contains the `secret`. `types` has names of events and "
                       "patterns such as `order.*` or `*`.",
        .key = idempotency_key_rule::required,
-       .body = &json_body<settings>,
-       .handler = create_endpoint,
+       .handler = with_body<create_endpoint>,
        .responses = {json_response_spec<view>(201)},
        .problems = {code::limit_exceeded, code::already_exists},
        .example_values = with_secret},
-      {.method = get,
-       .pattern = "/v1/webhook-endpoints",
-       .summary = "Lists your webhook endpoints, newest first.",
-       .parameters = {limit_parameter, cursor_parameter},
-       .handler = list_endpoints,
-       .responses = {page_response_spec<view>()}},
-      api::query<read>({.method = get,
-                        .pattern = "/v1/webhook-endpoints/{id}",
-                        .summary = "Returns a webhook endpoint."}),
+      list_route<view>({.at = {get, "/v1/webhook-endpoints"},
+                        .summary = "Lists your webhook endpoints, newest first.",
+                        .handler = list_endpoints}),
+      api::query<read>(
+          {.at = {get, "/v1/webhook-endpoints/{id}"}, .summary = "Returns a webhook endpoint."}),
       api::command<update, partial<settings>>(
-          {.method = patch,
-           .pattern = "/v1/webhook-endpoints/{id}",
+          {.at = {patch, "/v1/webhook-endpoints/{id}"},
            .summary = "Changes a webhook endpoint.",
            .description = "With a new URL, the waiting deliveries are retried at once."}),
-      api::command<delete_>({.method = del,
-                             .pattern = "/v1/webhook-endpoints/{id}",
+      api::command<delete_>({.at = {del, "/v1/webhook-endpoints/{id}"},
                              .summary = "Deletes a webhook endpoint and ends its deliveries.",
                              .example_values = R"({"status": "deleted", "allowed_actions": []})"}),
-      {.method = post,
-       .pattern = "/v1/webhook-endpoints/{id}/rotate-secret",
+      {.at = {post, "/v1/webhook-endpoints/{id}/rotate-secret"},
        .summary = "Replaces the secret of an endpoint, and returns the new one.",
        .description = "For `overlap_s` seconds, one day by default, deliveries are also signed "
                       "with the previous secret.",
        .key = idempotency_key_rule::required,
-       .body = &optional_rotation_body,
-       .handler = rotate_endpoint_secret,
+       .handler = with_optional_body<rotate_endpoint_secret>,
        .responses = {json_response_spec<view>()},
        .example_values = with_secret},
-      api::command<ping>({.method = post,
-                          .pattern = "/v1/webhook-endpoints/{id}/ping",
+      api::command<ping>({.at = {post, "/v1/webhook-endpoints/{id}/ping"},
                           .summary = "Sends a test event to an endpoint.",
                           .description = "The result appears among the deliveries. A ping is not "
                                          "retried.",
                           .problems = {code::invalid_transition}}),
       api::command<disable>(
-          {.method = post,
-           .pattern = "/v1/webhook-endpoints/{id}/disable",
+          {.at = {post, "/v1/webhook-endpoints/{id}/disable"},
            .summary = "Stops sending to an endpoint. Its events wait until it is enabled.",
            .example_values = R"({"status": "disabled", "disabled_reason": "by_owner"})"}),
-      {.method = post,
-       .pattern = "/v1/webhook-endpoints/{id}/enable",
+      {.at = {post, "/v1/webhook-endpoints/{id}/enable"},
        .summary = "Enables an endpoint, and retries its waiting deliveries at once.",
-       .body = &json_body<empty_body>,
        .handler = enable_endpoint,
        .responses = {json_response_spec<view>()}},
-      {.method = get,
-       .pattern = "/v1/webhook-endpoints/{id}/deliveries",
-       .summary = "Lists the deliveries of an endpoint with their attempts, newest event first.",
-       .parameters = {{.name = "status",
-                       .kind = parameter_kind::choice,
-                       .description = "Lists only the deliveries with this status.",
-                       .choices = "pending|in_flight|waiting|succeeded|exhausted"},
-                      limit_parameter,
-                      cursor_parameter},
-       .handler = list_deliveries,
-       .responses = {page_response_spec<delivery_view>()},
-       .example_values = R"({
+      list_route<delivery_view>(
+          {.at = {get, "/v1/webhook-endpoints/{id}/deliveries"},
+           .summary =
+               "Lists the deliveries of an endpoint with their attempts, newest event first.",
+           .parameters = {{.name = "status",
+                           .kind = parameter_kind::choice,
+                           .description = "Lists only the deliveries with this status.",
+                           .choices = "pending|in_flight|waiting|succeeded|exhausted"}},
+           .handler = list_deliveries,
+           .example_values = R"({
          "status": "succeeded", "type": "order.placed", "next_attempt_at": null,
          "duration_ms": 84, "response_status": 200, "response_body": "ok", "error": null
-       })"},
-      {.method = post,
-       .pattern = "/v1/webhook-endpoints/{id}/deliveries/{number}/redeliver",
+       })"}),
+      {.at = {post, "/v1/webhook-endpoints/{id}/deliveries/{number}/redeliver"},
        .summary = "Sends the event of a delivery again, with the same `webhook-id`.",
-       .body = &json_body<empty_body>,
        .handler = redeliver_event,
        .responses = {json_response_spec<view>()},
        .problems = {code::invalid_transition, code::limit_exceeded}},
       api::command<replay, replay>(
-          {.method = post,
-           .pattern = "/v1/webhook-endpoints/{id}/replay",
+          {.at = {post, "/v1/webhook-endpoints/{id}/replay"},
            .summary = "Sends the events with a `seq` from `from` to `to` again.",
            .description = "The range may start before the endpoint was created. Only events that "
                           "match its `types` are sent.",

@@ -14,7 +14,6 @@
 #include "actors/integration/event_log.hpp"
 #include "actors/trade/cart.hpp"
 #include "actors/trade/order.hpp"
-#include "base/message_pack.hpp"
 #include "base/trace_context.hpp"
 #include "gateway/api/community/rooms.hpp"
 #include "gateway/api/integration/event_reading.hpp"
@@ -64,10 +63,6 @@ problem too_many_channels_problem() {
 problem unknown_channel_problem() {
   return {code::not_found, "There is no such channel, or you may not see it."};
 }
-
-}  // namespace
-
-namespace {
 
 template <class Id>
 std::optional<Id> parse_id_after_prefix(std::string_view prefix, std::string_view channel) {
@@ -207,8 +202,7 @@ const live_connection::message_type* live_connection::find_message_type(std::str
 }
 
 task<live_connection::refusal> live_connection::handle_hello(const live_envelope& message) {
-  auto hello = parse_payload<hello_data>(message);
-  if (!hello) co_return std::move(hello).problem();
+  CO_TRY(hello, parse_payload<hello_data>(message));
   hello_received_ = true;
   const auto& options = loop_.shared.options;
   const auto& rate = options.rates[rate_class_index(rate_class::live)];
@@ -217,20 +211,18 @@ task<live_connection::refusal> live_connection::handle_hello(const live_envelope
                            std::to_string(options.subscriptions_max) + R"(,"messages_per_min":)" +
                            std::to_string(rate.permits) + "}}";
   send_message({.type = "welcome", .ref = message.message_id(), .data = data});
-  if (hello->last) co_return co_await resume_subscriptions(*hello->last, message.message_id());
+  if (hello.last) co_return co_await resume_subscriptions(*hello.last, message.message_id());
   co_return std::nullopt;
 }
 
 task<live_connection::refusal> live_connection::handle_subscribe(const live_envelope& message) {
-  auto data = parse_payload<subscribe_data>(message);
-  if (!data) co_return std::move(data).problem();
+  CO_TRY(data, parse_payload<subscribe_data>(message));
   const auto channel = message.channel();
-  co_return co_await subscribe(channel, data->after_seq, message.message_id());
+  co_return co_await subscribe(channel, data.after_seq, message.message_id());
 }
 
 task<live_connection::refusal> live_connection::handle_unsubscribe(const live_envelope& message) {
-  auto data = parse_payload<no_data>(message);
-  if (!data) co_return std::move(data).problem();
+  CO_TRY_VOID(parse_payload<no_data>(message));
   const auto channel = message.channel();
   if (!subscriptions_.contains(internal_channel_name(channel))) co_return unknown_channel_problem();
   unsubscribe(channel);
@@ -239,17 +231,15 @@ task<live_connection::refusal> live_connection::handle_unsubscribe(const live_en
 }
 
 task<live_connection::refusal> live_connection::handle_resume(const live_envelope& message) {
-  auto data = parse_payload<resume_data>(message);
-  if (!data) co_return std::move(data).problem();
-  if (data->channels.empty()) send_message({.type = "resumed", .ref = message.message_id()});
-  co_return co_await resume_subscriptions(data->channels, message.message_id());
+  CO_TRY(data, parse_payload<resume_data>(message));
+  if (data.channels.empty()) send_message({.type = "resumed", .ref = message.message_id()});
+  co_return co_await resume_subscriptions(data.channels, message.message_id());
 }
 
 task<live_connection::refusal> live_connection::check_right_to_write() {
   if (!checked_session_ || !is_fresh(loop_, *checked_session_, freshness::for_writing)) {
-    auto checked = co_await check_session(loop_, claims_, loop_.shared.deadline());
-    if (!checked) co_return std::move(checked).problem();
-    checked_session_ = *std::move(checked);
+    CO_TRY(checked, co_await check_session(loop_, claims_, loop_.shared.deadline()));
+    checked_session_ = std::move(checked);
   }
   if (checked_session_->rights.is_suspended) co_return account_suspended_problem();
   co_return std::nullopt;
@@ -257,45 +247,35 @@ task<live_connection::refusal> live_connection::check_right_to_write() {
 
 task<live_connection::refusal> live_connection::handle_chat_send(const live_envelope& message) {
   if (auto refused = co_await check_right_to_write()) co_return refused;
-  auto post = parse_payload<room::post_body>(message);
-  if (!post) co_return std::move(post).problem();
+  CO_TRY(post, parse_payload<room::post_body>(message));
   const auto channel = message.channel();
   const auto room = room_of_channel(channel);
   if (!room) co_return unknown_channel_problem();
   const auto limit =
       co_await take_rate_limit_permit(loop_, rate_class::chat, to_text(claims_.user));
   if (!limit.allowed) co_return rate_limited_problem(limit);
-  const auto images = picture::as_list(post->image);
+  const auto images = picture::as_list(post.image);
   if (auto why = co_await check_own_pictures(loop_, claims_.user, images)) co_return why;
-  const auto text = post->text.value_or("").value;
-  const auto screened =
-      co_await screen_text(loop_, claims_.user, moderation::content_kind::message, text);
-  if (!screened) co_return screened.problem();
-  auto request = make_post_message_request(loop_.shared.keys.fingerprint, *room, claims_.user,
-                                           *post, *screened);
-  request.deadline = loop_.shared.deadline();
+  const auto text = post.text.value_or("").value;
+  CO_TRY(screened,
+         co_await screen_text(loop_, claims_.user, moderation::content_kind::message, text));
+  auto request = make_post_message_request(loop_.shared, *room, claims_.user, post, screened);
   request.trace = trace_;
-  auto response = co_await loop_.entities->send(std::move(request));
-  if (!response) co_return std::move(response).problem();
-  const auto posted = from_own_json<room::message>(response->bytes);
-  if (!posted) co_return problem{code::internal, "The server could not read a stored message."};
-  const auto data = R"({"message_id":")" + to_text(posted->id) + R"(","seq":)" +
-                    std::to_string(posted->seq) +
-                    (posted->case_id ? R"(,"status":"held"})" : R"(,"status":"sent"})");
+  CO_TRY(posted, co_await loop_.entities->call(std::move(request)));
+  const auto data = R"({"message_id":")" + to_text(posted.id) + R"(","seq":)" +
+                    std::to_string(posted.seq) +
+                    (posted.case_id ? R"(,"status":"held"})" : R"(,"status":"sent"})");
   send_message({.type = "ack", .ref = message.message_id(), .channel = channel, .data = data});
   co_return std::nullopt;
 }
 
 task<live_connection::refusal> live_connection::handle_chat_read(const live_envelope& message) {
-  auto mark = parse_payload<room::mark_read_body>(message);
-  if (!mark) co_return std::move(mark).problem();
+  CO_TRY(mark, parse_payload<room::mark_read_body>(message));
   const auto channel = message.channel();
   const auto room = room_of_channel(channel);
   if (!room) co_return unknown_channel_problem();
-  const auto seq = static_cast<std::uint64_t>(mark->seq.value);
-  auto response = co_await loop_.entities->send(make_entity_request(
-      *room, request_mode::command, packed_as<room::command>(room::mark_read{seq})));
-  if (!response) co_return std::move(response).problem();
+  const auto seq = static_cast<std::uint64_t>(mark.seq.value);
+  CO_TRY_VOID(co_await loop_.entities->send(make_entity_request(*room, room::mark_read{seq})));
   const auto data = R"({"seq":)" + std::to_string(seq) + R"(,"status":"read"})";
   send_message({.type = "ack", .ref = message.message_id(), .channel = channel, .data = data});
   co_return std::nullopt;
@@ -303,9 +283,8 @@ task<live_connection::refusal> live_connection::handle_chat_read(const live_enve
 
 task<live_connection::refusal> live_connection::handle_chat_change(const live_envelope& message) {
   if (auto refused = co_await check_right_to_write()) co_return refused;
-  const auto data = parse_payload<message_change_data>(message);
-  if (!data) co_return data.problem();
-  if (data->text.has_value() != (message.type.value == "chat.edit"))
+  CO_TRY(data, parse_payload<message_change_data>(message));
+  if (data.text.has_value() != (message.type.value == "chat.edit"))
     co_return invalid_field("/data/text", code::validation_failed,
                             "An edit has a text, and a deletion has none.");
   const auto channel = message.channel();
@@ -314,57 +293,49 @@ task<live_connection::refusal> live_connection::handle_chat_change(const live_en
   const auto limit =
       co_await take_rate_limit_permit(loop_, rate_class::chat, to_text(claims_.user));
   if (!limit.allowed) co_return rate_limited_problem(limit);
-  room::change_message change{.id = data->message_id, .text = {}, .version = data->version};
-  if (data->text) {
-    change.text = data->text->value;
-    const auto screened =
-        co_await screen_text(loop_, claims_.user, moderation::content_kind::message, *change.text);
-    if (!screened) co_return screened.problem();
-    change.screening = *screened;
+  room::change_message change{.id = data.message_id, .text = {}, .version = data.version};
+  if (data.text) {
+    change.text = data.text->value;
+    CO_TRY(screened, co_await screen_text(loop_, claims_.user, moderation::content_kind::message,
+                                          *change.text));
+    change.screening = screened;
   }
-  auto request =
-      make_entity_request(*room, request_mode::command, packed_as<room::command>(change));
-  const auto response = co_await loop_.entities->send(std::move(request));
-  if (!response) co_return response.problem();
+  CO_TRY(response, co_await loop_.entities->call(make_entity_request(*room, change)));
   send_message(
-      {.type = "ack", .ref = message.message_id(), .channel = channel, .data = response->bytes});
+      {.type = "ack", .ref = message.message_id(), .channel = channel, .data = to_json(response)});
   co_return std::nullopt;
 }
 
 /// The subscription proves that the user is a member, so the room is not asked.
 task<live_connection::refusal> live_connection::handle_chat_typing(const live_envelope& message) {
-  const auto data = parse_payload<typing_data>(message);
-  if (!data) co_return data.problem();
+  CO_TRY(data, parse_payload<typing_data>(message));
   const auto channel = message.channel();
   if (!room_of_channel(channel) || !subscriptions_.contains(channel))
     co_return unknown_channel_problem();
-  announce(channel, "chat.typing", to_json(*data));
+  announce(channel, "chat.typing", to_json(typing_notice{claims_.user, data.on}));
   co_return std::nullopt;
 }
 
 task<live_connection::refusal> live_connection::handle_presence(const live_envelope& message) {
-  const auto data = parse_payload<presence_data>(message);
-  if (!data) co_return data.problem();
+  CO_TRY(data, parse_payload<presence_data>(message));
   const auto channel = message.channel();
   if (!room_of_channel(channel) || !subscriptions_.contains(channel))
     co_return unknown_channel_problem();
-  set_presence(channel, data->state);
+  set_presence(channel, data.state);
   co_return std::nullopt;
 }
 
 task<live_connection::refusal> live_connection::handle_ping(const live_envelope& message) {
-  const auto data = parse_payload<no_data>(message);
-  if (!data) co_return data.problem();
+  CO_TRY_VOID(parse_payload<no_data>(message));
   send_message({.type = "pong", .ref = message.message_id()});
   co_return std::nullopt;
 }
 
 // -- typing and presence --------------------------------------------------------------------------
 
-/// Pushes the JSON object `data` with the user's id to the subscribers of a room on all nodes.
+/// Pushes a message to the subscribers of a room on all nodes.
 void live_connection::announce(const std::string& channel, std::string type,
-                               std::string_view data) const {
-  auto body = R"({"user_id":")" + to_text(claims_.user) + "\"," + std::string{data.substr(1)};
+                               std::string body) const {
   loop_.shared.ports.broadcast->publish(
       {push{.channel = channel, .type = std::move(type), .body = std::move(body)}});
 }
@@ -374,7 +345,7 @@ void live_connection::set_presence(const std::string& channel, presence_state st
   if (found == subscriptions_.end()) return;
   const bool is_present = state != presence_state::offline;
   if (std::exchange(found->second.is_present, is_present) || is_present)
-    announce(channel, "presence.changed", to_json(presence_data{state}));
+    announce(channel, "presence.changed", to_json(presence_notice{claims_.user, state}));
 }
 
 // -- subscriptions --------------------------------------------------------------------------------
@@ -410,7 +381,7 @@ task<live_connection::refusal> live_connection::subscribe(const std::string& cha
     co_return too_many_channels_problem();
   refusal why = unknown_channel_problem();
   const bool is_stored = room_of_channel(channel) || channel == own_events_channel;
-  if (is_stored || channel == own_channel || snapshot_query(channel)) {
+  if (is_stored || channel == own_channel || snapshot_query(channel).second) {
     auto& entry = subscriptions_[key];
     entry.replaying = true;
     ++entry.replays;
@@ -427,15 +398,18 @@ task<live_connection::refusal> live_connection::subscribe(const std::string& cha
 }
 
 /// Returns the query for the state of the entity whose changes a channel reports.
-std::optional<request_envelope> live_connection::snapshot_query(std::string_view channel) const {
+std::pair<request_envelope, document_of_answer> live_connection::snapshot_query(
+    std::string_view channel) const {
+  const auto with_reader = []<class Type>(typed_request<Type> query) {
+    return std::pair<request_envelope, document_of_answer>{std::move(query), take_document<Type>};
+  };
   if (const auto id = parse_id_after_prefix<listing_id>("listing:", channel))
-    return make_entity_request(*id, request_mode::query,
-                               packed_as<listing::query>(listing::read_live_view{}));
+    return with_reader(make_entity_request(*id, listing::read_live_view{}));
   if (const auto id = parse_id_after_prefix<order_id>("order:", channel))
-    return make_entity_request(*id, request_mode::query, packed_as<order::query>(order::read{}));
+    return with_reader(make_entity_request(*id, order::read{}));
   if (const auto id = parse_id_after_prefix<cart_id>("cart:", channel))
-    return make_entity_request(*id, request_mode::query, packed_as<cart::query>(cart::read{}));
-  return std::nullopt;
+    return with_reader(make_entity_request(*id, cart::read{}));
+  return {};
 }
 
 /// Confirms the subscription to a channel that reports changes. The confirmation of an entity's
@@ -443,13 +417,16 @@ std::optional<request_envelope> live_connection::snapshot_query(std::string_view
 task<live_connection::refusal> live_connection::confirm_with_snapshot(const std::string& channel,
                                                                       std::string_view ref) {
   std::string data = R"({"head_seq":0})";
-  if (auto query = snapshot_query(channel)) {
-    auto response = co_await loop_.entities->send(*std::move(query));
+  if (auto query = snapshot_query(channel); query.second) {
+    auto response = co_await loop_.entities->send(std::move(query.first));
     if (!response && response.problem().code == code::not_found)
       co_return unknown_channel_problem();
     if (!response) co_return std::move(response).problem();
+    CO_TRY(snapshot, query.second(*response));
+    std::string snapshot_json;
+    snapshot->write_to(snapshot_json);
     data = R"({"head_seq":)" + std::to_string(response->version) + R"(,"snapshot":)" +
-           response->bytes + "}";
+           snapshot_json + "}";
     if (const auto entry = subscriptions_.find(channel); entry != subscriptions_.end())
       entry->second.delivered = response->version;
   }
@@ -472,11 +449,10 @@ task<live_connection::refusal> live_connection::replay_stored_messages(
         "This channel has no message with that number yet. Subscribe without after_seq."};
   range.after = static_cast<std::uint64_t>(start);
   if (!after) range.last_changed = 0;
-  auto found = co_await read_history(range);
-  if (!found) co_return std::move(found).problem();
+  CO_TRY(found, co_await read_history(range));
   const auto data = R"({"head_seq":)" + std::to_string(range.head) + "}";
   send_message({.type = "subscribed", .ref = ref, .channel = channel, .data = data});
-  send_history(internal_channel_name(channel), range, *found);
+  send_history(internal_channel_name(channel), range, found);
   co_return std::nullopt;
 }
 
@@ -528,30 +504,26 @@ task<void> live_connection::read_missed_messages(std::shared_ptr<live_connection
 
 /// Returns the range of all messages of a channel, or an error if the user may not read them.
 task<result<live_connection::replay_range>> live_connection::read_head(const std::string& channel) {
-  const auto room = room_of_channel(channel);
-  auto query = room ? make_entity_request(*room, request_mode::query,
-                                          packed_as<room::query>(room::read_membership{}))
-                    : make_entity_request(event_log_of(claims_.user), request_mode::query,
-                                          packed_as<event_log::query>(event_log::read_last_seq{}));
-  const auto response = co_await loop_.entities->send(std::move(query));
-  if (!response) co_return response.problem();
-  room::membership_response last{};
-  if (!(room ? unpack(response->bytes, last) : unpack(response->bytes, last.last_seq)))
-    co_return problem{code::internal, "The server could not read a response of its own."};
-  co_return replay_range{.room = room,
-                         .head = last.last_seq,
-                         .last_changed = last.last_changed_seq};
+  if (const auto room = room_of_channel(channel)) {
+    CO_TRY(last,
+           co_await loop_.entities->call(make_entity_request(*room, room::read_membership{})));
+    co_return replay_range{.room = room,
+                           .head = last.last_seq,
+                           .last_changed = last.last_changed_seq};
+  }
+  auto query = make_entity_request(event_log_of(claims_.user), event_log::read_last_seq{});
+  CO_TRY(last_seq, co_await loop_.entities->call(std::move(query)));
+  co_return replay_range{.room = {}, .head = last_seq};
 }
 
 task<result<live_connection::replay_batch>> live_connection::read_event_history(
     replay_range range) {
   const auto count = std::min(range.head - range.after, replay_events_max);
   const auto wanted = account_event_range(claims_.user, range.head - count, count);
-  const auto events = co_await read_events(loop_, wanted);
-  if (!events) co_return events.problem();
+  CO_TRY(events, co_await read_events(loop_, wanted));
   replay_batch out;
   out.lowest = wanted.after + 1;
-  for (auto one = events->rbegin(); one != events->rend(); ++one)
+  for (auto one = events.rbegin(); one != events.rend(); ++one)
     out.newest_first.push_back(event_json(*one));
   co_return out;
 }
@@ -564,17 +536,15 @@ task<result<std::vector<room::message>>> live_connection::read_changed_messages(
   std::vector<room::message> changed;
   const auto count = std::min(range.after, 2 * room::changeable_messages_max);
   if (count == 0 || range.last_changed <= range.after - count) co_return changed;
-  scan page;
-  page.index = room::messages_index(*range.room);
-  page.from = row_key::ascending(range.after - count + 1);
-  page.to = row_key::ascending(range.after + 1);
-  page.limit = static_cast<std::uint32_t>(count);
-  page.slot = range.room->slot;
-  page.deadline = loop_.shared.deadline();
-  const auto rows = co_await loop_.entities->scan_index(std::move(page));
-  if (!rows) co_return rows.problem();
-  for (const auto& row : *rows)
-    if (auto one = from_own_json<room::message>(row.value); one && one->version > 1)
+  scan page{.index = room::messages_index(*range.room),
+            .from = row_key::ascending(range.after - count + 1),
+            .to = row_key::ascending(range.after + 1),
+            .limit = static_cast<std::uint32_t>(count),
+            .slot = range.room->slot,
+            .deadline = loop_.shared.deadline()};
+  CO_TRY(rows, co_await loop_.entities->scan_index(std::move(page)));
+  for (const auto& row : rows)
+    if (auto one = decode_any_format<room::message>(row.value); one && one->version > 1)
       changed.push_back(*std::move(one));
   co_return changed;
 }
@@ -583,29 +553,27 @@ task<result<std::vector<room::message>>> live_connection::read_changed_messages(
 /// the newest messages and a link to the others.
 task<result<live_connection::replay_batch>> live_connection::read_history(replay_range range) {
   if (!range.room) co_return co_await read_event_history(range);
-  auto changed = co_await read_changed_messages(range);
-  if (!changed) co_return changed.problem();
+  CO_TRY(changed, co_await read_changed_messages(range));
   replay_batch out;
   out.lowest = range.head + 1;
-  out.changed = *std::move(changed);
+  out.changed = std::move(changed);
   std::size_t bytes = 0;
   while (out.lowest > range.after + 1) {
-    scan page;
-    page.index = room::messages_index(*range.room);
-    page.from = row_key::ascending(range.after + 1);
-    page.to = row_key::ascending(out.lowest);
-    page.descending = true;
-    page.limit = replay_rows;
-    page.slot = range.room->slot;
-    page.deadline = loop_.shared.deadline();
-    auto rows = co_await loop_.entities->scan_index(std::move(page));
-    if (!rows) co_return std::move(rows).problem();
-    if (rows->empty()) break;
-    for (auto& row : *rows) {
-      bytes += row.value.size();
+    scan page{.index = room::messages_index(*range.room),
+              .from = row_key::ascending(range.after + 1),
+              .to = row_key::ascending(out.lowest),
+              .descending = true,
+              .limit = replay_rows,
+              .slot = range.room->slot,
+              .deadline = loop_.shared.deadline()};
+    CO_TRY(rows, co_await loop_.entities->scan_index(std::move(page)));
+    if (rows.empty()) break;
+    for (auto& row : rows) {
+      auto json = json_of_any_format<room::message>(row.value).text;
+      bytes += json.size();
       if (bytes > replay_bytes_max || out.newest_first.size() >= replay_messages_max) co_return out;
       out.lowest = row_key::leading_number(row.key).value_or(out.lowest);
-      out.newest_first.push_back(std::move(row.value));
+      out.newest_first.push_back(std::move(json));
     }
   }
   co_return out;
@@ -688,18 +656,6 @@ void live_connection::count_invalid_message() {
 void live_connection::close(std::uint16_t status, std::string_view reason) {
   closing_ = true;
   if (sender_) sender_->close(status, reason);
-}
-
-request_envelope live_connection::make_entity_request(entity_id to, request_mode mode,
-                                                      std::string body) const {
-  request_envelope out;
-  out.to = to;
-  out.by = claims_.user;
-  out.mode = mode;
-  out.body = std::move(body);
-  out.deadline = loop_.shared.deadline();
-  out.trace = trace_;
-  return out;
 }
 
 }  // namespace resalehub

@@ -14,6 +14,7 @@
 
 #include "gateway/api/live/live_messages.hpp"
 #include "gateway/routing/loop_state.hpp"
+#include "gateway/routing/request_context.hpp"
 #include "gateway/server/http_application.hpp"
 
 namespace resalehub {
@@ -94,12 +95,13 @@ class live_connection final : public channel_subscriber,
   task<refusal> replay_stored_messages(const std::string& channel,
                                        std::optional<std::int64_t> after, std::string_view ref);
   task<refusal> confirm_with_snapshot(const std::string& channel, std::string_view ref);
-  std::optional<request_envelope> snapshot_query(std::string_view channel) const;
+  /// The function is null if the channel is not that of an entity.
+  std::pair<request_envelope, document_of_answer> snapshot_query(std::string_view channel) const;
   void unsubscribe(const std::string& channel);
   void count_forbidden_channel(const std::string& channel);
 
   // Typing and presence, which are not stored.
-  void announce(const std::string& channel, std::string type, std::string_view data) const;
+  void announce(const std::string& channel, std::string type, std::string body) const;
   void set_presence(const std::string& channel, presence_state state);
 
   // Replaying older messages.
@@ -120,7 +122,13 @@ class live_connection final : public channel_subscriber,
   bool enforce_rate_limit(std::string_view text);
   void count_invalid_message();
   void close(std::uint16_t status, std::string_view reason);
-  request_envelope make_entity_request(entity_id to, request_mode mode, std::string body) const;
+  template <class Message>
+  auto make_entity_request(const typename protocol_of<Message>::id_type& to,
+                           const Message& message) const {
+    auto out = request_to(to, message, claims_.user, loop_.shared.deadline());
+    out.trace = trace_;
+    return out;
+  }
 
   loop_state& loop_;
   session_claims claims_;

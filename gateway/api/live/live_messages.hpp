@@ -66,8 +66,7 @@ struct message_change_data {
 struct typing_data {
   bool on;
 };
-enum class presence_state { online, away, offline };
-BOOST_DESCRIBE_ENUM(presence_state, online, away, offline)
+BOOST_DEFINE_ENUM_CLASS(presence_state, online, away, offline)
 struct presence_data {
   presence_state state;
 };
@@ -108,6 +107,17 @@ struct server_message {
   std::optional<instant> at{};
   std::string_view data = "{}";  ///< the payload of the message as JSON
 };
+struct typing_notice {
+  resalehub::user_id user_id;
+  bool on;
+};
+struct presence_notice {
+  resalehub::user_id user_id;
+  presence_state state;
+};
+RESALEHUB_DESCRIBE(typing_notice, user_id, on)
+RESALEHUB_DESCRIBE(presence_notice, user_id, state)
+
 std::string encode_message(const server_message& message);
 
 /// Encodes a message that an entity pushes to the subscribers of a channel.

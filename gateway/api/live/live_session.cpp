@@ -45,23 +45,18 @@ task<void> recheck_live_sessions(loop_state& loop,
                                  std::vector<live_channels::subscriber> connections) {
   std::vector<request_envelope> requests;
   for (const auto& connection : connections) {
-    request_envelope request;
-    request.to = connection->claims().user;
-    request.by = gateway_caller;
-    request.mode = request_mode::query;
-    request.body = packed_as<user::query>(
-        user::read_session{connection->claims().session, connection->claims().generation});
-    requests.push_back(std::move(request));
+    const auto& claims = connection->claims();
+    const user::read_session query{claims.session, claims.generation};
+    requests.push_back(request_to(claims.user, query, gateway_caller, {}));
   }
-  const auto responses = co_await send_in_batches(loop, std::move(requests));
+  auto responses = co_await send_in_batches(loop, std::move(requests));
   // A connection may outlive the access token with which its ticket was issued, but not the refresh
   // token of that time: a session that nobody continues has ended then.
   const milliseconds longest{loop.shared.options.refresh_lifetime_s * 1000};
   const auto now = loop.shared.now();
   for (std::size_t i = 0; i < connections.size(); ++i) {
-    user::session_validity state{};
-    const bool ended = responses[i] ? unpack(responses[i]->bytes, state) && !state.alive
-                                    : responses[i].problem().code == code::not_found;
+    const auto state = take_reply<user::protocol::reply_to<user::read_session>>(responses[i]);
+    const bool ended = state ? !state->alive : state.problem().code == code::not_found;
     if (ended) connections[i]->close_unauthenticated("session_revoked");
     else if (connections[i]->claims().expires_at + longest <= now)
       connections[i]->close_unauthenticated("token_expired");
@@ -95,22 +90,17 @@ task<void> catch_up_subscriptions_once(loop_state& loop) {
         connection->report_lost_messages(channel);
         continue;
       }
-      request_envelope request;
-      request.to = *room;
-      request.by = connection->claims().user;
-      request.mode = request_mode::query;
-      request.body = packed_as<room::query>(room::read_membership{});
-      requests.push_back(std::move(request));
+      requests.push_back(request_to(*room, room::read_membership{}, connection->claims().user, {}));
       subscriptions.push_back({connection, std::move(channel)});
     }
-  const auto responses = co_await send_in_batches(loop, std::move(requests));
+  auto responses = co_await send_in_batches(loop, std::move(requests));
   for (std::size_t i = 0; i < subscriptions.size(); ++i) {
     const auto& [connection, channel] = subscriptions[i];
-    room::membership_response room{};
-    if (responses[i] && unpack(responses[i]->bytes, room))
+    const auto room = take_reply<room::protocol::reply_to<room::read_membership>>(responses[i]);
+    if (room)
       // A lost edit leaves no gap in the numbers, so read every room that has edits.
-      connection->catch_up(channel, room.last_changed_seq > 0 ? UINT64_MAX : room.last_seq);
-    else if (!responses[i] && responses[i].problem().retryable())
+      connection->catch_up(channel, room->last_changed_seq > 0 ? UINT64_MAX : room->last_seq);
+    else if (room.problem().retryable())
       // The room cannot be reached. Assume a new message: if it cannot be read either, the
       // connection is closed, and the client resumes later.
       connection->catch_up(channel, UINT64_MAX);
@@ -168,7 +158,7 @@ handler_result create_ticket(request_context& context) {
       .ticket = issue_ticket(shared.keys.ticket, *context.caller, shared.ports.entropy.next(),
                              shared.now() + milliseconds{lifetime_s * 1000}),
       .expires_in = lifetime_s};
-  co_return json_response(201, to_json(out));
+  co_return json_response(201, out);
 }
 
 /// Redeems the ticket last, so that a refused handshake does not use it up.
@@ -184,9 +174,8 @@ task<result<websocket_accepted>> accept_live_connection(request_context& context
   const bool names_protocol = request.header_count("sec-websocket-protocol") > 0;
   if (names_protocol && !offers_subprotocol(request, live_subprotocol))
     co_return problem{code::malformed_request, "Offer the subprotocol resalehub.v1.json, or none."};
-  auto claims = co_await redeem_ticket(context.loop, *ticket);
-  if (!claims) co_return std::move(claims).problem();
-  auto connection = std::make_shared<live_connection>(context.loop, *std::move(claims));
+  CO_TRY(claims, co_await redeem_ticket(context.loop, *ticket));
+  auto connection = std::make_shared<live_connection>(context.loop, std::move(claims));
   websocket_accepted out;
   out.session = std::make_unique<live_session>(std::move(connection));
   if (names_protocol) out.subprotocol = live_subprotocol;
@@ -208,18 +197,15 @@ api_resource live_channel_routes() {
       .description = "A WebSocket that delivers chat messages and changes at once.",
       .example_values = R"({"ticket": "AAEC9wMEBQYHCAkKCwwNDg8Q", "expires_in": 30})",
       .routes = {
-          {.method = post,
-           .pattern = "/v1/ws/tickets",
+          {.at = {post, "/v1/ws/tickets"},
            .summary = "Creates a ticket for one WebSocket connection.",
            .description =
                "Browsers cannot send an access token with a WebSocket. The ticket is valid "
                "for one connection within `expires_in` seconds.",
-           .body = &json_body<empty_body>,
            .handler = create_ticket,
            .responses = {json_response_spec<ticket_view>(201)},
            .allows_suspended = true},
-          {.method = get,
-           .pattern = "/v1/ws",
+          {.at = {get, "/v1/ws"},
            .summary = "Opens the live channel.",
            .description =
                "Connect with the WebSocket protocol and the subprotocol "

@@ -6,17 +6,8 @@
 namespace resalehub {
 namespace {
 
-handler_result forward_legal_request(const request_context& context, request_envelope request) {
-  co_return to_http_response(co_await context.send(std::move(request)));
-}
-
-request_envelope legal_pages_query(const request_context& context) {
-  return context.query<legal_pages::query>(legal_pages::market_pages_id(context.parts()),
-                                           legal_pages::read{});
-}
-
 handler_result list_legal_pages(request_context& context) {
-  return forward_legal_request(context, legal_pages_query(context));
+  return context.relay(legal_pages::market_pages_id(context.parts()), legal_pages::read{});
 }
 
 handler_result read_legal_page(request_context& context) {
@@ -31,35 +22,21 @@ handler_result read_legal_page(request_context& context) {
     revisions.to = row_key::ascending(static_cast<std::uint64_t>(*revision) + 1);
   }
   auto request = make_scan_after_key(context, revisions, std::nullopt, 1);
-  auto rows = co_await context.loop.entities->scan_index(std::move(request));
-  if (!rows) co_return std::move(rows).problem();
-  if (rows->empty()) co_return missing;
-  co_return json_response(200, std::move(rows->front().value));
+  CO_TRY(rows, co_await context.loop.entities->scan_index(std::move(request)));
+  if (rows.empty()) co_return missing;
+  co_return json_response(200, json_of_any_format<legal_pages::document>(rows.front().value));
 }
 
-handler_result publish_legal_page(request_context& context) {
-  return forward_legal_request(
-      context, context.command<legal_pages::command>(legal_pages::market_pages_id(context.parts()),
-                                                     context.body<legal_pages::publish>()));
+handler_result publish_legal_page(request_context& context, const legal_pages::publish& command) {
+  return context.relay(legal_pages::market_pages_id(context.parts()), command);
 }
 
-handler_result give_consent(request_context& context) {
-  const auto& subject = context.body<consents::page_revision>();
-  auto request = legal_pages_query(context);
-  const auto response = co_await context.send(std::move(request));
-  if (!response) co_return response.problem();
-  const auto pages = from_own_json<legal_pages::view>(response->bytes);
-  if (!pages) co_return pages.problem();
-  const consents::accept command{
-      .subject = subject,
-      .latest_revision = legal_pages::find_summary(pages->data, subject.page).revision};
-  request = context.command<consents::command>(consents::derive_id(context.user()), command);
-  co_return to_http_response(co_await context.send(std::move(request)));
-}
-
-handler_result list_own_consents(request_context& context) {
-  return forward_legal_request(context, context.query<consents::query>(
-                                            consents::derive_id(context.user()), consents::read{}));
+handler_result give_consent(request_context& context, const consents::page_revision& subject) {
+  const auto id = legal_pages::market_pages_id(context.parts());
+  CO_TRY(pages, co_await context.call(id, legal_pages::read{}));
+  const consents::accept command{subject,
+                                 legal_pages::find_summary(pages.data, subject.page).revision};
+  co_return co_await context.relay(consents::derive_id(context.user()), command);
 }
 
 }  // namespace
@@ -72,16 +49,14 @@ api_resource legal_page_routes() {
       .path_parameters = {{"name", "The page: `terms`, `privacy` or `imprint`."}},
       .example_values = R"({"en": "# Selling\n\nDescribe your items truthfully.", "de": null})",
       .routes = {
-          {.method = get,
-           .pattern = "/v1/legal",
+          {.at = {get, "/v1/legal"},
            .summary = "Lists the latest revision of each published page.",
            .description = "Ask a person for consent if they have accepted neither "
                           "`required_revision` nor a later one. 0 means that none is needed.",
            .caller = access::anonymous,
            .handler = list_legal_pages,
            .responses = {json_response_spec<legal_pages::view>()}},
-          {.method = get,
-           .pattern = "/v1/legal/{name}",
+          {.at = {get, "/v1/legal/{name}"},
            .summary = "Returns the text of a page.",
            .caller = access::anonymous,
            .parameters = {{.name = "revision",
@@ -91,31 +66,25 @@ api_resource legal_page_routes() {
                            .high = legal_pages::revisions_max}},
            .handler = read_legal_page,
            .responses = {json_response_spec<legal_pages::document>()}},
-          {.method = post,
-           .pattern = "/v1/admin/legal",
+          {.at = {post, "/v1/admin/legal"},
            .summary = "Publishes a new revision of a page.",
            .description = "With `requires_consent`, everybody is asked to accept it. Earlier "
                           "revisions stay readable.",
            .caller = access::administrator,
            .key = idempotency_key_rule::required,
-           .body = &json_body<legal_pages::publish>,
-           .handler = publish_legal_page,
+           .handler = with_body<publish_legal_page>,
            .responses = {json_response_spec<legal_pages::document>(201)},
            .problems = {code::limit_exceeded}},
-          {.method = post,
-           .pattern = "/v1/me/consents",
+          {.at = {post, "/v1/me/consents"},
            .summary = "Records your consent to a revision of a page.",
            .description = "A repetition keeps the time of the first consent.",
-           .body = &json_body<consents::page_revision>,
-           .handler = give_consent,
+           .handler = with_body<give_consent>,
            .responses = {json_response_spec<consents::view>()},
            .is_owner_only = true,
            .allows_suspended = true},
-          {.method = get,
-           .pattern = "/v1/me/consents",
-           .summary = "Lists all your consents, oldest first.",
-           .handler = list_own_consents,
-           .responses = {json_response_spec<consents::view>()}},
+          entity_routes<consents::protocol, consents::derive_id>::query<consents::read>(
+              {.at = {get, "/v1/me/consents"},
+               .summary = "Lists all your consents, oldest first."}),
       }};
 }
 

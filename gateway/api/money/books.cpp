@@ -24,9 +24,8 @@ struct transaction_view {
 RESALEHUB_DESCRIBE(ledger_entry_view, account, owner_id, amount)
 RESALEHUB_DESCRIBE(transaction_view, source_id, reason, posted_at, entries)
 
-result<std::string> transaction_to_json(listed_row& row) {
-  ledger::transaction stored{};
-  check(unpack(row.value, stored), "a stored transaction can be read");
+result<document_ptr> transaction_document(listed_row& row) {
+  auto stored = unpack_trusted<ledger::transaction>(row.value, "a stored transaction can be read");
   transaction_view shown{.source_id = stored.source,
                          .reason = stored.reason,
                          .posted_at = stored.at,
@@ -35,7 +34,7 @@ result<std::string> transaction_to_json(listed_row& row) {
     shown.entries.push_back({.account = account,
                              .owner_id = owner.is_none() ? std::nullopt : std::optional{owner},
                              .amount = {amount, stored.currency}});
-  return to_json(shown);
+  return to_document(std::move(shown));
 }
 
 handler_result list_transactions(request_context& context) {
@@ -47,7 +46,7 @@ handler_result list_transactions(request_context& context) {
     rows.to = keys::prefix_end_key(rows.from);
     rows.slot = source->slot;
   }
-  co_return co_await respond_with_index_rows(context, std::move(rows), transaction_to_json);
+  co_return co_await respond_with_index_rows(context, std::move(rows), transaction_document);
 }
 
 // -- verify ---------------------------------------------------------------------------------------
@@ -81,19 +80,18 @@ task<result<done>> read_market_facts(request_context& context,
     for (int failures = 0; map_version == partitions.version();) {
       const auto* range = verifier.next_scan();
       if (range == nullptr) co_return done{};
-      scan wanted;
-      wanted.index = range->index;
-      wanted.from = range->from;
-      wanted.limit = range->limit;
-      wanted.partition = range->partition;
-      wanted.deadline = services.deadline();
+      scan wanted{.index = range->index,
+                  .from = range->from,
+                  .limit = range->limit,
+                  .deadline = services.deadline(),
+                  .partition = range->partition};
       const auto rows = co_await context.loop.entities->scan_index(std::move(wanted));
       failures = rows ? 0 : failures + 1;
       if (failures == verify_scan_attempts_max) co_return rows.problem();
       if (!rows) continue;
       const std::function<void()> add_page = [&] { verifier.add_page(*rows, *checker); };
       co_await services.verify_thread->run(add_page);
-      if (const auto failure = checker->failure()) co_return *failure;
+      CO_TRY_VOID(checker->failure());
     }
   }
   co_return problem{code::shard_unavailable, "Verify when the splits and merges have ended."};
@@ -117,7 +115,7 @@ handler_result verify_market(request_context& context) {
   };
   co_await thread.run(finish);
   if (failure) co_return *failure;
-  co_return json_response(200, std::move(report));
+  co_return json_response(200, raw_json{std::move(report)});
 }
 
 }  // namespace
@@ -132,19 +130,15 @@ api_resource book_routes() {
         "violations": [], "in_flight": []
       })",
       .routes = {
-          admin_route({.method = http_method::get,
-                       .pattern = "/admin/ledger",
-                       .summary = "Lists the transactions of the ledger, sorted by their source.",
-                       .description = "A credit is positive, a debit negative.",
-                       .parameters = {{.name = "source_id",
-                                       .description = "Only what this payment, order, balance or "
-                                                      "payout has posted."},
-                                      limit_parameter,
-                                      cursor_parameter},
-                       .handler = list_transactions,
-                       .responses = {page_response_spec<transaction_view>()}}),
-          admin_route({.method = http_method::get,
-                       .pattern = "/admin/verify",
+          admin_route(list_route<transaction_view>(
+              {.at = {http_method::get, "/admin/ledger"},
+               .summary = "Lists the transactions of the ledger, sorted by their source.",
+               .description = "A credit is positive, a debit negative.",
+               .parameters = {{.name = "source_id",
+                               .description = "Only what this payment, order, balance or "
+                                              "payout has posted."}},
+               .handler = list_transactions})),
+          admin_route({.at = {http_method::get, "/admin/verify"},
                        .summary = "Checks the invariants of the whole market.",
                        .description = "It reads all entities, which can take minutes. The market "
                                       "is sound if `violations` is empty.",

@@ -1,34 +1,18 @@
 #include <map>
 
-#include "actors/accounts/user.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/money/earning.hpp"
 #include "actors/money/payout.hpp"
 #include "actors/money/payout_account.hpp"
 #include "actors/ports/sandbox_payout.hpp"
+#include "gateway/api/catalog/listing_quotes.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
 
 namespace resalehub {
 namespace {
 
-handler_result respond_with_answer_to(const request_context& context, request_envelope request) {
-  co_return to_http_response(co_await context.send(std::move(request)));
-}
-
 // -- balance and earnings -------------------------------------------------------------------------
-
-handler_result read_balance(request_context& context) {
-  return respond_with_answer_to(
-      context, context.query<balance::query>(balance::derive_id(context.user()), balance::read{}));
-}
-
-task<result<payout::view>> fetch_payout(const request_context& context, const payout_id& id) {
-  auto request = context.query<payout::query>(id, payout::read{});
-  const auto found = co_await context.send(std::move(request));
-  if (!found) co_return found.problem();
-  co_return from_own_json<payout::view>(found->bytes);
-}
 
 /// Sets the status and the payout of an earning from the payout that has its money now. `payouts`
 /// has the ones that this request has read.
@@ -37,47 +21,34 @@ task<result<done>> add_payout_status(const request_context& context, earning::vi
   auto next = std::exchange(shown.payout_id, std::nullopt);
   while (next) {
     if (!payouts.contains(*next)) {
-      auto read = co_await fetch_payout(context, *next);
+      auto read = co_await context.call(*next, payout::read{});
       payouts.emplace(*next, std::move(read));
     }
     const auto& found = payouts.at(*next);
     if (!found && found.problem().code == code::not_found) break;  // the next payout
     if (!found) co_return found.problem();
-    if ((next = found->carried_to)) continue;
-    shown.payout_id = found->details.id;
-    if (shown.status == earning::phase::available)
-      shown.status =
-          found->status == payout::phase::paid ? earning::phase::settled : earning::phase::claimed;
+    next = found->carried_to;
+    if (!next) earning::note_payout(shown, *found);
   }
   co_return done{};
 }
 
 handler_result list_earnings(request_context& context) {
-  const auto page = page_request_of(context);
-  if (!page) co_return page.problem();
   const list_query sales{.index = earning::sales_index(context.user()),
                          .slot = context.user().slot};
-  auto wanted = make_scan_after_key(context, sales, page->after, page->limit + 1);
-  auto rows = co_await context.loop.entities->scan_index(std::move(wanted));
-  if (!rows) co_return std::move(rows).problem();
-  const bool has_more = rows->size() > page->limit;
-  if (has_more) rows->pop_back();
-  std::vector<request_envelope> queries;
-  for (const auto& row : *rows)
-    queries.push_back(context.query<earning::query>(
-        earning::derive_id(context.user(), *row_key::id_at_end<order_id>(row.key)),
-        earning::read{}));
-  auto answers = co_await context.loop.entities->send_all(std::move(queries));
+  CO_TRY(page, co_await read_index_page(context, sales));
+  std::vector<earning_id> ids;
+  for (const auto& row : page.rows)
+    ids.push_back(earning::derive_id(context.user(), *row_key::id_at_end<order_id>(row.key)));
+  auto earnings = co_await context.call_each(ids, earning::read{});
   std::map<payout_id, result<payout::view>> payouts;
-  std::vector<std::string> items;
-  for (auto& one : answers) {
-    auto shown = unpack_answer<earning::view>(std::move(one));
-    if (!shown) co_return std::move(shown).problem();
-    const auto added = co_await add_payout_status(context, *shown, payouts);
-    if (!added) co_return added.problem();
-    items.push_back(to_json(*shown));
+  std::vector<document_ptr> items;
+  for (auto& one : earnings) {
+    CO_TRY(shown, std::move(one));
+    CO_TRY_VOID(co_await add_payout_status(context, shown, payouts));
+    items.push_back(to_document(std::move(shown)));
   }
-  co_return list_response(context, items, has_more ? rows->back().key : std::string{});
+  co_return list_response(context, std::move(items), page.last_key);
 }
 
 // -- payout account -------------------------------------------------------------------------------
@@ -87,55 +58,28 @@ struct onboarding_body {
 };
 RESALEHUB_DESCRIBE(onboarding_body, country)
 
-handler_result start_onboarding(request_context& context) {
-  auto query = context.internal_query<user::query>(context.user(), user::read_seller_status{});
-  const auto seller = unpack_answer<user::seller_status>(co_await context.send(std::move(query)));
-  if (!seller) co_return seller.problem();
-  if (!seller->is_seller)
-    co_return problem{code::seller_not_ready, "Become a seller first: POST /v1/me/seller."};
+handler_result start_onboarding(request_context& context, const onboarding_body& body) {
+  CO_TRY_VOID(co_await check_seller(context));
   const auto& options = context.services().options;
   payout_account::onboard command{
       .country = {},
       .schedule = {.interval_ms = milliseconds{options.payout_interval_ms},
                    .amount_min = options.payout_amount_min}};
-  if (const auto& country = context.body<onboarding_body>().country)
-    command.country = country->value;
-  auto request =
-      context.command<payout_account::command>(payout_account::derive_id(context.user()), command);
-  co_return to_http_response(co_await context.send(std::move(request)));
-}
-
-handler_result read_payout_account(request_context& context) {
-  const auto id = payout_account::derive_id(context.user());
-  return respond_with_answer_to(context,
-                                context.query<payout_account::query>(id, payout_account::read{}));
-}
-
-handler_result choose_sandbox_bank(request_context& context) {
-  const auto id = sandbox_bank::derive_id(context.user());
-  return respond_with_answer_to(
-      context, context.command<sandbox_bank::command>(id, context.body<sandbox_bank::choose>()));
-}
-
-handler_result read_sandbox_bank(request_context& context) {
-  const auto id = sandbox_bank::derive_id(context.user());
-  return respond_with_answer_to(context,
-                                context.query<sandbox_bank::query>(id, sandbox_bank::read{}));
+  if (const auto& country = body.country) command.country = country->value;
+  co_return co_await context.relay(payout_account::derive_id(context.user()), command);
 }
 
 // -- payouts --------------------------------------------------------------------------------------
 
 handler_result list_payouts(request_context& context) {
-  return respond_with_entity_list(context, {.index = payout::seller_payouts_index(context.user()),
-                                            .slot = context.user().slot,
-                                            .kind = payout_id::kind,
-                                            .query = packed(payout::query{})});
+  return respond_with_entity_list(
+      context, {.index = payout::seller_payouts_index(context.user()), .slot = context.user().slot},
+      payout::read{});
 }
 
 handler_result list_stuck_payouts(request_context& context) {
-  return respond_with_entity_list(context, {.index = std::string{payout::stuck_index},
-                                            .kind = payout_id::kind,
-                                            .query = packed(payout::query{})});
+  return respond_with_entity_list(context, {.index = std::string{payout::stuck_index}},
+                                  payout::read{});
 }
 
 list_query items_of_payout(const payout_id& id) {
@@ -145,13 +89,6 @@ list_query items_of_payout(const payout_id& id) {
           .slot = id.slot};
 }
 
-balance::payout_item payout_item_in(const listed_row& row) {
-  balance::payout_item item;
-  check(unpack(row.value, item), "a stored item of a payout can be read");
-  return item;
-}
-result<std::string> payout_item_to_json(listed_row& row) { return to_json(payout_item_in(row)); }
-
 struct itemized_payout {
   payout::view summary;
   std::vector<balance::payout_item> items;
@@ -159,39 +96,35 @@ struct itemized_payout {
 RESALEHUB_DESCRIBE(itemized_payout, summary, items)
 
 handler_result read_itemized_payout(request_context& context) {
-  const auto id = context.path_id<payout_id>();
-  if (!id) co_return id.problem();
-  auto found = co_await fetch_payout(context, *id);
-  if (!found) co_return std::move(found).problem();
-  auto wanted = make_scan_after_key(context, items_of_payout(*id), std::nullopt, 100);
-  const auto rows = co_await context.loop.entities->scan_index(std::move(wanted));
-  if (!rows) co_return rows.problem();
-  itemized_payout shown{.summary = *std::move(found), .items = {}};
-  for (const auto& row : *rows) shown.items.push_back(payout_item_in(row));
-  co_return to_http_response(answer{.bytes = to_json(shown), .version = shown.summary.version});
+  CO_TRY(id, context.path_id<payout_id>());
+  CO_TRY(found, co_await context.send(context.request_to(id, payout::read{})));
+  auto wanted = make_scan_after_key(context, items_of_payout(id), std::nullopt, 100);
+  CO_TRY(rows, co_await context.read_rows(std::move(wanted)));
+  itemized_payout shown{.summary = std::move(found.reply), .items = {}};
+  for (const auto& row : rows) {
+    CO_TRY(item, decode_packed<balance::payout_item>(row.value));
+    shown.items.push_back(item);
+  }
+  co_return to_http_response(found, to_document(std::move(shown)));
 }
 
 handler_result list_payout_items(request_context& context) {
-  const auto id = context.path_id<payout_id>();
-  if (!id) co_return id.problem();
-  if (auto page = page_request_of(context); !page) co_return std::move(page).problem();
-  if (const auto found = co_await fetch_payout(context, *id); !found) co_return found.problem();
-  auto items = items_of_payout(*id);
-  co_return co_await respond_with_index_rows(context, std::move(items), payout_item_to_json);
+  const payout_id id{context.addressed_entity(payout_id::kind)};
+  return respond_with_index_rows(context, items_of_payout(id), stored_row<balance::payout_item>,
+                                 context.request_to(id, payout::read{}));
 }
 
 handler_result run_payouts(request_context& context) {
   const list_query payable{.index = std::string{balance::payable_index}};
   for (std::optional<std::string> after;;) {
     auto wanted = make_scan_after_key(context, payable, after, 100);
-    const auto rows = co_await context.loop.entities->scan_index(std::move(wanted));
-    if (!rows) co_return rows.problem();
-    if (rows->empty()) co_return json_response(202, "{}");
-    after = rows->back().key;
+    CO_TRY(rows, co_await context.loop.entities->scan_index(std::move(wanted)));
+    if (rows.empty()) co_return json_response(202, empty_body{});
+    after = rows.back().key;
     std::vector<request_envelope> commands;
-    for (const auto& row : *rows) {
+    for (const auto& row : rows) {
       auto& command = commands.emplace_back(
-          context.command<balance::command>(*entity_id_from_text(row.key), balance::pay_out{}));
+          context.request_to(*id_from_text<balance_id>(row.key), balance::pay_out{}));
       command.id = derive_request_id("payout run", context.key, row.key);
     }
     const auto answers = co_await context.loop.entities->send_all(std::move(commands));
@@ -204,15 +137,12 @@ handler_result run_payouts(request_context& context) {
 
 api_resource payout_routes() {
   using enum http_method;
-  using api = entity_routes<payout_id, payout::command, payout::query, payout::view>;
-  static constexpr auto optional_onboarding_body = [] {
-    auto body = json_body<onboarding_body>;
-    body.may_be_absent = true;
-    return body;
-  }();
+  using balances = entity_routes<balance::protocol, balance::derive_id>;
+  using accounts = entity_routes<payout_account::protocol, payout_account::derive_id>;
+  using banks = entity_routes<sandbox_bank::protocol, sandbox_bank::derive_id>;
+  using api = entity_routes<payout::protocol>;
   const auto for_failed_payout = [](std::string_view pattern, std::string_view summary) {
-    return admin_route({.method = http_method::post,
-                        .pattern = pattern,
+    return admin_route({.at = {http_method::post, pattern},
                         .summary = summary,
                         .problems = {code::invalid_transition},
                         .moves_money = true});
@@ -233,89 +163,67 @@ api_resource payout_routes() {
         "source_id": "ord_VF413HFM8DKN4HV8VW6KXXS31Z5N3"
       })",
       .routes = {
-          {.method = get,
-           .pattern = "/v1/me/seller/balance",
-           .summary = "Returns your balance in each currency.",
-           .description = "`available` is negative if an earning was refunded or frozen after its "
-                          "payout. Later earnings make up for it.",
-           .handler = read_balance,
-           .responses = {json_response_spec<balance::view>()}},
-          {.method = get,
-           .pattern = "/v1/me/seller/earnings",
-           .summary = "Lists your earnings, newest first.",
-           .description = "An earning follows its order within a second.",
-           .parameters = {limit_parameter, cursor_parameter},
-           .handler = list_earnings,
-           .responses = {page_response_spec<earning::view>()}},
-          {.method = post,
-           .pattern = "/v1/me/seller/payout-account",
+          balances::query<balance::read>(
+              {.at = {get, "/v1/me/seller/balance"},
+               .summary = "Returns your balance in each currency.",
+               .description =
+                   "`available` is negative if an earning was refunded or frozen after its "
+                   "payout. Later earnings make up for it."}),
+          list_route<earning::view>({.at = {get, "/v1/me/seller/earnings"},
+                                     .summary = "Lists your earnings, newest first.",
+                                     .description = "An earning follows its order within a second.",
+                                     .handler = list_earnings}),
+          {.at = {post, "/v1/me/seller/payout-account"},
            .summary = "Starts or continues the onboarding of your payout account.",
            .description = "Open `onboarding.url` to enter your details at the provider. `country` "
                           "counts only when the account is created.",
-           .body = &optional_onboarding_body,
-           .handler = start_onboarding,
+           .handler = with_optional_body<start_onboarding>,
            .responses = {json_response_spec<payout_account::view>()},
            .problems = {code::seller_not_ready, code::invalid_transition, code::provider_error},
            .needs_fresh_proof = true},
-          {.method = get,
-           .pattern = "/v1/me/seller/payout-account",
-           .summary = "Returns your payout account.",
-           .description = "Its status is `absent` before the first onboarding.",
-           .handler = read_payout_account,
-           .responses = {json_response_spec<payout_account::view>()},
-           .example_values = R"({"onboarding": null})",
-           .is_owner_only = true},
-          {.method = put,
-           .pattern = "/v1/sandbox/bank",
-           .summary = "Chooses how the sandbox treats your payouts.",
-           .description = "This is the sandbox's onboarding form. It is not found before the "
-                          "onboarding has started, or with a real provider.",
-           .body = &json_body<sandbox_bank::choose>,
-           .handler = choose_sandbox_bank,
-           .responses = {json_response_spec<sandbox_bank::view>()},
-           .problems = {code::not_found},
-           .needs_fresh_proof = true},
-          {.method = get,
-           .pattern = "/v1/sandbox/bank",
-           .summary = "Returns the transfers and payouts that the sandbox has made for you.",
-           .handler = read_sandbox_bank,
-           .responses = {json_response_spec<sandbox_bank::view>()},
-           .problems = {code::not_found}},
-          {.method = get,
-           .pattern = "/v1/me/seller/payouts",
-           .summary = "Lists your payouts, newest first.",
-           .parameters = {limit_parameter, cursor_parameter},
-           .handler = list_payouts,
-           .responses = {page_response_spec<payout::view>()}},
-          {.method = get,
-           .pattern = "/v1/payouts/{id}",
+          accounts::query<payout_account::read>(
+              {.at = {get, "/v1/me/seller/payout-account"},
+               .summary = "Returns your payout account.",
+               .description = "Its status is `absent` before the first onboarding.",
+               .example_values = R"({"onboarding": null})",
+               .is_owner_only = true}),
+          banks::command<sandbox_bank::choose, sandbox_bank::choose>(
+              {.at = {put, "/v1/sandbox/bank"},
+               .summary = "Chooses how the sandbox treats your payouts.",
+               .description = "This is the sandbox's onboarding form. It is not found before the "
+                              "onboarding has started, or with a real provider.",
+               .problems = {code::not_found},
+               .needs_fresh_proof = true}),
+          banks::query<sandbox_bank::read>(
+              {.at = {get, "/v1/sandbox/bank"},
+               .summary = "Returns the transfers and payouts that the sandbox has made for you.",
+               .problems = {code::not_found}}),
+          list_route<payout::view>({.at = {get, "/v1/me/seller/payouts"},
+                                    .summary = "Lists your payouts, newest first.",
+                                    .handler = list_payouts}),
+          {.at = {get, "/v1/payouts/{id}"},
            .summary = "Returns one of your payouts with its first 100 items.",
            .handler = read_itemized_payout,
            .responses = {json_response_spec<itemized_payout>()},
            .supports_if_none_match = true},
-          {.method = get,
-           .pattern = "/v1/payouts/{id}/items",
-           .summary = "Lists the items of a payout, which add up to its amount.",
-           .description = "`source_id` is an order, or an earlier payout whose money came back.",
-           .parameters = {limit_parameter, cursor_parameter},
-           .handler = list_payout_items,
-           .responses = {page_response_spec<balance::payout_item>()}},
-          admin_route({.method = post,
-                       .pattern = "/admin/payouts/run",
+          list_route<balance::payout_item>(
+              {.at = {get, "/v1/payouts/{id}/items"},
+               .summary = "Lists the items of a payout, which add up to its amount.",
+               .description =
+                   "`source_id` is an order, or an earlier payout whose money came back.",
+               .handler = list_payout_items}),
+          admin_route({.at = {post, "/admin/payouts/run"},
                        .summary = "Pays out all payable balances without waiting for the schedule.",
                        .description = "A repetition with the same key continues the run, and "
                                       "leaves out the sellers that it has paid.",
                        .key = idempotency_key_rule::required,
-                       .body = &json_body<empty_body>,
                        .handler = run_payouts,
                        .responses = {json_response_spec<empty_body>(202)}}),
-          admin_route({.method = get,
-                       .pattern = "/admin/payouts/stuck",
-                       .summary = "Lists the payouts that need an operator, newest first.",
-                       .parameters = {limit_parameter, cursor_parameter},
-                       .handler = list_stuck_payouts,
-                       .responses = {page_response_spec<payout::view>()},
-                       .example_values = R"({"status": "failed", "failure": "account_closed"})"}),
+          admin_route(list_route<payout::view>(
+              {.at = {get, "/admin/payouts/stuck"},
+               .summary = "Lists the payouts that need an operator, newest first.",
+               .handler = list_stuck_payouts,
+               .example_values = R"({"status": "failed", "failure": "account_closed"})"})),
           api::command<payout::retry>(retry),
           api::command<payout::mark_paid>(
               for_failed_payout("/admin/payouts/{id}/mark-paid",

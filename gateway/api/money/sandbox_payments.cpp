@@ -12,24 +12,23 @@ struct capture_view {
 };
 RESALEHUB_DESCRIBE(capture_view, id, captured)
 
-result<std::string> captured_payment_to_json(listed_row& row) {
+result<document_ptr> capture_document(listed_row& row) {
   sandbox_charge::capture_row captured;
   const auto id = row_key::id_at_end<charge_id>(row.key);
   if (!id || !unpack(row.value, captured))
     return problem{code::internal, "The server could not read a stored payment."};
-  return to_json(capture_view{.id = *id, .captured = captured});
+  return to_document(capture_view{.id = *id, .captured = captured});
 }
 
 handler_result list_captures(request_context& context) {
   list_query captures{.index = std::string{sandbox_charge::captures_index}};
-  co_return co_await respond_with_index_rows(context, std::move(captures),
-                                             captured_payment_to_json);
+  co_return co_await respond_with_index_rows(context, std::move(captures), capture_document);
 }
 
 }  // namespace
 
 api_resource sandbox_payment_routes() {
-  using api = entity_routes<charge_id, sandbox_charge::command, sandbox_charge::query, psp::report>;
+  using api = entity_routes<sandbox_charge::protocol>;
   return {
       .name = "Sandbox payments",
       .description = "The payment provider of the sandbox, which moves no money.",
@@ -42,26 +41,21 @@ api_resource sandbox_payment_routes() {
         "chargebacks": []
       })",
       .routes = {
-          admin_route({.method = http_method::get,
-                       .pattern = "/sandbox/payments",
-                       .summary = "Lists the payments that the sandbox has captured.",
-                       .parameters = {limit_parameter, cursor_parameter},
-                       .handler = list_captures,
-                       .responses = {page_response_spec<capture_view>()}}),
+          admin_route(list_route<capture_view>(
+              {.at = {http_method::get, "/sandbox/payments"},
+               .summary = "Lists the payments that the sandbox has captured.",
+               .handler = list_captures})),
           api::query<sandbox_charge::read>(
-              admin_route({.method = http_method::get,
-                           .pattern = "/sandbox/payments/{id}",
+              admin_route({.at = {http_method::get, "/sandbox/payments/{id}"},
                            .summary = "Returns what the sandbox knows about a payment."})),
           api::command<sandbox_charge::start_refund, sandbox_charge::start_refund>(admin_route(
-              {.method = http_method::post,
-               .pattern = "/sandbox/payments/{id}/refunds",
+              {.at = {http_method::post, "/sandbox/payments/{id}/refunds"},
                .summary = "Starts a refund at the provider.",
                .description =
                    "`amount` is in minor units. Without it, all that is left is refunded.",
                .problems = {code::refund_exceeds_captured}})),
           api::command<sandbox_charge::set_chargeback, sandbox_charge::set_chargeback>(admin_route(
-              {.method = http_method::post,
-               .pattern = "/sandbox/payments/{id}/chargeback",
+              {.at = {http_method::post, "/sandbox/payments/{id}/chargeback"},
                .summary = "Opens a chargeback, or changes its status.",
                .description =
                    "`amount` is in minor units. Without it, all that is left is disputed.",

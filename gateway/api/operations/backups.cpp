@@ -30,7 +30,7 @@ request_envelope make_backup_request(const request_context& context, std::size_t
 }
 
 auto encrypted_response(const backup_cipher& cipher, std::string_view bytes) {
-  return json_response(200, to_json(encrypted_backup_part{to_base64url(cipher.encrypt(bytes))}));
+  return json_response(200, encrypted_backup_part{to_base64url(cipher.encrypt(bytes))});
 }
 
 task<void> wait_for_time(request_context& context, instant time) {
@@ -40,11 +40,10 @@ task<void> wait_for_time(request_context& context, instant time) {
   co_await timer.async_wait(boost::asio::use_awaitable_t<loop_executor>{});
 }
 
-handler_result start_backup(request_context& context) {
+handler_result start_backup(request_context& context, const backup_start_body& body) {
   const auto& services = context.services();
-  const auto cipher = backup_cipher::make(services.options.backup_secret);
-  if (!cipher) co_return cipher.problem();
-  const auto at = context.body<backup_start_body>().at;
+  CO_TRY(cipher, backup_cipher::make(services.options.backup_secret));
+  const auto at = body.at;
   if (at) co_await wait_for_time(context, *at - backup_pause_lead);
   const auto map = services.ports.partitions.current();
   if (map->move)
@@ -85,13 +84,11 @@ handler_result start_backup(request_context& context) {
     if (!one) co_return one.problem();
   for (const auto& one : resumed)
     if (!one) co_return one.problem();
-  co_return encrypted_response(*cipher, packed(started));
+  co_return encrypted_response(cipher, packed(started));
 }
 
-handler_result read_backup(request_context& context) {
-  const auto cipher = backup_cipher::make(context.services().options.backup_secret);
-  if (!cipher) co_return cipher.problem();
-  const auto& body = context.body<backup_read_body>();
+handler_result read_backup(request_context& context, const backup_read_body& body) {
+  CO_TRY(cipher, backup_cipher::make(context.services().options.backup_secret));
   if (body.partition.value >= context.services().ports.partitions.count())
     co_return invalid_field("/partition", code::out_of_range, "the cluster has fewer partitions");
   auto request = make_backup_request(
@@ -100,15 +97,14 @@ handler_result read_backup(request_context& context) {
        .backup = static_cast<std::uint64_t>(body.backup.value),
        .position = static_cast<std::uint64_t>(body.position.value),
        .since = static_cast<std::uint64_t>(body.since ? body.since->value : 0)});
-  const auto rows = co_await context.send(std::move(request));
-  if (!rows) co_return rows.problem();
-  co_return encrypted_response(*cipher, rows->bytes);
+  CO_TRY(rows, co_await context.send(std::move(request)));
+  co_return encrypted_response(cipher, rows.bytes);
 }
 
-handler_result change_backup_lease(request_context& context) {
+handler_result change_backup_lease(request_context& context, const backup_lease_body& body) {
   const auto& ports = context.services().ports;
-  if (!has_incremental_backups(ports.entities.cluster_format())) co_return json_response(200, "{}");
-  const auto& body = context.body<backup_lease_body>();
+  if (!has_incremental_backups(ports.entities.cluster_format()))
+    co_return json_response(200, empty_body{});
   std::vector<request_envelope> requests;
   for (std::size_t i = 0; body.backup && i < ports.partitions.count(); ++i) {
     const auto backup = static_cast<std::uint64_t>(body.backup->value);
@@ -123,19 +119,19 @@ handler_result change_backup_lease(request_context& context) {
   requests.push_back(make_backup_request(context, 0, step));
   const auto responses = co_await context.loop.entities->send_all(std::move(requests));
   if (!responses.back()) co_return responses.back().problem();
-  co_return json_response(200, "{}");
+  co_return json_response(200, empty_body{});
 }
 
 handler_result read_restore(request_context& context) {
-  auto request = context.internal_query<controller::query>(controller_id(), controller::read{});
-  const auto record = unpack_answer<controller::view>(co_await context.send(std::move(request)));
-  if (!record) co_return record.problem();
+  auto request =
+      context.make_request(controller_id(), request_mode::query, packed(controller::query{}));
+  CO_TRY(record, unpack_answer<controller::view>(co_await context.send(std::move(request))));
   restore_status status{.moment = {}, .restored_at = {}, .money_paused = false};
-  if (const auto& restore = record->restore)
+  if (const auto& restore = record.restore)
     status = {.moment = restore->moment,
               .restored_at = restore->restored_at,
               .money_paused = !restore->is_confirmed};
-  co_return json_response(200, to_json(status));
+  co_return json_response(200, status);
 }
 
 handler_result confirm_restore(request_context& context) {
@@ -143,9 +139,9 @@ handler_result confirm_restore(request_context& context) {
   if (!context.services().ports.cluster->local_view()->restore)
     co_return problem{code::invalid_transition, "This market was not restored."};
   auto request =
-      context.command<controller::command>(controller_id(), controller::confirm_restore{});
-  const auto confirmed = co_await context.send(std::move(request));
-  if (!confirmed) co_return confirmed.problem();
+      context.make_request(controller_id(), request_mode::command,
+                           packed_as<controller::command>(controller::confirm_restore{}));
+  CO_TRY_VOID(co_await context.send(std::move(request)));
   co_return co_await read_restore(context);
 }
 
@@ -153,11 +149,6 @@ handler_result confirm_restore(request_context& context) {
 
 api_resource backup_routes() {
   using enum http_method;
-  static const body_type start_body = [] {
-    auto body = json_body<backup_start_body>;
-    body.may_be_absent = true;
-    return body;
-  }();
   return {.name = "Backups",
           .description =
               "For backups, whose data is encrypted with backup.secret, and for the time after a "
@@ -166,41 +157,32 @@ api_resource backup_routes() {
               R"({"backup": 4711, "partition": 0, "position": 0, "since": 0, "client": 815,
                             "encrypted": "q83v"})",
           .routes = {
-              admin_route({.method = post,
-                           .pattern = "/admin/backups",
+              admin_route({.at = {post, "/admin/backups"},
                            .summary = "Takes a snapshot of all partitions at one moment.",
                            .description = "Changes wait meanwhile, at most for backup.pause_ms.",
-                           .body = &start_body,
-                           .handler = start_backup,
+                           .handler = with_optional_body<start_backup>,
                            .responses = {json_response_spec<encrypted_backup_part>()},
                            .problems = {code::invalid_transition, code::gone}}),
-              admin_route({.method = post,
-                           .pattern = "/admin/backups/read",
+              admin_route({.at = {post, "/admin/backups/read"},
                            .summary = "Returns the next rows of a partition's snapshot.",
-                           .body = &json_body<backup_read_body>,
-                           .handler = read_backup,
+                           .handler = with_body<read_backup>,
                            .responses = {json_response_spec<encrypted_backup_part>()},
                            .problems = {code::invalid_transition, code::gone}}),
               admin_route(
-                  {.method = post,
-                   .pattern = "/admin/backups/lease",
+                  {.at = {post, "/admin/backups/lease"},
                    .summary = "Takes, renews or returns the right to take a backup.",
                    .description = "One client at a time has it, for a minute after each renewal.",
-                   .body = &json_body<backup_lease_body>,
-                   .handler = change_backup_lease,
+                   .handler = with_body<change_backup_lease>,
                    .responses = {json_response_spec<empty_body>()},
                    .problems = {code::gone},
                    .is_routine = true}),
-              admin_route({.method = get,
-                           .pattern = "/admin/restore",
+              admin_route({.at = {get, "/admin/restore"},
                            .summary = "Shows the restore from which this cluster has started.",
                            .handler = read_restore,
                            .responses = {json_response_spec<restore_status>()}}),
-              admin_route({.method = post,
-                           .pattern = "/admin/restore/confirm",
+              admin_route({.at = {post, "/admin/restore/confirm"},
                            .summary = "Lets refunds and payouts run again after a restore.",
                            .description = "Compare the market with the payment provider first.",
-                           .body = &json_body<empty_body>,
                            .handler = confirm_restore,
                            .responses = {json_response_spec<restore_status>()},
                            .problems = {code::invalid_transition}}),

@@ -45,8 +45,7 @@ struct backup_read_body {
 };
 RESALEHUB_DESCRIBE(backup_read_body, backup, partition, position, since)
 
-enum class lease_action { take, renew, abandon, complete };
-BOOST_DESCRIBE_ENUM(lease_action, take, renew, abandon, complete)
+BOOST_DEFINE_ENUM_CLASS(lease_action, take, renew, abandon, complete)
 
 struct backup_lease_body {
   lease_action action;

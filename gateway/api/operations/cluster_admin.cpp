@@ -4,11 +4,11 @@
 
 #include <algorithm>
 #include <boost/asio/post.hpp>
-#include <charconv>
 #include <memory>
 
 #include "actors/runtime/inspection/causal_trace.hpp"
 #include "actors/runtime/inspection/inspection.hpp"
+#include "base/text.hpp"
 #include "cluster/node/move_step.hpp"
 #include "cluster/placement/controller.hpp"
 #include "config/metric.hpp"
@@ -52,11 +52,11 @@ task<cluster_status> read_cluster_status(request_context& context) {
 }
 
 task<result<cluster_state>> read_cluster(request_context& context) {
-  auto request = context.internal_query<controller::query>(controller_id(), controller::read{});
-  auto record = unpack_answer<controller::view>(co_await context.send(std::move(request)));
-  if (!record) co_return std::move(record).problem();
+  auto request =
+      context.make_request(controller_id(), request_mode::query, packed(controller::query{}));
+  CO_TRY(record, unpack_answer<controller::view>(co_await context.send(std::move(request))));
   cluster_state out;
-  out.record = *std::move(record);
+  out.record = std::move(record);
   out.record.map = controller::map_of(out.record);
   out.status = co_await read_cluster_status(context);
   co_return out;
@@ -160,19 +160,18 @@ problem unknown_node_problem() {
 // -- nodes ----------------------------------------------------------------------------------------
 
 handler_result list_nodes(request_context& context) {
-  auto cluster = co_await read_cluster(context);
-  if (!cluster) co_return std::move(cluster).problem();
+  CO_TRY(cluster, co_await read_cluster(context));
   std::vector<node_summary> nodes;
-  for (const auto& node : cluster->record.nodes)
-    if (node.standing != node_standing::removed) nodes.push_back(summarize_node(*cluster, node));
-  co_return json_response(200, to_json(nodes));
+  for (const auto& node : cluster.record.nodes)
+    if (node.standing != node_standing::removed) nodes.push_back(summarize_node(cluster, node));
+  co_return json_response(200, nodes);
 }
 
 handler_result start_another_node(request_context& context) {
   if (!context.services().ports.start_node())
     co_return problem{code::invalid_transition,
                       "Only a cluster that `resalehub up` runs can start nodes."};
-  co_return json_response(202, "{}");
+  co_return json_response(202, empty_body{});
 }
 
 struct cluster_load {
@@ -186,47 +185,30 @@ handler_result read_cluster_load(request_context& context) {
   const auto& bounds = duration_histogram::bounds_us;
   const cluster_load load{.bounds_us = {bounds.begin(), bounds.end()},
                           .nodes = std::move(status.loads)};
-  co_return json_response(200, to_json(load));
+  co_return json_response(200, load);
 }
 
 /// Sends the controller a command about the node that the path names, and answers with the node's
 /// new state.
-handler_result send_node_command(request_context& context,
-                                 controller::command (*command_for)(node_number)) {
-  auto before = co_await read_cluster(context);
-  if (!before) co_return std::move(before).problem();
-  const auto* named = find_node(*before, context.path_parameters.at(0));
+template <class Command>
+handler_result send_node_command(request_context& context) {
+  CO_TRY(before, co_await read_cluster(context));
+  const auto* named = find_node(before, context.path_parameters.at(0));
   if (named == nullptr) co_return unknown_node_problem();
   const auto number = named->number;
-  auto request =
-      context.make_request(controller_id(), request_mode::command, packed(command_for(number)));
-  auto response = co_await context.send(std::move(request));
-  if (!response) co_return std::move(response).problem();
-  auto after = co_await read_cluster(context);
-  if (!after) co_return std::move(after).problem();
-  for (const auto& node : after->record.nodes)
-    if (node.number == number) co_return json_response(200, to_json(summarize_node(*after, node)));
+  auto request = context.make_request(controller_id(), request_mode::command,
+                                      packed_as<controller::command>(Command{number}));
+  CO_TRY_VOID(co_await context.send(std::move(request)));
+  CO_TRY(after, co_await read_cluster(context));
+  for (const auto& node : after.record.nodes)
+    if (node.number == number) co_return json_response(200, summarize_node(after, node));
   co_return unknown_node_problem();
 }
 
-handler_result drain_node(request_context& context) {
-  return send_node_command(
-      context, [](node_number node) -> controller::command { return controller::drain{node}; });
-}
-
-handler_result cancel_drain(request_context& context) {
-  return send_node_command(context, [](node_number node) -> controller::command {
-    return controller::cancel_drain{node};
-  });
-}
-
 handler_result remove_node(request_context& context) {
-  if (context.query_parameters.integer_value("dead") == 1)
-    return send_node_command(context, [](node_number node) -> controller::command {
-      return controller::remove_dead{node};
-    });
-  return send_node_command(
-      context, [](node_number node) -> controller::command { return controller::remove{node}; });
+  const bool is_dead = context.query_parameters.integer_value("dead") == 1;
+  return is_dead ? send_node_command<controller::remove_dead>(context)
+                 : send_node_command<controller::remove>(context);
 }
 
 format_status summarize_format(const cluster_state& cluster) {
@@ -244,52 +226,45 @@ format_status summarize_format(const cluster_state& cluster) {
 }
 
 handler_result serve_format(request_context& context) {
-  auto cluster = co_await read_cluster(context);
-  if (!cluster) co_return std::move(cluster).problem();
-  const auto status = summarize_format(*cluster);
-  if (context.row.method != http_method::post) co_return json_response(200, to_json(status));
+  CO_TRY(cluster, co_await read_cluster(context));
+  const auto status = summarize_format(cluster);
+  if (context.row.at.method != http_method::post) co_return json_response(200, status);
   for (const auto& node : status.nodes)
     if (node.program_format.value_or(0) < data_format)
       co_return problem{code::invalid_transition,
                         "The node " + node.node + " is unreachable or runs an older version."};
   context.services().ports.cluster->open_format_gate();
-  co_return json_response(202, to_json(status));
+  co_return json_response(202, status);
 }
 
 // -- partitions -----------------------------------------------------------------------------------
 
 handler_result list_partitions(request_context& context) {
-  auto cluster = co_await read_cluster(context);
-  if (!cluster) co_return std::move(cluster).problem();
+  CO_TRY(cluster, co_await read_cluster(context));
   std::vector<partition_summary> partitions;
-  for (std::uint32_t number = 0; number < cluster->record.map.ranges.size(); ++number)
-    partitions.push_back(summarize_partition(*cluster, number));
-  co_return json_response(200, to_json(partitions));
+  for (std::uint32_t number = 0; number < cluster.record.map.ranges.size(); ++number)
+    partitions.push_back(summarize_partition(cluster, number));
+  co_return json_response(200, partitions);
 }
 
 std::optional<std::uint32_t> parse_partition(const cluster_state& cluster, std::string_view text) {
-  std::uint32_t number = 0;
-  const auto* end = text.data() + text.size();
-  const auto [stopped, error] = std::from_chars(text.data(), end, number);
-  if (error != std::errc{} || stopped != end || number >= cluster.record.map.ranges.size())
-    return std::nullopt;
-  return number;
+  const auto number = parse_number<std::uint32_t>(text);
+  return number < cluster.record.map.ranges.size() ? number : std::nullopt;
 }
 
-handler_result transfer_partition_leadership(request_context& context) {
-  auto cluster = co_await read_cluster(context);
-  if (!cluster) co_return std::move(cluster).problem();
-  const auto partition = parse_partition(*cluster, context.path_parameters.at(0));
+handler_result transfer_partition_leadership(request_context& context, const transfer_body& body) {
+  CO_TRY(cluster, co_await read_cluster(context));
+  const auto partition = parse_partition(cluster, context.path_parameters.at(0));
   if (!partition) co_return unknown_partition_problem();
-  const auto* node = find_node(*cluster, context.body<transfer_body>().to.value);
+  const auto* node = find_node(cluster, body.to.value);
   if (node == nullptr) co_return unknown_node_problem();
-  const auto& leaders = cluster->status.leaders;
+  const auto& leaders = cluster.status.leaders;
   const auto leader = *partition < leaders.size() ? leaders[*partition] : 0;
   if (leader == 0)
     co_return problem{code::shard_unavailable, "The partition has no leader at the moment."};
-  const auto summary = to_json(summarize_partition(*cluster, *partition));
+  const auto summary = summarize_partition(cluster, *partition);
   if (leader == node->number) co_return json_response(200, summary);
-  for (const auto member : find_partition_members(*cluster, *partition).voters) {
+  for (const auto member : find_partition_members(cluster, *partition).voters) {
     if (node_of(member) != node->number) continue;
     replica_command command;
     command.partition = static_cast<keys::partition_number>(*partition);
@@ -311,28 +286,30 @@ move_summary summarize_move(const slot_move& move, bool is_copying, std::uint64_
           .copied_bytes = copied_bytes};
 }
 
-handler_result split_or_merge_partition(request_context& context) {
-  auto cluster = co_await read_cluster(context);
-  if (!cluster) co_return std::move(cluster).problem();
-  const auto named = parse_partition(*cluster, context.path_parameters.at(0));
+handler_result split_or_merge_partition(request_context& context, const split_body& body) {
+  CO_TRY(cluster, co_await read_cluster(context));
+  const auto named = parse_partition(cluster, context.path_parameters.at(0));
   if (!named) co_return unknown_partition_problem();
-  if (auto refused = require_format(cluster->record.format, 6)) co_return *std::move(refused);
+  CO_TRY_VOID(require_format(cluster.record.format, 6));
   const auto partition = static_cast<keys::partition_number>(*named);
   controller::command command = controller::merge{partition};
-  if (context.row.pattern.ends_with("split")) {
-    const auto& slots = context.body<split_body>().slots;
+  if (context.row.at.pattern.ends_with("split")) {
+    const auto& slots = body.slots;
     command = controller::split{partition, static_cast<std::uint32_t>(slots ? slots->value : 0)};
   }
   auto request = context.make_request(controller_id(), request_mode::command, packed(command));
-  auto move = unpack_answer<slot_move>(co_await context.send(std::move(request)));
-  if (!move) co_return std::move(move).problem();
-  co_return json_response(202, to_json(summarize_move(*move, true, 0)));
+  CO_TRY(move, unpack_answer<slot_move>(co_await context.send(std::move(request))));
+  co_return json_response(202, summarize_move(move, true, 0));
+}
+
+handler_result merge_partition(request_context& context) {
+  static const split_body unused{};
+  return split_or_merge_partition(context, unused);
 }
 
 handler_result list_moves(request_context& context) {
-  auto cluster = co_await read_cluster(context);
-  if (!cluster) co_return std::move(cluster).problem();
-  const auto& map = cluster->record.map;
+  CO_TRY(cluster, co_await read_cluster(context));
+  const auto& map = cluster.record.map;
   std::vector<move_summary> moves;
   if (const auto move = map.move) {
     auto request = context.make_request({}, request_mode::move, packed(move_step{}));
@@ -340,7 +317,7 @@ handler_result list_moves(request_context& context) {
     const auto copied = unpack_answer<std::uint64_t>(co_await context.send(std::move(request)));
     moves.push_back(summarize_move(*move, map.is_copying(), copied ? *copied : 0));
   }
-  co_return json_response(200, to_json(moves));
+  co_return json_response(200, moves);
 }
 
 // -- entities -------------------------------------------------------------------------------------
@@ -352,22 +329,21 @@ problem invalid_entity_id_problem() {
 handler_result read_entity_location(request_context& context) {
   const auto id = entity_id_from_text(context.path_parameters.at(0));
   if (!id) co_return invalid_entity_id_problem();
-  auto cluster = co_await read_cluster(context);
-  if (!cluster) co_return std::move(cluster).problem();
+  CO_TRY(cluster, co_await read_cluster(context));
   const auto partition = context.services().ports.partitions.partition_of(id->slot);
   const entity_location location{
       .id = to_text(*id),
       .partition = partition,
-      .leader = leader_name(*cluster, partition),
-      .replicas = node_names(*cluster, find_partition_members(*cluster, partition).voters),
-      .home = home_of(*cluster, partition)};
-  co_return json_response(200, to_json(location));
+      .leader = leader_name(cluster, partition),
+      .replicas = node_names(cluster, find_partition_members(cluster, partition).voters),
+      .home = home_of(cluster, partition)};
+  co_return json_response(200, location);
 }
 
 handler_result inspect_entity(request_context& context) {
   const auto id = entity_id_from_text(context.path_parameters.at(0));
   if (!id) co_return invalid_entity_id_problem();
-  inspection_request wanted;
+  inspection_request wanted{.format = data_format};
   if (context.query_parameters.integer_value("history") == 1)
     wanted.events_max = inspected_events_max;
   wanted.after =
@@ -375,17 +351,17 @@ handler_result inspect_entity(request_context& context) {
   wanted.as_of =
       static_cast<std::uint64_t>(context.query_parameters.integer_value("as_of").value_or(0));
   auto request = context.make_request(*id, request_mode::inspect, packed(wanted));
-  auto response = co_await context.send(std::move(request));
-  if (!response) co_return std::move(response).problem();
-  co_return json_response(200, std::move(response->bytes));
+  CO_TRY(response, co_await context.send(std::move(request)));
+  CO_TRY(found, decode_any_format<inspected>(response.bytes));
+  co_return json_response(200, std::move(found));
 }
 
 handler_result serve_purge(request_context& context) {
   auto& node = *context.services().ports.cluster;
-  const bool starts = context.row.method == http_method::post;
+  const bool starts = context.row.at.method == http_method::post;
   if (starts) node.request_purge();
   const purge_status status{node.is_purge_pending()};
-  co_return json_response(starts ? 202 : 200, to_json(status));
+  co_return json_response(starts ? 202 : 200, status);
 }
 
 }  // namespace
@@ -410,46 +386,37 @@ api_resource cluster_admin_routes() {
         "leader": "n1", "learners": [], "home": "eu-north", "to": "n2"
       })",
       .routes = {
-          admin_route({.method = get,
-                       .pattern = "/admin/nodes",
+          admin_route({.at = {get, "/admin/nodes"},
                        .summary = "Lists the nodes of the cluster.",
                        .description = "`reachable` is what the node that you ask sees.",
                        .handler = list_nodes,
                        .responses = {json_response_spec<std::vector<node_summary>>()}}),
-          admin_route({.method = post,
-                       .pattern = "/admin/nodes",
+          admin_route({.at = {post, "/admin/nodes"},
                        .summary = "Asks `resalehub up` to start another node on this machine.",
-                       .body = &json_body<empty_body>,
                        .handler = start_another_node,
                        .responses = {json_response_spec<empty_body>(202, "The node will join.")},
                        .problems = {code::invalid_transition}}),
-          admin_route({.method = get,
-                       .pattern = "/admin/load",
+          admin_route({.at = {get, "/admin/load"},
                        .summary = "Returns counters of this node and of the connected ones.",
                        .description = "`requests` counts API requests by duration: one number for "
                                       "each of `bounds_us`, and one for slower requests.",
                        .handler = read_cluster_load,
                        .responses = {json_response_spec<cluster_load>()}}),
-          admin_route({.method = post,
-                       .pattern = "/admin/nodes/{name}/drain",
+          admin_route({.at = {post, "/admin/nodes/{name}/drain"},
                        .summary = "Moves all replicas from a node to others.",
                        .description =
                            "The node serves until it can be removed. The moves continue after "
                            "the response: `replicas` shows how many are left.",
-                       .body = &json_body<empty_body>,
-                       .handler = drain_node,
+                       .handler = send_node_command<controller::drain>,
                        .responses = {json_response_spec<node_summary>()},
                        .problems = {code::invalid_transition, code::gone},
                        .example_values = R"({"state": "draining"})"}),
-          admin_route({.method = post,
-                       .pattern = "/admin/nodes/{name}/keep",
+          admin_route({.at = {post, "/admin/nodes/{name}/keep"},
                        .summary = "Stops draining a node.",
-                       .body = &json_body<empty_body>,
-                       .handler = cancel_drain,
+                       .handler = send_node_command<controller::cancel_drain>,
                        .responses = {json_response_spec<node_summary>()},
                        .problems = {code::invalid_transition, code::gone}}),
-          admin_route({.method = del,
-                       .pattern = "/admin/nodes/{name}",
+          admin_route({.at = {del, "/admin/nodes/{name}"},
                        .summary = "Removes a node from the cluster.",
                        .description = "Drain the node first. It cannot come back with its data.",
                        .parameters = {{.name = "dead",
@@ -463,64 +430,52 @@ api_resource cluster_admin_routes() {
                        .example_values = R"({
                          "state": "removed", "reachable": false, "leaders": 0, "replicas": 0
                        })"}),
-          admin_route({.method = get,
-                       .pattern = "/admin/format",
+          admin_route({.at = {get, "/admin/format"},
                        .summary = "Returns the data format of the cluster.",
                        .description = "During an upgrade, `nodes` shows the progress.",
                        .handler = serve_format,
                        .responses = {json_response_spec<format_status>()}}),
           admin_route(
-              {.method = post,
-               .pattern = "/admin/format/open",
+              {.at = {post, "/admin/format/open"},
                .summary = "Changes an upgraded cluster to the new data format.",
                .description = "Afterwards no node can run the previous version.",
-               .body = &json_body<empty_body>,
                .handler = serve_format,
                .responses = {json_response_spec<format_status>(202, "The format will change.")},
                .problems = {code::invalid_transition}}),
-          admin_route({.method = get,
-                       .pattern = "/admin/partitions",
+          admin_route({.at = {get, "/admin/partitions"},
                        .summary = "Lists the partitions with their leaders and replicas.",
                        .handler = list_partitions,
                        .responses = {json_response_spec<std::vector<partition_summary>>()},
                        .example_values = R"({"partition": 0, "replicas": ["n1", "n2", "n3"]})"}),
-          admin_route({.method = post,
-                       .pattern = "/admin/partitions/{number}/transfer",
+          admin_route({.at = {post, "/admin/partitions/{number}/transfer"},
                        .summary = "Makes another node the leader of a partition.",
                        .description = "The response shows the partition before the change.",
-                       .body = &json_body<transfer_body>,
-                       .handler = transfer_partition_leadership,
+                       .handler = with_body<transfer_partition_leadership>,
                        .responses = {json_response_spec<partition_summary>(
                                          200, "The node is the leader already."),
                                      json_response_spec<partition_summary>(202)},
                        .problems = {code::invalid_transition},
                        .example_values = R"({"partition": 0, "replicas": ["n1", "n2", "n3"]})"}),
           admin_route(
-              {.method = post,
-               .pattern = "/admin/partitions/{number}/split",
+              {.at = {post, "/admin/partitions/{number}/split"},
                .summary = "Moves the upper half of a partition's slots to another partition.",
                .description = "The target is an emptied or a new partition. With `slots`, the "
                               "partition must have that many slots, which makes a retry safe.",
-               .body = &json_body<split_body>,
-               .handler = split_or_merge_partition,
+               .handler = with_body<split_or_merge_partition>,
                .responses = {json_response_spec<move_summary>(202, "The split has started.")},
                .problems = {code::invalid_transition, code::limit_exceeded}}),
           admin_route(
-              {.method = post,
-               .pattern = "/admin/partitions/{number}/merge",
+              {.at = {post, "/admin/partitions/{number}/merge"},
                .summary = "Moves all slots of a partition to the one with the slots below them.",
-               .body = &json_body<empty_body>,
-               .handler = split_or_merge_partition,
+               .handler = merge_partition,
                .responses = {json_response_spec<move_summary>(202, "The merge has started.")},
                .problems = {code::invalid_transition}}),
-          admin_route({.method = get,
-                       .pattern = "/admin/moves",
+          admin_route({.at = {get, "/admin/moves"},
                        .summary = "Lists the running split or merge, if there is one.",
                        .handler = list_moves,
                        .responses = {json_response_spec<std::vector<move_summary>>()}}),
           admin_route(
-              {.method = get,
-               .pattern = "/admin/where/{id}",
+              {.at = {get, "/admin/where/{id}"},
                .summary = "Returns the partition and the nodes of an entity.",
                .description = "The entity need not exist: its id alone determines the partition.",
                .handler = read_entity_location,
@@ -530,8 +485,7 @@ api_resource cluster_admin_routes() {
                          "partition": 61, "replicas": ["n1", "n2", "n3"]
                        })"}),
           admin_route(
-              {.method = get,
-               .pattern = "/admin/entities/{id}",
+              {.at = {get, "/admin/entities/{id}"},
                .summary = "Returns an entity as it is stored.",
                .description = "With its timers and, if you ask for them, its events.",
                .parameters = {{.name = "history",
@@ -557,23 +511,19 @@ api_resource cluster_admin_routes() {
                          "timers": [], "events": []
                        })"}),
           admin_route(
-              {.method = get,
-               .pattern = "/admin/entities/{id}/trace",
+              {.at = {get, "/admin/entities/{id}/trace"},
                .summary = "Returns the causes and effects of an entity's decisions.",
                .description = "The decisions form trees, which are listed depth first.",
                .handler = trace_entity,
                .responses = {json_response_spec<causal_trace>()},
                .example_values = R"({"kind": "order", "events": ["placed"], "incomplete": []})"}),
           admin_route(
-              {.method = post,
-               .pattern = "/admin/purge",
+              {.at = {post, "/admin/purge"},
                .summary = "Removes erased data from the files of this node.",
                .description = "The node compacts its logs and rewrites its table files.",
-               .body = &json_body<empty_body>,
                .handler = serve_purge,
                .responses = {json_response_spec<purge_status>(202, "The purge will run.")}}),
-          admin_route({.method = get,
-                       .pattern = "/admin/purge",
+          admin_route({.at = {get, "/admin/purge"},
                        .summary = "Returns whether a requested purge of this node is unfinished.",
                        .handler = serve_purge,
                        .responses = {json_response_spec<purge_status>()}}),

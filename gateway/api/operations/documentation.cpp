@@ -48,7 +48,7 @@ handler_result list_problem_codes(request_context&) {
 template <listener served_on>
 handler_result read_openapi(request_context&) {
   static const std::string document = openapi_document(api_resources(), served_on);
-  auto out = json_response(200, document);
+  auto out = json_response(200, raw_json{document});
   out.fields.emplace_back("Cache-Control", "public, max-age=300");
   co_return out;
 }
@@ -66,29 +66,25 @@ api_resource documentation_routes() {
       .description = "This document and the meaning of problem codes.",
       .path_parameters = {{"code", "A problem code, such as `rate_limited`."}},
       .routes = {
-          {.method = get,
-           .pattern = "/v1/openapi.json",
+          {.at = {get, "/v1/openapi.json"},
            .summary = "Returns this document.",
            .caller = access::anonymous,
            .handler = read_openapi<listener::public_api>,
            .responses = {openapi_response}},
-          {.method = get,
-           .pattern = "/v1/openapi.json",
+          {.at = {get, "/v1/openapi.json"},
            .summary = "Returns the document of the admin listener.",
            .caller = access::anonymous,
            .served_on = listener::admin,
            .handler = read_openapi<listener::admin>,
            .responses = {openapi_response}},
-          {.method = get,
-           .pattern = "/problems",
+          {.at = {get, "/problems"},
            .summary = "Lists all problem codes as a web page.",
            .caller = access::anonymous,
            .served_on = listener::both,
            .handler = list_problem_codes,
            .responses = {text_response_spec("text/html",
                                             "<!doctype html><html lang=\"en\">...</html>")}},
-          {.method = get,
-           .pattern = "/problems/{code}",
+          {.at = {get, "/problems/{code}"},
            .summary = "Explains a problem code on a web page.",
            .description = "The member `type` of a problem response is the address of this page.",
            .caller = access::anonymous,

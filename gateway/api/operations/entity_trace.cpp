@@ -33,7 +33,7 @@ class trace_reader {
       if (unread_.empty()) co_await add_receivers();
     }
     trace_.incomplete.assign(incomplete_.begin(), incomplete_.end());
-    co_return json_response(200, to_json(trace_));
+    co_return json_response(200, trace_);
   }
 
  private:
@@ -50,11 +50,10 @@ class trace_reader {
 
   /// Of the subject it reads one page only, which limits the size of the trace.
   task<std::optional<problem>> read_history(entity_id id) {
-    inspection_request wanted{.events_max = inspected_events_max};
+    inspection_request wanted{.events_max = inspected_events_max, .format = data_format};
     do {
-      const auto response = co_await inspect_entity(id, wanted);
-      if (!response) co_return response.problem();
-      const auto page = from_own_json<inspected>(response->bytes);
+      CO_TRY(response, co_await inspect_entity(id, wanted));
+      const auto page = decode_any_format<inspected>(response.bytes);
       if (!page) break;
       if (const auto [known, is_first] = histories_.try_emplace(id, *page); !is_first)
         for (const auto& event : page->events) known->second.events.push_back(event);
@@ -70,11 +69,7 @@ class trace_reader {
     for (const auto& one : trace_.decisions) {
       if (one.by) add_entity(*one.by);
       if (!traced.insert(one.entity).second) continue;
-      for (std::string_view rest = histories_.at(one.entity).shown.text; !rest.empty();) {
-        const auto part = rest.substr(0, rest.find('"'));
-        rest.remove_prefix(std::min(rest.size(), part.size() + 1));
-        if (const auto named = entity_id_from_text(part)) add_entity(*named);
-      }
+      for (const auto& named : histories_.at(one.entity).named_ids) add_entity(named);
     }
   }
 

@@ -11,18 +11,16 @@ struct health_view {
 };
 RESALEHUB_DESCRIBE(health_view, status)
 
-handler_result read_health(request_context&) {
-  co_return json_response(200, to_json(health_view{"ok"}));
-}
+handler_result read_health(request_context&) { co_return json_response(200, health_view{"ok"}); }
 
 handler_result read_readiness(request_context& context) {
   const auto& node = context.services().ports.node;
   if (!node.ready()) co_return problem{code::shard_unavailable, node.not_ready_reason()};
-  co_return json_response(200, to_json(health_view{"ready"}));
+  co_return json_response(200, health_view{"ready"});
 }
 
 handler_result read_metrics(request_context& context) {
-  auto out = json_response(200, context.services().ports.node.metrics_text());
+  http_response out{.body = context.services().ports.node.metrics_text()};
   out.content_type = "text/plain; version=0.0.4; charset=utf-8";
   co_return out;
 }
@@ -36,16 +34,14 @@ api_resource monitoring_routes() {
           .path_parameters = {{"name", "The name of the file."}},
           .example_values = R"({"status": "ok"})",
           .routes = {
-              {.method = get,
-               .pattern = "/healthz",
+              {.at = {get, "/healthz"},
                .summary = "Returns 200 while the process is running.",
                .caller = access::anonymous,
                .served_on = listener::both,
                .rate = rate_class::none,
                .handler = read_health,
                .responses = {json_response_spec<health_view>()}},
-              {.method = get,
-               .pattern = "/readyz",
+              {.at = {get, "/readyz"},
                .summary = "Returns 200 while the node can serve requests.",
                .description =
                    "A load balancer should send requests to this node only while this is 200. "
@@ -56,22 +52,19 @@ api_resource monitoring_routes() {
                .handler = read_readiness,
                .responses = {json_response_spec<health_view>()},
                .example_values = R"({"status": "ready"})"},
-              {.method = get,
-               .pattern = "/metrics",
+              {.at = {get, "/metrics"},
                .summary = "Returns the metrics of the node in the Prometheus text format.",
                .caller = access::anonymous,
                .served_on = listener::admin,
                .rate = rate_class::none,
                .handler = read_metrics,
                .responses = {text_response_spec("text/plain", "resalehub_ready 1\n")}},
-              admin_route({.method = get,
-                           .pattern = "/console",
+              admin_route({.at = {get, "/console"},
                            .summary = "Returns the page of the operator's console.",
                            .handler = serve_console_file,
                            .responses = {text_response_spec("text/html", "<!doctype html>")},
                            .is_static_page = true}),
-              admin_route({.method = get,
-                           .pattern = "/assets/{name}",
+              admin_route({.at = {get, "/assets/{name}"},
                            .summary = "Returns a script, style sheet or font of the console.",
                            .handler = serve_console_file,
                            .responses = {text_response_spec("text/css", "body{margin:0}")},

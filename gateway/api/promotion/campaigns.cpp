@@ -24,55 +24,47 @@ task<result<bool>> owns_listings(const request_context& context,
   if (ids.size() > campaign::listings_max) co_return false;
   for (const auto& id : ids) {
     if (id.is_none()) co_return false;
-    const auto quote = co_await fetch_quote(context, id);
+    const auto quote = co_await context.call(id, listing::read_quote{});
     if (!quote && quote.problem().code != code::not_found) co_return quote.problem();
     if (!quote || quote->seller_id != context.user()) co_return false;
   }
   co_return true;
 }
 
-handler_result create_campaign(request_context& context) {
-  const auto& body = context.body<campaign::settings>();
-  const auto owns = co_await owns_listings(context, body.listing_ids);
-  if (!owns) co_return owns.problem();
+handler_result create_campaign(request_context& context, const campaign::settings& body) {
+  CO_TRY(owns, co_await owns_listings(context, body.listing_ids));
   const campaign_id id{context.user().slot, context.ulid_from_idempotency_key("campaign")};
-  auto request =
-      context.command<campaign::command>(id, campaign::create{.settings = body,
-                                                              .terms = advertising_terms(context),
-                                                              .owns_listings = *owns});
-  co_return to_http_response(co_await context.send(std::move(request)));
+  auto request = context.request_to(id, campaign::create{.settings = body,
+                                                         .terms = advertising_terms(context),
+                                                         .owns_listings = owns});
+  co_return co_await context.relay(std::move(request));
 }
 
-handler_result edit_campaign(request_context& context) {
-  const auto& body = context.body<campaign::edit_body>();
-  const auto owns = co_await owns_listings(context, body.values.listing_ids);
-  if (!owns) co_return owns.problem();
-  auto command = packed_as<campaign::command>(
-      campaign::edit{.changes = body, .terms = advertising_terms(context), .owns_listings = *owns});
-  co_return co_await send_to_entity(context, campaign_id::kind, request_mode::command,
-                                    std::move(command));
+handler_result edit_campaign(request_context& context, const campaign::edit_body& body) {
+  CO_TRY(owns, co_await owns_listings(context, body.values.listing_ids));
+  const campaign::edit command{.changes = body,
+                               .terms = advertising_terms(context),
+                               .owns_listings = owns};
+  co_return co_await context.relay_to_path(command);
 }
 
 handler_result list_campaigns(request_context& context) {
-  return respond_with_entity_list(context,
-                                  {.index = campaign::seller_campaigns_index(context.user()),
-                                   .slot = context.user().slot,
-                                   .kind = campaign_id::kind,
-                                   .query = packed_as<campaign::query>(campaign::read{})});
+  return respond_with_entity_list(
+      context,
+      {.index = campaign::seller_campaigns_index(context.user()), .slot = context.user().slot},
+      campaign::read{});
 }
 
 handler_result list_campaign_days(request_context& context) {
-  return respond_with_rows_of_entity(context, campaign_id::kind,
-                                     packed_as<campaign::query>(campaign::read{}),
-                                     campaign::days_index);
+  return respond_with_rows_of_entity<campaign::day_figures>(context, campaign::read{},
+                                                            campaign::days_index);
 }
 
-handler_result record_ad_event(request_context& context) {
-  const auto& body = context.body<ad_event_body>();
+handler_result record_ad_event(request_context& context, const ad_event_body& body) {
   const auto& services = context.services();
   const auto claims = read_ad_token(services.keys.advertising, body.token.value, services.now());
   if (!claims) co_return invalid_field("/token", code::validation_failed, "is invalid or expired");
-  auto request = context.command<campaign::command>(
+  auto request = context.request_to(
       claims->campaign, campaign::record{.type = body.type, .click_price = claims->click_price});
   request.mode = request_mode::keyed;
   request.id = ad_event_id(*claims, body.type);
@@ -85,7 +77,7 @@ handler_result record_ad_event(request_context& context) {
 
 api_resource campaign_routes() {
   using enum http_method;
-  using api = entity_routes<campaign_id, campaign::command, campaign::query, campaign::view>;
+  using api = entity_routes<campaign::protocol>;
   return {
       .name = "Advertising",
       .description =
@@ -100,71 +92,55 @@ api_resource campaign_routes() {
         "allowed_actions": ["edit", "pause", "end"], "token": "hqhjYW1wYWlnbg"
       })",
       .routes = {
-          {.method = post,
-           .pattern = "/v1/campaigns",
+          {.at = {post, "/v1/campaigns"},
            .summary = "Creates a campaign as a draft.",
            .description = "All amounts have the main currency of the market.",
            .key = idempotency_key_rule::required,
-           .body = &json_body<campaign::settings>,
-           .handler = create_campaign,
+           .handler = with_body<create_campaign>,
            .responses = {json_response_spec<campaign::view>(201)},
            .problems = {code::not_found},
            .example_values = R"({"status": "draft", "allowed_actions": ["edit", "start", "end"]})"},
-          {.method = get,
-           .pattern = "/v1/campaigns",
-           .summary = "Lists your campaigns, newest first.",
-           .parameters = {limit_parameter, cursor_parameter},
-           .handler = list_campaigns,
-           .responses = {page_response_spec<campaign::view>()}},
-          api::query<campaign::read>({.method = get,
-                                      .pattern = "/v1/campaigns/{id}",
-                                      .summary = "Returns one of your campaigns."}),
-          {.method = patch,
-           .pattern = "/v1/campaigns/{id}",
+          list_route<campaign::view>({.at = {get, "/v1/campaigns"},
+                                      .summary = "Lists your campaigns, newest first.",
+                                      .handler = list_campaigns}),
+          api::query<campaign::read>(
+              {.at = {get, "/v1/campaigns/{id}"}, .summary = "Returns one of your campaigns."}),
+          {.at = {patch, "/v1/campaigns/{id}"},
            .summary = "Changes a campaign.",
            .description = "Fields that you leave out stay as they are. An exhausted campaign "
                           "continues when you raise its budget.",
-           .body = &json_body<campaign::edit_body>,
-           .handler = edit_campaign,
+           .handler = with_body<edit_campaign>,
            .responses = {json_response_spec<campaign::view>()},
            .problems = {code::invalid_transition}},
           api::command<campaign::start>(
-              {.method = post,
-               .pattern = "/v1/campaigns/{id}/start",
+              {.at = {post, "/v1/campaigns/{id}/start"},
                .summary = "Starts a campaign, at once or as its schedule says.",
                .description = "If your credit is used up, it pauses with `is_out_of_credit`.",
                .problems = {code::invalid_transition}}),
           api::command<campaign::pause>(
-              {.method = post,
-               .pattern = "/v1/campaigns/{id}/pause",
+              {.at = {post, "/v1/campaigns/{id}/pause"},
                .summary = "Pauses a campaign.",
                .problems = {code::invalid_transition},
                .example_values =
                    R"({"status": "paused", "allowed_actions": ["edit", "resume", "end"]})"}),
-          api::command<campaign::resume>({.method = post,
-                                          .pattern = "/v1/campaigns/{id}/resume",
+          api::command<campaign::resume>({.at = {post, "/v1/campaigns/{id}/resume"},
                                           .summary = "Resumes a paused campaign.",
                                           .problems = {code::invalid_transition}}),
           api::command<campaign::end>(
-              {.method = post,
-               .pattern = "/v1/campaigns/{id}/end",
+              {.at = {post, "/v1/campaigns/{id}/end"},
                .summary = "Ends a campaign permanently.",
                .example_values = R"({"status": "ended", "allowed_actions": []})"}),
-          {.method = get,
-           .pattern = "/v1/campaigns/{id}/stats",
-           .summary = "Lists the figures of a campaign by day, newest first.",
-           .description = "Days are in UTC. A day without impressions and clicks is left out.",
-           .parameters = {limit_parameter, cursor_parameter},
-           .handler = list_campaign_days,
-           .responses = {page_response_spec<campaign::day_figures>()}},
-          {.method = post,
-           .pattern = "/v1/ads/events",
+          list_route<campaign::day_figures>(
+              {.at = {get, "/v1/campaigns/{id}/stats"},
+               .summary = "Lists the figures of a campaign by day, newest first.",
+               .description = "Days are in UTC. A day without impressions and clicks is left out.",
+               .handler = list_campaign_days}),
+          {.at = {post, "/v1/ads/events"},
            .summary = "Reports that a sponsored place was seen or clicked.",
            .description = "`token` is the `ad_token` of a search hit, and is valid for an hour. A "
                           "repetition gets the first response and does not count again.",
            .caller = access::optional_sign_in,
-           .body = &json_body<ad_event_body>,
-           .handler = record_ad_event,
+           .handler = with_body<record_ad_event>,
            .responses = {json_response_spec<campaign::receipt>()},
            .problems = {code::idempotency_in_progress}},
       }};

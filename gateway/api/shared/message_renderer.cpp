@@ -68,23 +68,22 @@ std::string public_listener_url(const options& set) {
 }  // namespace
 
 result<message_renderer> message_renderer::from_options(const options& set) {
-  auto loaded = message_texts::load(*set.messaging_texts);
-  if (!loaded) return std::move(loaded).problem();
+  TRY(loaded, message_texts::load(*set.messaging_texts));
   auto url = set.messaging_site_url->empty() ? public_listener_url(set) : *set.messaging_site_url;
   if (!url.starts_with("https://") && !url.starts_with("http://"))
     return problem{code::validation_failed,
                    "messaging.site_url must start with https:// or http://"};
   if (url.ends_with('/')) url.pop_back();
-  return message_renderer{.texts = *std::move(loaded), .site_url = std::move(url)};
+  return message_renderer{.texts = std::move(loaded), .site_url = std::move(url)};
 }
 
 rendered_message message_renderer::render(messaging::outgoing_message message,
                                           const secrets& keys) const {
   const auto& words = texts.for_locale(message.locale);
-  auto& first = message.notices.at(0);
-  if (first.name.starts_with("code."))
-    first.values = R"({"code":")" + code_in_message(keys, message.id) + "\"}";
-  auto shown = words.render(first);
+  const auto& first = message.notices.at(0);
+  placeholder_values secret;
+  if (first.name.starts_with("code.")) secret["code"] = code_in_message(keys, message.id);
+  auto shown = words.render(first, secret);
   auto link = first.link;
   if (is_digest(message)) {
     const auto count = message.notices.size() + message.unlisted;

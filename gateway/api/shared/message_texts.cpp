@@ -1,13 +1,13 @@
 #include "gateway/api/shared/message_texts.hpp"
 
 #include <algorithm>
-#include <cctype>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
 #include <numeric>
 
 #include "base/json.hpp"
+#include "base/text.hpp"
 
 namespace resalehub {
 
@@ -49,18 +49,18 @@ std::string fill_placeholders(std::string_view text, const placeholder_values& v
 
 namespace {
 
-/// Formats money, a time or a text. Returns an empty text for other JSON values.
-std::string format_notice_value(const language_texts& texts, std::string_view name,
-                                std::string_view json) {
-  if (const auto amount = from_own_json<money>(json))
-    return to_text(*amount, texts.word("decimal_separator"));
-  auto text = from_own_json<std::string>(json);
-  if (!text) return {};
-  if (!name.ends_with("_at") || !from_rfc3339(*text)) return *std::move(text);
-  return texts.word("time", {{"year", text->substr(0, 4)},
-                             {"month", text->substr(5, 2)},
-                             {"day", text->substr(8, 2)},
-                             {"time", text->substr(11, 5)}});
+std::string format_notice_value(const language_texts&, const std::string& text) { return text; }
+
+std::string format_notice_value(const language_texts& texts, const money& amount) {
+  return to_text(amount, texts.word("decimal_separator"));
+}
+
+std::string format_notice_value(const language_texts& texts, instant at) {
+  const auto text = to_rfc3339(at);
+  return texts.word("time", {{"year", text.substr(0, 4)},
+                             {"month", text.substr(5, 2)},
+                             {"day", text.substr(8, 2)},
+                             {"time", text.substr(11, 5)}});
 }
 
 }  // namespace
@@ -70,15 +70,17 @@ std::string language_texts::word(const std::string& name, const placeholder_valu
   return found != words.end() ? fill_placeholders(found->second, values) : name;
 }
 
-rendered_notice language_texts::render(const messaging::notice& notice) const {
+rendered_notice language_texts::render(const messaging::notice& notice,
+                                       placeholder_values values) const {
   const auto found = templates.find(notice.name);
-  const auto fields = from_own_json<std::map<std::string, raw_json>>(notice.values);
+  const auto fields = decode_any_format<messaging::notice_fields>(notice.values);
   // A newer version of the program may have stored the notice.
   if (found == templates.end() || !fields) return {.subject = notice.name, .text = {}};
-  placeholder_values values;
-  for (const auto& [name, json] : *fields)
-    if (auto value = format_notice_value(*this, name, json.text); !value.empty())
-      values.emplace(name, std::move(value));
+  members_of<messaging::notice_fields>.for_each([&](auto member) {
+    const auto& field = member.of(&*fields);
+    if (auto value = field ? format_notice_value(*this, *field) : ""; !value.empty())
+      values.emplace(member.name, std::move(value));
+  });
   const auto has_value = [&](const std::string& name) { return values.contains(name); };
   const auto& lines = found->second;
   rendered_notice out{.subject = fill_placeholders(lines.front(), values), .text = {}};
@@ -129,8 +131,7 @@ result<message_texts> message_texts::load(const std::string& folder) {
   message_texts texts;
   texts.languages_.emplace("en", english);
   texts.layout_ = built_in_mail_layout;
-  if (auto added = texts.add_language("de", built_in_german, english); !added)
-    return added.problem();
+  TRY_VOID(texts.add_language("de", built_in_german, english));
   if (folder.empty()) return texts;
   std::error_code error;
   for (const auto& entry : std::filesystem::directory_iterator{folder, error}) {
@@ -141,8 +142,7 @@ result<message_texts> message_texts::load(const std::string& folder) {
     if (!file) return invalid_texts(path.string() + " cannot be read");
     const std::string content{std::istreambuf_iterator<char>{file}, {}};
     if (is_layout) texts.layout_ = content;
-    else if (auto added = texts.add_language(path.stem(), content, english); !added)
-      return added.problem();
+    else TRY_VOID(texts.add_language(path.stem(), content, english));
   }
   if (error) return invalid_texts(folder + " cannot be read");
   for (const std::string needed : {"{content}", "{footer}"})
@@ -164,8 +164,7 @@ result<done> message_texts::add_language(const std::string& language, std::strin
 }
 
 const language_texts& message_texts::for_locale(std::string_view locale) const {
-  std::string language{locale.substr(0, locale.find('-'))};
-  for (auto& c : language) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  const auto language = lowercased(locale.substr(0, locale.find('-')));
   const auto found = languages_.find(language);
   return found != languages_.end() ? found->second : languages_.at("en");
 }

@@ -33,7 +33,7 @@ struct language_texts {
   /// Returns one of `words` with its placeholders filled, or its name if it is unknown.
   std::string word(const std::string& name, const placeholder_values& values = {}) const;
   /// Leaves out each sentence that has a placeholder without a value.
-  rendered_notice render(const messaging::notice& notice) const;
+  rendered_notice render(const messaging::notice& notice, placeholder_values values = {}) const;
 };
 
 class message_texts {

@@ -4,7 +4,6 @@
 #include "actors/entity/row_key.hpp"
 #include "actors/ports/bucket.hpp"
 #include "gateway/routing/nearest_reads.hpp"
-#include "gateway/routing/request_context.hpp"
 #include "gateway/server/await_callback.hpp"
 
 namespace resalehub {
@@ -12,17 +11,6 @@ namespace {
 
 /// The response to a scan has to fit into a message between nodes.
 constexpr std::uint32_t chunks_per_scan = 4;
-
-request_envelope picture_request(const loop_state& loop, const picture_id& id, request_mode mode,
-                                 std::string body) {
-  request_envelope request;
-  request.to = id;
-  request.by = gateway_caller;
-  request.mode = mode;
-  request.body = std::move(body);
-  request.deadline = loop.shared.deadline();
-  return request;
-}
 
 using bucket_call = std::function<void(object_bucket&, object_bucket::callback)>;
 
@@ -44,15 +32,14 @@ task<result<std::string>> read_picture_chunks(loop_state& loop, const picture::s
   std::string bytes;
   const auto end = of.manifest.first_chunk_of(number + 1);
   for (auto at = of.manifest.first_chunk_of(number); at < end; at += chunks_per_scan) {
-    scan request;
-    request.index = picture::chunks_index(of.source.id);
-    request.from = row_key::ascending(at);
-    request.limit = static_cast<std::uint32_t>(std::min<std::uint64_t>(chunks_per_scan, end - at));
-    request.slot = of.source.id.slot;
-    request.deadline = loop.shared.deadline();
-    const auto rows = co_await scan_nearest(loop, std::move(request), age);
-    if (!rows) co_return rows.problem();
-    for (const auto& row : *rows) bytes += row.value;
+    scan request{
+        .index = picture::chunks_index(of.source.id),
+        .from = row_key::ascending(at),
+        .limit = static_cast<std::uint32_t>(std::min<std::uint64_t>(chunks_per_scan, end - at)),
+        .slot = of.source.id.slot,
+        .deadline = loop.shared.deadline()};
+    CO_TRY(rows, co_await scan_nearest(loop, std::move(request), age));
+    for (const auto& row : rows) bytes += row.value;
   }
   if (bytes.size() != of.manifest.files[number].bytes) co_return entity_not_found();
   co_return bytes;
@@ -61,25 +48,18 @@ task<result<std::string>> read_picture_chunks(loop_state& loop, const picture::s
 }  // namespace
 
 task<result<picture::state>> load_picture(loop_state& loop, picture_id id, data_age* age) {
-  std::vector read{picture_request(loop, id, request_mode::query,
-                                   packed_as<picture::query>(picture::read_state{}))};
+  std::vector<request_envelope> read{picture_request(loop, id, picture::read_state{})};
   auto responses = co_await query_nearest(loop, std::move(read), age);
-  co_return unpack_answer<picture::state>(std::move(responses.front()));
-}
-
-task<result<answer>> send_to_picture(loop_state& loop, picture_id id, std::string command) {
-  return loop.entities->send(picture_request(loop, id, request_mode::command, std::move(command)));
+  co_return take_reply<picture::protocol::reply_to<picture::read_state>>(responses.front());
 }
 
 task<std::optional<problem>> check_own_pictures(loop_state& loop, user_id person,
                                                 picture::id_list ids) {
   if (ids.empty()) co_return std::nullopt;
-  const auto query = packed_as<picture::query>(picture::check_usable{});
   std::vector<request_envelope> requests;
   for (const auto& id : ids) {
     if (id.is_none()) co_return entity_not_found();
-    requests.push_back(picture_request(loop, id, request_mode::query, query));
-    requests.back().by = person;
+    requests.push_back(request_to(id, picture::check_usable{}, person, loop.shared.deadline()));
   }
   auto responses = co_await loop.entities->send_all(std::move(requests));
   for (std::size_t i = 0; i < ids.size(); ++i)
@@ -92,18 +72,17 @@ task<std::optional<problem>> write_picture_files(loop_state& loop, const picture
                                                  const std::vector<std::string>& files) {
   const auto& id = of.source.id;
   const picture::begin_storing begin{.upload = of.upload, .manifest = manifest};
-  auto stored = co_await send_to_picture(loop, id, packed_as<picture::command>(begin));
+  auto stored = co_await loop.entities->call(picture_request(loop, id, begin));
   picture::store_chunk chunk{.upload = of.upload, .number = 0, .bytes = {}};
   for (std::size_t i = 0; stored && i < files.size(); ++i) {
     if (of.has_files_in_bucket()) {
       const auto key = picture::file_key(id, of.upload, i);
-      const auto written = co_await write_to_bucket(loop, key, manifest.content_type, files[i]);
-      if (!written) co_return written.problem();
+      CO_TRY_VOID(co_await write_to_bucket(loop, key, manifest.content_type, files[i]));
       continue;
     }
     for (std::size_t at = 0; stored && at < files[i].size(); at += picture::chunk_bytes) {
       chunk.bytes = files[i].substr(at, picture::chunk_bytes);
-      stored = co_await send_to_picture(loop, id, packed_as<picture::command>(chunk));
+      stored = co_await loop.entities->call(picture_request(loop, id, chunk));
       ++chunk.number;
     }
   }

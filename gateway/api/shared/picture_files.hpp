@@ -10,8 +10,11 @@
 namespace resalehub {
 
 task<result<picture::state>> load_picture(loop_state& loop, picture_id id, data_age* age = nullptr);
-/// Sends a packed command on behalf of the gateway.
-task<result<answer>> send_to_picture(loop_state& loop, picture_id id, std::string command);
+/// Makes a request on behalf of the gateway.
+template <class Message>
+auto picture_request(const loop_state& loop, const picture_id& id, const Message& message) {
+  return request_to(id, message, gateway_caller, loop.shared.deadline());
+}
 
 /// Refuses with not_found unless this person may show all of these pictures.
 task<std::optional<problem>> check_own_pictures(loop_state& loop, user_id person,

@@ -3,7 +3,6 @@
 #include <boost/asio/post.hpp>
 
 #include "actors/community/room_list.hpp"
-#include "base/json.hpp"
 
 namespace resalehub {
 namespace {
@@ -38,19 +37,15 @@ task<std::optional<problem>> load_moderation_rules(loop_state& loop) {
   const auto now = loop.shared.ports.clock.steady_now();
   if (copy.matcher && now < copy.renew_at) co_return std::nullopt;
   copy.renew_at = now + moderation_rules_lifetime;
-  request_envelope request;
-  request.to = rule_book::derive_id();
-  request.by = gateway_caller;
-  request.mode = request_mode::query;
-  request.body = packed_as<rule_book::query>(rule_book::read{copy.version});
-  request.deadline = copy.matcher ? now + moderation_rules_wait : loop.shared.deadline();
-  const auto response = co_await loop.entities->send(std::move(request));
+  const auto deadline = copy.matcher ? now + moderation_rules_wait : loop.shared.deadline();
+  auto request =
+      request_to(rule_book::derive_id(), rule_book::read{copy.version}, gateway_caller, deadline);
+  auto response = co_await loop.entities->send(std::move(request));
   if (!response && !copy.matcher) co_return response.problem();
   if (!response || response->version <= copy.version) co_return std::nullopt;
-  auto book = from_own_json<rule_book::view>(response->bytes);
-  if (!book) co_return book.problem();
-  book->data.push_back(blocked_words_rule(loop.shared.options.blocked_words));
-  copy.matcher = std::make_shared<const moderation::rule_matcher>(std::move(book->data));
+  CO_TRY(book, take_reply<rule_book::protocol::reply_to<rule_book::read>>(*response));
+  book.data.push_back(blocked_words_rule(loop.shared.options.blocked_words));
+  copy.matcher = std::make_shared<const moderation::rule_matcher>(std::move(book.data));
   copy.version = response->version;
   co_return std::nullopt;
 }
@@ -63,7 +58,7 @@ void forget_moderation_rules(gateway_services& shared) {
 
 task<result<moderation::screening>> screen_content(loop_state& loop, entity_id author,
                                                    moderation::sample sample) {
-  if (auto refusal = co_await load_moderation_rules(loop)) co_return *std::move(refusal);
+  CO_TRY_VOID(co_await load_moderation_rules(loop));
   co_return apply_moderation_rules(loop, author, sample);
 }
 
@@ -86,10 +81,7 @@ task<result<moderation::screening>> screen_picture(loop_state& loop, user_id own
 }
 
 task<std::optional<problem>> check_not_blocked(const request_context& context, user_id person) {
-  auto request =
-      context.query<room_list::query>(room_list::derive_id(person), room_list::check_contact{});
-  auto response = co_await context.send(std::move(request));
-  if (!response) co_return std::move(response).problem();
+  CO_TRY_VOID(co_await context.call(room_list::derive_id(person), room_list::check_contact{}));
   co_return std::nullopt;
 }
 

@@ -5,44 +5,37 @@
 namespace resalehub {
 namespace {
 
-handler_result request_approval(request_context& context) {
-  const approval::submit command{.details = context.body<approval::details>(),
-                                 .by = context.user()};
+handler_result request_approval(request_context& context, const approval::details& body) {
+  const approval::submit command{.details = body, .by = context.user()};
   const approval_id id{context.user().slot, context.ulid_from_idempotency_key("approval")};
-  auto request = context.command<approval::command>(id, command);
-  co_return to_http_response(co_await context.send(std::move(request)));
+  co_return co_await context.relay(id, command);
 }
 
 handler_result list_approvals(request_context& context) {
   const bool is_pending = context.query_parameters.text_value("status") == "pending";
   return respond_with_entity_list(
       context,
-      {.index = std::string{is_pending ? approval::pending_index : approval::decided_index},
-       .kind = approval_id::kind,
-       .query = packed(approval::query{})});
+      {.index = std::string{is_pending ? approval::pending_index : approval::decided_index}},
+      approval::read{});
 }
 
 template <class Command>
 route approval_decision_route(std::string_view pattern, std::string_view summary) {
-  return {.method = http_method::post,
-          .pattern = pattern,
-          .summary = summary,
-          .caller = access::support,
-          .body = &json_body<empty_body>,
-          .handler =
-              [](request_context& context) {
-                return send_to_entity(context, approval_id::kind, request_mode::command,
-                                      packed_as<approval::command>(Command{context.user()}));
-              },
-          .responses = {json_response_spec<approval::view>()},
-          .problems = {code::invalid_transition}};
+  return {
+      .at = {http_method::post, pattern},
+      .summary = summary,
+      .caller = access::support,
+      .handler =
+          [](request_context& context) { return context.relay_to_path(Command{context.user()}); },
+      .responses = {json_response_spec<approval::view>()},
+      .problems = {code::invalid_transition}};
 }
 
 }  // namespace
 
 api_resource approval_routes() {
   using enum http_method;
-  using api = entity_routes<approval_id, approval::command, approval::query, approval::view>;
+  using api = entity_routes<approval::protocol>;
   return {.name = "Approvals",
           .description =
               "Staff move money by hand only in pairs: one person requests it, and another one "
@@ -53,30 +46,24 @@ api_resource approval_routes() {
         "reason": "The parcel was lost.", "display_name": "Mara", "outcome": null, "failure": null
       })",
           .routes = {
-              {.method = post,
-               .pattern = "/v1/admin/approvals",
+              {.at = {post, "/v1/admin/approvals"},
                .summary = "Requests an operation on an order, a dispute or a payout.",
                .description = "`refund_order` without `amount` refunds all that is left.",
                .caller = access::support,
                .key = idempotency_key_rule::required,
-               .body = &json_body<approval::details>,
-               .handler = request_approval,
+               .handler = with_body<request_approval>,
                .responses = {json_response_spec<approval::view>(201)}},
-              {.method = get,
-               .pattern = "/v1/admin/approvals",
-               .summary = "Lists requests, newest first.",
-               .caller = access::support,
-               .parameters = {{.name = "status",
-                               .kind = parameter_kind::choice,
-                               .description = "The waiting requests, or all others.",
-                               .choices = "pending|decided",
-                               .default_value = "pending"},
-                              limit_parameter,
-                              cursor_parameter},
-               .handler = list_approvals,
-               .responses = {page_response_spec<approval::view>()}},
-              api::query<approval::read>({.method = get,
-                                          .pattern = "/v1/admin/approvals/{id}",
+              list_route<approval::view>(
+                  {.at = {get, "/v1/admin/approvals"},
+                   .summary = "Lists requests, newest first.",
+                   .caller = access::support,
+                   .parameters = {{.name = "status",
+                                   .kind = parameter_kind::choice,
+                                   .description = "The waiting requests, or all others.",
+                                   .choices = "pending|decided",
+                                   .default_value = "pending"}},
+                   .handler = list_approvals}),
+              api::query<approval::read>({.at = {get, "/v1/admin/approvals/{id}"},
                                           .summary = "Returns a request.",
                                           .caller = access::support}),
               with_fresh_proof(approval_decision_route<approval::approve>(

@@ -51,8 +51,7 @@ struct listed_block {
 
 /// The topic `access` has two chains, whose pages are merged.
 handler_result list_audit_blocks(request_context& context) {
-  const auto wanted = page_request_of(context);
-  if (!wanted) co_return wanted.problem();
+  CO_TRY(wanted, page_request_of(context));
   std::vector chains{
       *enum_from_name<audit_log::topic>(*context.query_parameters.text_value("topic"))};
   if (chains[0] == audit_log::topic::access) chains.push_back(audit_log::topic::sign_ins);
@@ -65,22 +64,21 @@ handler_result list_audit_blocks(request_context& context) {
       blocks.matches_row = [id](std::string_view block) {
         return !audit_entries_about(id, block).empty();
       };
-    auto page = co_await read_index_page(context, blocks);
-    if (!page) co_return page.problem();
-    for (auto& row : page->rows) found.push_back({topic, std::move(row)});
-    last_key = std::max(last_key, page->last_key);
+    CO_TRY(page, co_await read_index_page(context, blocks));
+    for (auto& row : page.rows) found.push_back({topic, std::move(row)});
+    last_key = std::max(last_key, page.last_key);
   }
   std::erase_if(found, [&](const listed_block& one) { return one.row.key < last_key; });
   std::ranges::sort(found, std::greater{},
                     [](const listed_block& one) -> const std::string& { return one.row.key; });
-  if (found.size() > wanted->limit) {
-    found.resize(wanted->limit);
+  if (found.size() > wanted.limit) {
+    found.resize(wanted.limit);
     last_key = found.back().row.key;
   }
-  std::vector<std::string> items;
+  std::vector<document_ptr> items;
   for (const auto& [topic, row] : found)
-    items.push_back(to_json(audit_block_view{.link = audit_log::link_of(topic, row),
-                                             .entries = audit_entries_about(id, row.value)}));
+    items.push_back(to_document(audit_block_view{.link = audit_log::link_of(topic, row),
+                                                 .entries = audit_entries_about(id, row.value)}));
   co_return list_response(context, items, last_key);
 }
 
@@ -92,46 +90,40 @@ task<result<done>> read_audit_chain(request_context& context, const list_query& 
     context.deadline = context.services().deadline();
     auto wanted = make_scan_after_key(context, blocks, after, rows_per_scan);
     wanted.partition = partition;
-    const auto rows = co_await context.loop.entities->scan_index(std::move(wanted));
-    if (!rows) co_return rows.problem();
-    for (const auto& row : *rows) verifier.add_row(row);
-    if (rows->size() < rows_per_scan) co_return done{};
-    after = rows->back().key;
+    CO_TRY(rows, co_await context.loop.entities->scan_index(std::move(wanted)));
+    for (const auto& row : rows) verifier.add_row(row);
+    if (rows.size() < rows_per_scan) co_return done{};
+    after = rows.back().key;
   }
 }
 
-handler_result verify_audit_log(request_context& context) {
+handler_result verify_audit_log(request_context& context, const audit_checkpoint& body) {
   const auto& partitions = context.services().ports.partitions;
-  const auto earlier =
-      context.body<audit_checkpoint>().heads.value_or(std::vector<audit_log::link>{});
+  const auto earlier = body.heads.value_or(std::vector<audit_log::link>{});
   audit_log::verification found;
   for (keys::partition_number partition = 0; partition < partitions.count(); ++partition)
     for (const auto topic : audit_log::topics) {
       const list_query blocks{.index = audit_log::index_of(topic)};
       audit_log::chain_verifier verifier{topic, partition, earlier};
-      const auto outcome = co_await read_audit_chain(context, blocks, partition, verifier);
-      if (!outcome) co_return outcome.problem();
+      CO_TRY_VOID(co_await read_audit_chain(context, blocks, partition, verifier));
       verifier.finish(found);
     }
-  co_return json_response(200, to_json(found));
+  co_return json_response(200, found);
 }
 
 route audit_list_route(std::string_view pattern) {
-  return {
-      .method = http_method::get,
-      .pattern = pattern,
-      .summary = "Lists the blocks of the audit log, newest first.",
-      .caller = access::administrator,
-      .parameters = {{.name = "topic",
-                      .kind = parameter_kind::choice,
-                      .description = "Commands of staff, changes of access, or movements of money.",
-                      .choices = "staff|access|money",
-                      .default_value = "staff"},
-                     {.name = "about", .description = "Only the entries that mention this id."},
-                     limit_parameter,
-                     cursor_parameter},
-      .handler = list_audit_blocks,
-      .responses = {page_response_spec<audit_block_view>()}};
+  return list_route<audit_block_view>(
+      {.at = {http_method::get, pattern},
+       .summary = "Lists the blocks of the audit log, newest first.",
+       .caller = access::administrator,
+       .parameters = {{.name = "topic",
+                       .kind = parameter_kind::choice,
+                       .description =
+                           "Commands of staff, changes of access, or movements of money.",
+                       .choices = "staff|access|money",
+                       .default_value = "staff"},
+                      {.name = "about", .description = "Only the entries that mention this id."}},
+       .handler = list_audit_blocks});
 }
 
 }  // namespace
@@ -148,13 +140,11 @@ api_resource audit_log_routes() {
           .routes = {
               audit_list_route("/v1/admin/audit-log"),
               admin_route(audit_list_route("/admin/audit-log")),
-              admin_route({.method = http_method::post,
-                           .pattern = "/admin/audit-log/verify",
+              admin_route({.at = {http_method::post, "/admin/audit-log/verify"},
                            .summary = "Checks the hashes of the whole audit log.",
                            .description = "Send the `heads` of an earlier response to check that "
                                           "the log has only grown since.",
-                           .body = &json_body<audit_checkpoint>,
-                           .handler = verify_audit_log,
+                           .handler = with_body<verify_audit_log>,
                            .responses = {json_response_spec<audit_log::verification>()}}),
           }};
 }

@@ -11,61 +11,44 @@ namespace {
 using moderation::case_id;
 
 /// Answers `moderation::read_reported` for a room, whose messages are rows and not in its state.
-task<result<answer>> read_reported_message(const request_context& context, room_id id,
-                                           std::uint64_t seq) {
-  const auto member =
-      co_await context.send(context.query<room::query>(id, room::read_membership{}));
-  if (!member) co_return member.problem();
-  const list_query one{.index = room::messages_index(id),
-                       .from = row_key::ascending(seq),
-                       .to = row_key::ascending(seq + 1),
-                       .slot = id.slot};
-  auto request = make_scan_after_key(context, one, std::nullopt, 1);
-  const auto rows = co_await context.loop.entities->scan_index(std::move(request));
-  if (!rows) co_return rows.problem();
-  if (rows->empty()) co_return entity_not_found();
-  const auto message = from_own_json<room::message>(rows->front().value);
-  if (!message || message->deleted || message->case_id) co_return entity_not_found();
-  co_return moderation::answer_reporter(room::content_of(*message), room::public_message);
+task<result<moderation::submission>> read_reported_message(const request_context& context,
+                                                           room_id id, std::uint64_t seq) {
+  CO_TRY_VOID(co_await context.call(id, room::read_membership{}));
+  const auto key = row_key::ascending(seq);
+  const scan one{.index = room::messages_index(id), .from = key, .to = key + '\0', .slot = id.slot};
+  CO_TRY(rows, co_await context.read_rows(one));
+  if (rows.empty()) co_return entity_not_found();
+  CO_TRY(message, decode_any_format<room::message>(rows.front().value));
+  if (message.deleted || message.case_id) co_return entity_not_found();
+  co_return moderation::submission{room::content_of(message), room::public_message};
 }
 
-task<result<answer>> read_reported_content(const request_context& context, const entity_id& target,
-                                           std::uint64_t item) {
+task<result<moderation::submission>> read_reported_content(const request_context& context,
+                                                           const entity_id& target,
+                                                           std::uint64_t item) {
   if (room_id::has_same_kind(target)) return read_reported_message(context, room_id{target}, item);
-  return context.send(context.query<std::variant<moderation::read_reported>>(
-      target, moderation::read_reported{item}));
+  return context.call(target, moderation::read_reported{item});
 }
 
 /// The evidence comes from the entity, so a person can only report content that they can see.
-handler_result report_content(request_context& context) {
-  const auto& body = context.body<moderation_case::report_body>();
+handler_result report_content(request_context& context, const moderation_case::report_body& body) {
   const auto target = entity_id_from_text(body.target_id.value);
   if (!target) co_return entity_not_found();
   const auto item = static_cast<std::uint64_t>(body.item.value_or(0).value);
-  const auto seen =
-      unpack_answer<moderation::submission>(co_await read_reported_content(context, *target, item));
+  const auto seen = co_await read_reported_content(context, *target, item);
   // An entity without content does not know the query.
   if (!seen && seen.problem().code == code::malformed_request) co_return entity_not_found();
   if (!seen) co_return seen.problem();
   const moderation_case::report command{
       .seen = *seen,
       .complaint = {.reporter = {.id = context.user()}, .reason = body.reason, .note = body.note}};
-  auto request = context.command<moderation_case::command>(
-      moderation::case_of(seen->content.entity, seen->content.item), command);
-  const auto response = co_await context.send(std::move(request));
-  if (!response) co_return response.problem();
-  co_return json_response(204, {});
-}
-
-list_query cases_in_index(std::string_view index) {
-  return {.index = std::string{index},
-          .kind = case_id::kind,
-          .query = packed_as<moderation_case::query>(moderation_case::read{})};
+  co_return co_await context.relay(moderation::case_of(seen->content.entity, seen->content.item),
+                                   command);
 }
 
 handler_result list_own_cases(request_context& context) {
-  return respond_with_entity_list(
-      context, cases_in_index(moderation_case::author_cases_index(context.user())));
+  return respond_with_entity_list(context, {moderation_case::author_cases_index(context.user())},
+                                  moderation_case::read{});
 }
 
 // -- moderators -----------------------------------------------------------------------------------
@@ -75,46 +58,36 @@ moderation_case::moderator calling_moderator(const request_context& context) {
           .is_administrator = context.rights.has_role(staff_role::administrator)};
 }
 
-std::string read_as_moderator(const request_context& context) {
-  return packed_as<moderation_case::query>(moderation_case::read{context.user()});
-}
-
 handler_result list_cases(request_context& context) {
   const auto status = context.query_parameters.text_value("status");
-  auto cases = cases_in_index(status == "decided" ? moderation_case::decided_index
-                                                  : moderation_case::queue_index);
-  cases.query = read_as_moderator(context);
+  list_query cases{std::string{status == "decided" ? moderation_case::decided_index
+                                                   : moderation_case::queue_index}};
   if (status == "available")
     cases.matches_row = [by = calling_moderator(context),
                          now = context.services().now()](std::string_view value) {
       moderation_case::assignment row{};
       return unpack(value, row) && !moderation_case::check_claim(row, by, now);
     };
-  return respond_with_entity_list(context, std::move(cases));
+  return respond_with_entity_list(context, std::move(cases), moderation_case::read{context.user()});
 }
 
 handler_result list_earlier_contents(request_context& context) {
-  return respond_with_rows_of_entity(context, case_id::kind, read_as_moderator(context),
-                                     moderation_case::earlier_contents_index);
+  return respond_with_rows_of_entity<moderation_case::earlier_content>(
+      context, moderation_case::read{context.user()}, moderation_case::earlier_contents_index);
 }
 
-template <class Command>
-handler_result send_to_case(request_context& context, const Command& command) {
-  return send_to_entity(context, case_id::kind, request_mode::command,
-                        packed_as<moderation_case::command>(command));
-}
 handler_result claim_case(request_context& context) {
-  return send_to_case(
-      context, moderation_case::claim{.by = calling_moderator(context),
-                                      .lease_ms = context.services().options.moderation_lease_ms});
+  return context.relay_to_path(
+      moderation_case::claim{.by = calling_moderator(context),
+                             .lease_ms = context.services().options.moderation_lease_ms});
 }
+
 handler_result release_case(request_context& context) {
-  return send_to_case(context, moderation_case::release{context.user()});
+  return context.relay_to_path(moderation_case::release{context.user()});
 }
-handler_result decide_case(request_context& context) {
-  return send_to_case(
-      context, moderation_case::decide_{.by = context.user(),
-                                        .body = context.body<moderation_case::decide_body>()});
+
+handler_result decide_case(request_context& context, const moderation_case::decide_body& body) {
+  return context.relay_to_path(moderation_case::decide_{.by = context.user(), .body = body});
 }
 
 }  // namespace
@@ -122,7 +95,7 @@ handler_result decide_case(request_context& context) {
 api_resource moderation_case_routes() {
   using enum http_method;
   using moderation_case::view;
-  using api = entity_routes<case_id, moderation_case::command, moderation_case::query, view>;
+  using api = entity_routes<moderation_case::protocol>;
   return {
       .name = "Moderation",
       .description =
@@ -135,76 +108,59 @@ api_resource moderation_case_routes() {
         "text": "This replica is licensed.", "reasons": ["Counterfeits"]
       })",
       .routes = {
-          {.method = post,
-           .pattern = "/v1/reports",
+          {.at = {post, "/v1/reports"},
            .summary = "Reports content to the moderators.",
            .description = "The target is a listing, a question, a review, a picture, a user or a "
                           "chat room. `item` is the `seq` of a chat message, or 1 for the answer "
                           "to a question or the reply to a review. A repeated report counts once.",
            .rate = rate_class::chat,
-           .body = &json_body<moderation_case::report_body>,
-           .handler = report_content,
-           .responses = {{.status = 204}},
+           .handler = with_body<report_content>,
            .problems = {code::not_found, code::forbidden}},
-          {.method = get,
-           .pattern = "/v1/cases",
-           .summary = "Lists the cases about your content, latest first.",
-           .parameters = {limit_parameter, cursor_parameter},
-           .handler = list_own_cases,
-           .responses = {page_response_spec<view>()}},
-          api::query<moderation_case::read>({.method = get,
-                                             .pattern = "/v1/cases/{id}",
-                                             .summary = "Returns a case about your content."}),
+          list_route<view>({.at = {get, "/v1/cases"},
+                            .summary = "Lists the cases about your content, latest first.",
+                            .handler = list_own_cases}),
+          api::query<moderation_case::read>(
+              {.at = {get, "/v1/cases/{id}"}, .summary = "Returns a case about your content."}),
           api::command<moderation_case::appeal, moderation_case::appeal_body>(
-              {.method = post,
-               .pattern = "/v1/cases/{id}/appeal",
+              {.at = {post, "/v1/cases/{id}/appeal"},
                .summary = "Asks another moderator to check a decision.",
                .description = "This is possible once, within 14 days.",
                .problems = {code::invalid_transition},
                .allows_suspended = true}),
-          {.method = get,
-           .pattern = "/v1/admin/cases",
-           .summary = "Lists open cases, most urgent first, or decided ones, latest first.",
-           .caller = access::moderator,
-           .parameters = {{.name = "status",
-                           .kind = parameter_kind::choice,
-                           .description = "`available` lists the open cases that you can claim.",
-                           .choices = "open|available|decided",
-                           .default_value = "open"},
-                          limit_parameter,
-                          cursor_parameter},
-           .handler = list_cases,
-           .responses = {page_response_spec<view>()}},
-          {.method = get,
-           .pattern = "/v1/admin/cases/{id}/evidence",
-           .summary = "Lists the texts that were replaced while a case waited, oldest first.",
-           .caller = access::moderator,
-           .parameters = {limit_parameter, cursor_parameter},
-           .handler = list_earlier_contents,
-           .responses = {page_response_spec<moderation_case::earlier_content>()}},
-          {.method = post,
-           .pattern = "/v1/admin/cases/{id}/claim",
+          list_route<view>(
+              {.at = {get, "/v1/admin/cases"},
+               .summary = "Lists open cases, most urgent first, or decided ones, latest first.",
+               .caller = access::moderator,
+               .parameters = {{.name = "status",
+                               .kind = parameter_kind::choice,
+                               .description =
+                                   "`available` lists the open cases that you can claim.",
+                               .choices = "open|available|decided",
+                               .default_value = "open"}},
+               .handler = list_cases}),
+          list_route<moderation_case::earlier_content>(
+              {.at = {get, "/v1/admin/cases/{id}/evidence"},
+               .summary = "Lists the texts that were replaced while a case waited, oldest first.",
+               .caller = access::moderator,
+               .handler = list_earlier_contents}),
+          {.at = {post, "/v1/admin/cases/{id}/claim"},
            .summary = "Reserves a case for you, or extends your lease.",
            .caller = access::moderator,
-           .body = &json_body<empty_body>,
            .handler = claim_case,
            .responses = {json_response_spec<view>()},
            .problems = {code::invalid_transition, code::lease_lost}},
-          {.method = del,
-           .pattern = "/v1/admin/cases/{id}/claim",
+          {.at = {del, "/v1/admin/cases/{id}/claim"},
            .summary = "Leaves a case to other moderators.",
            .caller = access::moderator,
            .handler = release_case,
            .responses = {json_response_spec<view>()}},
-          {.method = post,
-           .pattern = "/v1/admin/cases/{id}/decide",
+          {.at = {post, "/v1/admin/cases/{id}/decide"},
            .summary = "Decides a case that you have claimed.",
            .description = "Every decision but `approve` needs a `policy_ref`. On an appeal, "
                           "`approve` overturns the first decision and `reject` upholds it.",
            .caller = access::moderator,
            .key = idempotency_key_rule::required,
-           .body = &json_body<moderation_case::decide_body>,
-           .handler = decide_case,
+           .handler = with_body<decide_case>,
            .responses = {json_response_spec<view>()},
            .problems = {code::invalid_transition, code::lease_lost}},
       }};

@@ -4,16 +4,15 @@
 namespace resalehub {
 namespace {
 
-handler_result send_to_rule_book(request_context& context, request_envelope request) {
-  auto response = co_await context.send(std::move(request));
+handler_result then_forget_rules(request_context& context, handler_result responding) {
+  auto response = co_await std::move(responding);
   forget_moderation_rules(context.services());
-  co_return to_http_response(std::move(response));
+  co_return response;
 }
 
-template <class Command>
-handler_result change_rule_book(request_context& context, const Command& command) {
-  return send_to_rule_book(context,
-                           context.command<rule_book::command>(rule_book::derive_id(), command));
+template <class Message>
+handler_result send_to_rule_book(request_context& context, const Message& message) {
+  return then_forget_rules(context, context.relay(rule_book::derive_id(), message));
 }
 
 /// Returns an empty id, which no rule has, if the path is malformed.
@@ -23,18 +22,19 @@ rule_book::rule_id rule_in_path(const request_context& context) {
 }
 
 handler_result list_moderation_rules(request_context& context) {
-  return send_to_rule_book(
-      context, context.query<rule_book::query>(rule_book::derive_id(), rule_book::read{}));
+  return send_to_rule_book(context, rule_book::read{});
 }
-handler_result add_moderation_rule(request_context& context) {
-  return change_rule_book(context, rule_book::add{context.body<rule_book::rule_details>()});
+
+handler_result add_moderation_rule(request_context& context, const rule_book::rule_details& body) {
+  return send_to_rule_book(context, rule_book::add{body});
 }
-handler_result edit_moderation_rule(request_context& context) {
-  return change_rule_book(context, rule_book::edit{.id = rule_in_path(context),
-                                                   .body = context.body<rule_book::edit_body>()});
+
+handler_result edit_moderation_rule(request_context& context, const rule_book::edit_body& body) {
+  return send_to_rule_book(context, rule_book::edit{.id = rule_in_path(context), .body = body});
 }
+
 handler_result remove_moderation_rule(request_context& context) {
-  return change_rule_book(context, rule_book::remove{rule_in_path(context)});
+  return send_to_rule_book(context, rule_book::remove{rule_in_path(context)});
 }
 
 }  // namespace
@@ -48,31 +48,25 @@ api_resource moderation_rule_routes() {
           .path_parameters = {{"id", "The id of the rule."}},
           .example_values = R"({"name": "Counterfeits", "action": "hold", "values": ["replica"]})",
           .routes = {
-              {.method = get,
-               .pattern = "/v1/admin/rules",
+              {.at = {get, "/v1/admin/rules"},
                .summary = "Lists the moderation rules.",
                .caller = access::moderator,
                .handler = list_moderation_rules,
                .responses = {json_response_spec<rule_book::view>()}},
-              {.method = post,
-               .pattern = "/v1/admin/rules",
+              {.at = {post, "/v1/admin/rules"},
                .summary = "Adds a moderation rule.",
                .caller = access::moderator,
                .key = idempotency_key_rule::required,
-               .body = &json_body<rule_book::rule_details>,
-               .handler = add_moderation_rule,
+               .handler = with_body<add_moderation_rule>,
                .responses = {json_response_spec<rule_book::rule>(201)},
                .problems = {code::limit_exceeded}},
-              {.method = patch,
-               .pattern = "/v1/admin/rules/{id}",
+              {.at = {patch, "/v1/admin/rules/{id}"},
                .summary = "Changes a moderation rule. The action `allow` turns it off.",
                .caller = access::moderator,
-               .body = &json_body<rule_book::edit_body>,
-               .handler = edit_moderation_rule,
+               .handler = with_body<edit_moderation_rule>,
                .responses = {json_response_spec<rule_book::rule>()},
                .problems = {code::limit_exceeded}},
-              {.method = del,
-               .pattern = "/v1/admin/rules/{id}",
+              {.at = {del, "/v1/admin/rules/{id}"},
                .summary = "Removes a moderation rule.",
                .caller = access::moderator,
                .handler = remove_moderation_rule,

@@ -14,86 +14,73 @@ struct restriction_body {
 };
 RESALEHUB_DESCRIBE(restriction_body, reason)
 
-task<result<answer>> read_account_by_email(const request_context& context,
-                                           std::string_view written) {
+task<result<user::view>> read_account_by_email(const request_context& context,
+                                               std::string_view written) {
   const auto email = email_claim::normalize_email(written);
   if (!email) co_return entity_not_found();
-  auto request = context.internal_query<email_claim::query>(
-      email_claim::derive_id(*email, context.parts()), email_claim::read_owner{});
-  const auto owner = unpack_answer<email_claim::owner>(co_await context.send(std::move(request)));
-  if (!owner) co_return owner.problem();
-  request = context.query<user::query>(owner->user_id, user::read_as_staff{});
-  co_return co_await context.send(std::move(request));
+  const auto claim = email_claim::derive_id(*email, context.parts());
+  CO_TRY(owner,
+         co_await context.call(context.gateway_request_to(claim, email_claim::read_owner{})));
+  co_return co_await context.call(owner.user_id, user::read_as_staff{});
 }
 
 handler_result list_accounts_for_staff(request_context& context) {
   if (const auto email = context.query_parameters.text_value("email")) {
     const auto found = co_await read_account_by_email(context, *email);
     if (!found && found.problem().code != code::not_found) co_return found.problem();
-    std::vector<std::string> items;
-    if (found) items.push_back(found->bytes);
+    std::vector<document_ptr> items;
+    if (found) items.push_back(to_document(*found));
     co_return list_response(context, items, {});
   }
   const bool wants_staff = context.query_parameters.text_value("group") == "staff";
-  list_query accounts{
-      .index = std::string{wants_staff ? user::staff_index : user::restricted_index},
-      .kind = user_id::kind,
-      .query = packed_as<user::query>(user::read_as_staff{})};
-  co_return co_await respond_with_entity_list(context, std::move(accounts));
+  list_query accounts{.index =
+                          std::string{wants_staff ? user::staff_index : user::restricted_index}};
+  co_return co_await respond_with_entity_list(context, std::move(accounts), user::read_as_staff{});
 }
 
-handler_result set_account_roles(request_context& context) {
+handler_result set_account_roles(request_context& context, const user::set_roles& command) {
   if (context.path_parameters.at(0) == to_text(context.caller_id()))
     co_return problem{code::forbidden, "Another administrator must change your roles."};
-  auto command = packed_as<user::command>(context.body<user::set_roles>());
-  co_return co_await send_to_entity(context, user_id::kind, request_mode::command,
-                                    std::move(command));
+  co_return co_await context.relay_to_path(command);
 }
 
 template <account_standing To>
-route standing_route(std::string_view pattern, std::string_view summary) {
-  constexpr bool has_reason = To != account_standing::good;
-  return {.method = http_method::post,
-          .pattern = pattern,
+handler_result restrict_account(request_context& context, const restriction_body& body) {
+  return context.relay_to_path(user::set_standing{.standing = To, .reason = body.reason});
+}
+
+handler_result reinstate_account(request_context& context) {
+  return context.relay_to_path(user::set_standing{.standing = account_standing::good});
+}
+
+route standing_route(request_handler handler, std::string_view pattern, std::string_view summary) {
+  return {.at = {http_method::post, pattern},
           .summary = summary,
           .caller = access::moderator,
-          .body = has_reason ? &json_body<restriction_body> : &json_body<empty_body>,
-          .handler =
-              [](request_context& context) {
-                user::set_standing command{.standing = To};
-                if (To != account_standing::good)
-                  command.reason = context.body<restriction_body>().reason;
-                return send_to_entity(context, user_id::kind, request_mode::command,
-                                      packed_as<user::command>(command));
-              },
+          .handler = handler,
           .responses = {json_response_spec<user::view>()}};
 }
 
 route account_list_route(std::string_view pattern) {
-  return {.method = http_method::get,
-          .pattern = pattern,
-          .summary = "Finds an account, or lists the staff or the restricted accounts.",
-          .caller = access::staff,
-          .parameters = {{.name = "email",
-                          .description = "Only the account with this address, in any group."},
-                         {.name = "group",
-                          .kind = parameter_kind::choice,
-                          .description = "Accounts with a role, or suspended and banned ones.",
-                          .choices = "staff|restricted",
-                          .default_value = "staff"},
-                         limit_parameter,
-                         cursor_parameter},
-          .handler = list_accounts_for_staff,
-          .responses = {page_response_spec<user::view>()}};
+  return list_route<user::view>(
+      {.at = {http_method::get, pattern},
+       .summary = "Finds an account, or lists the staff or the restricted accounts.",
+       .caller = access::staff,
+       .parameters = {{.name = "email",
+                       .description = "Only the account with this address, in any group."},
+                      {.name = "group",
+                       .kind = parameter_kind::choice,
+                       .description = "Accounts with a role, or suspended and banned ones.",
+                       .choices = "staff|restricted",
+                       .default_value = "staff"}},
+       .handler = list_accounts_for_staff});
 }
 
 route account_roles_route(std::string_view pattern) {
-  return {.method = http_method::put,
-          .pattern = pattern,
+  return {.at = {http_method::put, pattern},
           .summary = "Replaces the roles of an account.",
           .caller = access::administrator,
-          .body = &json_body<user::set_roles>,
-          .handler = set_account_roles,
+          .handler = with_body<set_account_roles>,
           .responses = {json_response_spec<user::view>()},
           .problems = {code::invalid_transition}};
 }
@@ -102,33 +89,32 @@ route account_roles_route(std::string_view pattern) {
 
 api_resource staff_routes() {
   using enum account_standing;
-  using api = entity_routes<user_id, user::command, user::query, user::view>;
-  return {.name = "Staff",
-          .description =
-              "Roles, suspensions and bans. `x-role` names the role that an operation needs. An "
-              "account that has a role cannot be suspended or banned.",
-          .path_parameters = {{"id", "The id of the user."}},
-          .example_values = R"({
+  using api = entity_routes<user::protocol>;
+  return {
+      .name = "Staff",
+      .description =
+          "Roles, suspensions and bans. `x-role` names the role that an operation needs. An "
+          "account that has a role cannot be suspended or banned.",
+      .path_parameters = {{"id", "The id of the user."}},
+      .example_values = R"({
         "email": "mara@example.com", "display_name": "Mara", "locale": "en", "status": "active",
         "capabilities": ["buyer"], "allowed_actions": []
       })",
-          .routes = {
-              account_list_route("/v1/admin/users"),
-              api::query<user::read_as_staff>({.method = http_method::get,
-                                               .pattern = "/v1/admin/users/{id}",
-                                               .summary = "Returns any account.",
-                                               .caller = access::staff}),
-              with_fresh_proof(account_roles_route("/v1/admin/users/{id}/roles")),
-              standing_route<suspended>(
-                  "/v1/admin/users/{id}/suspend",
-                  "Stops the listings, purchases, messages and payouts of an account."),
-              standing_route<banned>(
-                  "/v1/admin/users/{id}/ban",
-                  "Suspends an account, and also ends its sessions and refuses new ones."),
-              standing_route<good>("/v1/admin/users/{id}/reinstate", "Ends a suspension or a ban."),
-              admin_route(account_list_route("/admin/users")),
-              admin_route(account_roles_route("/admin/users/{id}/roles")),
-          }};
+      .routes = {
+          account_list_route("/v1/admin/users"),
+          api::query<user::read_as_staff>({.at = {http_method::get, "/v1/admin/users/{id}"},
+                                           .summary = "Returns any account.",
+                                           .caller = access::staff}),
+          with_fresh_proof(account_roles_route("/v1/admin/users/{id}/roles")),
+          standing_route(with_body<restrict_account<suspended>>, "/v1/admin/users/{id}/suspend",
+                         "Stops the listings, purchases, messages and payouts of an account."),
+          standing_route(with_body<restrict_account<banned>>, "/v1/admin/users/{id}/ban",
+                         "Suspends an account, and also ends its sessions and refuses new ones."),
+          standing_route(reinstate_account, "/v1/admin/users/{id}/reinstate",
+                         "Ends a suspension or a ban."),
+          admin_route(account_list_route("/admin/users")),
+          admin_route(account_roles_route("/admin/users/{id}/roles")),
+      }};
 }
 
 }  // namespace resalehub

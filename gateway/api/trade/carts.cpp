@@ -11,25 +11,28 @@ namespace {
 
 problem unknown_line_problem() { return {code::not_found, "This cart has no such line."}; }
 
-/// Returns the cart with the current prices and problems of its listings.
-task<result<answer>> read_priced_cart(request_context& context, cart_id id) {
-  auto contents = unpack_answer<cart::contents>(
-      co_await context.send(context.query<cart::query>(id, cart::read_contents{})));
-  if (!contents) co_return std::move(contents).problem();
-  auto quotes = co_await fetch_quotes(context, contents->lines);
-  if (!quotes) co_return std::move(quotes).problem();
-  answer out;
-  out.version = contents->version;
-  out.bytes = cart::view_json_at_current_prices(std::move(*contents), *quotes);
-  co_return out;
+/// Responds with the cart, with the current prices and problems of its listings.
+handler_result read_priced_cart(request_context& context, cart_id id) {
+  CO_TRY(contents, co_await context.send(context.request_to(id, cart::read_contents{})));
+  CO_TRY(quotes, co_await fetch_quotes(context, contents.reply.lines));
+  auto shown = cart::view_at_current_prices(std::move(contents.reply), quotes);
+  co_return to_http_response(contents, to_document(std::move(shown)));
 }
 
-/// Answers a change with the priced cart. If the prices cannot be read, answers with the cart's own
-/// response, because the change has taken effect.
-handler_result respond_with_cart(request_context& context, cart_id id, result<answer> changed) {
-  if (!changed || changed->created) co_return to_http_response(std::move(changed));
+/// Sends a command and responds with the priced cart. If the prices cannot be read, it responds
+/// with the cart's own reply, because the change has taken effect.
+handler_result send_to_cart(request_context& context, request_for<cart::open> request) {
+  const cart_id id{request.to};
+  CO_TRY(changed, co_await context.relay(std::move(request)));
+  if (changed.status == 201) co_return changed;
   auto priced = co_await read_priced_cart(context, id);
-  co_return to_http_response(priced ? std::move(priced) : std::move(changed));
+  co_return priced ? *std::move(priced) : std::move(changed);
+}
+
+template <class Command>
+handler_result change_cart(request_context& context, const Command& command) {
+  const cart_id id{context.addressed_entity(cart_id::kind)};
+  return send_to_cart(context, context.request_to(id, command));
 }
 
 handler_result open_cart(request_context& context) {
@@ -37,36 +40,26 @@ handler_result open_cart(request_context& context) {
                            .is_of_guest = context.caller->is_guest()};
   auto id = cart::guest_cart_of(context.user());
   if (!command.is_of_guest) {
-    auto pointer = unpack_answer<user::open_cart_response>(
-        co_await context.send(context.command<user::command>(context.user(), user::open_cart{})));
-    if (!pointer) co_return std::move(pointer).problem();
-    id = pointer->cart_id;
+    CO_TRY(pointer, co_await context.call(context.user(), user::open_cart{}));
+    id = pointer.cart_id;
   }
-  auto opened = co_await context.send(context.command<cart::command>(id, command));
-  co_return co_await respond_with_cart(context, id, std::move(opened));
+  co_return co_await send_to_cart(context, context.request_to(id, command));
 }
 
 handler_result read_cart(request_context& context) {
-  auto id = context.path_id<cart_id>();
-  if (!id) co_return std::move(id).problem();
-  co_return to_http_response(co_await read_priced_cart(context, *id));
+  CO_TRY(id, context.path_id<cart_id>());
+  co_return co_await read_priced_cart(context, id);
 }
 
-handler_result add_item(request_context& context) {
-  auto id = context.path_id<cart_id>();
-  if (!id) co_return std::move(id).problem();
-  const auto& body = context.body<cart::add_item_body>();
-  const auto listing = parse_id<listing_id>(body.listing_id);
-  if (!listing) co_return listing.problem();
-  std::vector<request_envelope> queries;
-  queries.push_back(context.query<cart::query>(*id, cart::read_contents{}));
-  queries.push_back(context.query<listing::query>(*listing, listing::read_quote{}));
-  auto responses = co_await context.loop.entities->send_all(std::move(queries));
-  auto contents = unpack_answer<cart::contents>(std::move(responses[0]));
+handler_result add_item(request_context& context, const cart::add_item_body& body) {
+  CO_TRY(id, context.path_id<cart_id>());
+  CO_TRY(listing, parse_id<listing_id>(body.listing_id));
+  auto both = co_await context.call_both(context.request_to(id, cart::read_contents{}),
+                                         context.request_to(listing, listing::read_quote{}));
+  auto& [contents, quote] = both;
   if (!contents) co_return std::move(contents).problem();
-  const auto quote = unpack_answer<listing::quote>(std::move(responses[1]));
   std::erase_if(contents->lines,
-                [&](const sale_line& line) { return line.item.listing_id == *listing; });
+                [&](const sale_line& line) { return line.item.listing_id == listing; });
   auto others = co_await fetch_quotes(context, contents->lines);
   // Send the command even if the listing's price could not be read: if this is a retry, the cart
   // returns its first response.
@@ -74,73 +67,52 @@ handler_result add_item(request_context& context) {
                          .quantity = body.quantity.value};
   for (std::size_t i = 0; others && i < others->size(); ++i)
     command.others.push_back({contents->lines[i].item.listing_id, std::move((*others)[i])});
-  auto request = context.command<cart::command>(*id, command);
-  auto response = co_await context.send(std::move(request));
-  co_return to_http_response(replayed_response_or_problem(std::move(response), quote));
+  auto response = co_await context.send(context.request_to(id, command));
+  co_return replayed_response_or_problem(std::move(response), quote);
 }
 
 handler_result accept_price(request_context& context, cart_id id, std::uint32_t line,
                             money unit_price) {
-  auto contents = unpack_answer<cart::contents>(
-      co_await context.send(context.query<cart::query>(id, cart::read_contents{})));
-  if (!contents) co_return std::move(contents).problem();
-  const auto found = std::find_if(contents->lines.begin(), contents->lines.end(),
+  CO_TRY(contents, co_await context.call(id, cart::read_contents{}));
+  const auto found = std::find_if(contents.lines.begin(), contents.lines.end(),
                                   [&](const sale_line& one) { return one.number == line; });
-  if (found == contents->lines.end()) co_return unknown_line_problem();
-  const auto quote = co_await fetch_quote(context, found->item.listing_id);
-  if (!quote) co_return quote.problem();
-  auto request = context.command<cart::command>(id, cart::accept_price{line, unit_price, *quote});
-  auto changed = co_await context.send(std::move(request));
-  co_return co_await respond_with_cart(context, id, std::move(changed));
+  if (found == contents.lines.end()) co_return unknown_line_problem();
+  CO_TRY(quote, co_await context.call(found->item.listing_id, listing::read_quote{}));
+  const cart::accept_price command{line, unit_price, quote};
+  co_return co_await change_cart(context, command);
 }
 
-handler_result change_item(request_context& context) {
-  auto id = context.path_id<cart_id>();
-  if (!id) co_return std::move(id).problem();
+handler_result change_item(request_context& context, const cart::item_body& body) {
+  CO_TRY(id, context.path_id<cart_id>());
   const auto line = cart::parse_line_number(context.path_parameters[1]);
   if (!line) co_return unknown_line_problem();
-  const auto& body = context.body<cart::item_body>();
-  if (auto refusal = cart::check_field_combination(body)) co_return *std::move(refusal);
-  if (body.unit_price) co_return co_await accept_price(context, *id, *line, body.unit_price->value);
-  auto changed = co_await context.send(
-      context.command<cart::command>(*id, cart::set_quantity{*line, body.quantity->value}));
-  co_return co_await respond_with_cart(context, *id, std::move(changed));
-}
-
-/// Sends a packed command to the cart that the path names.
-handler_result change_cart(request_context& context, std::string command) {
-  auto id = context.path_id<cart_id>();
-  if (!id) co_return std::move(id).problem();
-  auto changed = co_await context.send(context.packed_command(*id, std::move(command)));
-  co_return co_await respond_with_cart(context, *id, std::move(changed));
+  CO_TRY_VOID(cart::check_field_combination(body));
+  if (body.unit_price) co_return co_await accept_price(context, id, *line, body.unit_price->value);
+  co_return co_await change_cart(context, cart::set_quantity{*line, body.quantity->value});
 }
 
 template <class Command>
 handler_result change_cart_line(request_context& context) {
   const auto line = cart::parse_line_number(context.path_parameters[1]);
-  return change_cart(context, packed_as<cart::command>(Command{line.value_or(0)}));  // no line is 0
+  return change_cart(context, Command{line.value_or(0)});  // no line is 0
 }
 
 handler_result add_cart_coupon(request_context& context) {
-  const auto terms = co_await fetch_coupon(context, context.path_parameters[1]);
-  if (!terms) co_return terms.problem();
-  auto command = packed_as<cart::command>(cart::add_coupon{*terms});
-  co_return co_await change_cart(context, std::move(command));
+  CO_TRY(terms, co_await fetch_coupon(context, context.path_parameters[1]));
+  const cart::add_coupon command{terms};
+  co_return co_await change_cart(context, command);
 }
 
 handler_result remove_cart_coupon(request_context& context) {
   const cart::remove_coupon command{coupon::normalize_code(context.path_parameters[1])};
-  return change_cart(context, packed_as<cart::command>(command));
+  return change_cart(context, command);
 }
 
-handler_result merge_cart(request_context& context) {
+handler_result merge_cart(request_context& context, const cart::merge_body& body) {
   const auto& shared = context.services();
-  const auto& token = context.body<cart::merge_body>().guest_token.value;
-  const auto guest = read_guest_token(shared.keys.guest, token, shared.now());
+  const auto guest = read_guest_token(shared.keys.guest, body.guest_token.value, shared.now());
   if (!guest) co_return problem{code::not_found, "The guest token is invalid or has expired."};
-  auto command = packed_as<cart::command>(cart::merge{cart::guest_cart_of(guest->user)});
-  co_return co_await send_to_entity(context, cart_id::kind, request_mode::command,
-                                    std::move(command));
+  co_return co_await context.relay_to_path(cart::merge{cart::guest_cart_of(guest->user)});
 }
 
 }  // namespace
@@ -169,93 +141,76 @@ api_resource cart_routes() {
         "quantity": 1
       })",
       .routes = {
-          {.method = post,
-           .pattern = "/v1/carts",
+          {.at = {post, "/v1/carts"},
            .summary = "Returns your open cart, or opens one.",
            .caller = access::signed_in_or_guest,
-           .body = &json_body<empty_body>,
            .handler = open_cart,
            .responses = {json_response_spec<cart::view>(200, "The cart that was open already."),
                          json_response_spec<cart::view>(201, "A new cart.")}},
-          {.method = get,
-           .pattern = "/v1/carts/{id}",
+          {.at = {get, "/v1/carts/{id}"},
            .summary = "Returns a cart with the present prices.",
            .description = "Only the owner of a cart can see it.",
            .caller = access::signed_in_or_guest,
            .handler = read_cart,
            .responses = {json_response_spec<cart::view>()}},
-          {.method = post,
-           .pattern = "/v1/carts/{id}/items",
+          {.at = {post, "/v1/carts/{id}/items"},
            .summary = "Adds an item to a cart.",
            .description =
                "If the cart has the listing already, the quantities are added. All items "
                "of a cart have the same currency.",
            .caller = access::signed_in_or_guest,
            .key = idempotency_key_rule::required,
-           .body = &json_body<cart::add_item_body>,
-           .handler = add_item,
+           .handler = with_body<add_item>,
            .responses = {json_response_spec<cart::view>()},
            .problems = {code::forbidden, code::currency_mismatch, code::limit_exceeded,
                         code::insufficient_stock, code::invalid_transition}},
-          {.method = patch,
-           .pattern = "/v1/carts/{id}/items/{line_id}",
+          {.at = {patch, "/v1/carts/{id}/items/{line_id}"},
            .summary = "Changes the quantity of an item, or accepts its new price.",
            .description =
                "Send either `quantity`, or as `unit_price` the new price that you have seen. If "
                "the listing has yet another price, the response is 409 `price_changed`.",
            .caller = access::signed_in_or_guest,
-           .body = &json_body<cart::item_body>,
-           .handler = change_item,
+           .handler = with_body<change_item>,
            .responses = {json_response_spec<cart::view>()},
            .problems = {code::invalid_transition, code::price_changed, code::currency_mismatch},
            .example_values = R"({"unit_price": null})"},
-          {.method = del,
-           .pattern = "/v1/carts/{id}/items/{line_id}",
+          {.at = {del, "/v1/carts/{id}/items/{line_id}"},
            .summary = "Removes an item from a cart.",
            .caller = access::signed_in_or_guest,
            .handler = change_cart_line<cart::remove_item>,
            .responses = {json_response_spec<cart::view>()},
            .problems = {code::invalid_transition}},
-          {.method = post,
-           .pattern = "/v1/carts/{id}/items/{line_id}/save-for-later",
+          {.at = {post, "/v1/carts/{id}/items/{line_id}/save-for-later"},
            .summary = "Saves an item for later.",
            .description = "It is not bought with the cart, and stays there after the purchase.",
            .caller = access::signed_in_or_guest,
-           .body = &json_body<empty_body>,
            .handler = change_cart_line<cart::save_for_later>,
            .responses = {json_response_spec<cart::view>()},
            .problems = {code::invalid_transition, code::limit_exceeded}},
-          {.method = post,
-           .pattern = "/v1/carts/{id}/items/{line_id}/move-to-cart",
+          {.at = {post, "/v1/carts/{id}/items/{line_id}/move-to-cart"},
            .summary = "Moves a saved item back into the cart.",
            .caller = access::signed_in_or_guest,
-           .body = &json_body<empty_body>,
            .handler = change_cart_line<cart::move_to_cart>,
            .responses = {json_response_spec<cart::view>()},
            .problems = {code::invalid_transition, code::limit_exceeded, code::currency_mismatch}},
-          {.method = post,
-           .pattern = "/v1/carts/{id}/coupons/{code}",
+          {.at = {post, "/v1/carts/{id}/coupons/{code}"},
            .summary = "Adds a coupon to a cart.",
            .description = "It replaces another coupon of the same seller, or of the marketplace. "
                           "Its `amount` is 0 while it applies to nothing in the cart.",
-           .body = &json_body<empty_body>,
            .handler = add_cart_coupon,
            .responses = {json_response_spec<cart::view>()},
            .problems = {code::invalid_transition, code::limit_exceeded, code::coupon_unavailable}},
-          {.method = del,
-           .pattern = "/v1/carts/{id}/coupons/{code}",
+          {.at = {del, "/v1/carts/{id}/coupons/{code}"},
            .summary = "Removes a coupon from a cart.",
            .handler = remove_cart_coupon,
            .responses = {json_response_spec<cart::view>()},
            .problems = {code::invalid_transition}},
-          {.method = post,
-           .pattern = "/v1/carts/{id}/merge",
+          {.at = {post, "/v1/carts/{id}/merge"},
            .summary = "Moves the items of a guest into your cart.",
            .description = "Use it if you did not send `guest_token` when you signed in. Items move "
                           "only once. This response shows the prices at which they were added.",
            .key = idempotency_key_rule::required,
-           .body = &json_body<cart::merge_body>,
-           .handler = merge_cart,
+           .handler = with_body<merge_cart>,
            .responses = {json_response_spec<cart::view>()},
            .problems = {code::invalid_transition, code::limit_exceeded}},
       }};

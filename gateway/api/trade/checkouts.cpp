@@ -19,24 +19,21 @@ checkout::wanted_line make_wanted_line(listing_id id, const std::optional<listin
 }
 
 task<result<checkout::start>> make_command_from_cart(const request_context& context, cart_id id) {
-  auto contents = unpack_answer<cart::contents>(
-      co_await context.send(context.query<cart::query>(id, cart::read_contents{})));
-  if (!contents) co_return std::move(contents).problem();
-  if (contents->phase != cart::phase::open)
+  CO_TRY(contents, co_await context.call(id, cart::read_contents{}));
+  if (contents.phase != cart::phase::open)
     co_return problem{code::invalid_transition, "This cart is completed. Open a new one."};
-  auto quotes = co_await fetch_quotes(context, contents->lines);
-  if (!quotes) co_return std::move(quotes).problem();
-  checkout::start out{.cart = id, .coupons = contents->coupons};
-  for (std::size_t i = 0; i < contents->lines.size(); ++i) {
-    const auto& item = contents->lines[i].item;
-    out.lines.push_back(make_wanted_line(item.listing_id, (*quotes)[i], item.quantity));
+  CO_TRY(quotes, co_await fetch_quotes(context, contents.lines));
+  checkout::start out{.cart = id, .coupons = contents.coupons};
+  for (std::size_t i = 0; i < contents.lines.size(); ++i) {
+    const auto& item = contents.lines[i].item;
+    out.lines.push_back(make_wanted_line(item.listing_id, quotes[i], item.quantity));
   }
   co_return out;
 }
 
 task<result<checkout::start>> make_command_from_listing(const request_context& context,
                                                         listing_id id, std::int64_t quantity) {
-  auto quote = co_await fetch_quote(context, id);
+  auto quote = co_await context.call(id, listing::read_quote{});
   if (!quote && quote.problem().code != code::not_found) co_return std::move(quote).problem();
   checkout::start out;
   out.lines.push_back(make_wanted_line(id, quote ? std::optional{*quote} : std::nullopt, quantity));
@@ -44,37 +41,31 @@ task<result<checkout::start>> make_command_from_listing(const request_context& c
 }
 
 task<result<checkout::start>> make_command_from_offer(const request_context& context, offer_id id) {
-  auto query = context.query<offer::query>(id, offer::read_quote{});
-  const auto quote = unpack_answer<listing::quote>(co_await context.send(std::move(query)));
-  if (!quote) co_return quote.problem();
+  CO_TRY(quote, co_await context.call(id, offer::read_quote{}));
   checkout::start out{.offer = id};
-  out.lines.push_back({.listing = *quote, .quantity = quote->available});
+  out.lines.push_back({.listing = quote, .quantity = quote.available});
   co_return out;
 }
 
-task<result<checkout::start>> make_start_command(const request_context& context) {
-  const auto& body = context.body<checkout::start_body>();
+task<result<checkout::start>> make_start_command(const request_context& context,
+                                                 const checkout::start_body& body) {
   if (body.cart_id) {
-    const auto id = parse_id<cart_id>(*body.cart_id);
-    if (!id) co_return id.problem();
-    co_return co_await make_command_from_cart(context, *id);
+    CO_TRY(id, parse_id<cart_id>(*body.cart_id));
+    co_return co_await make_command_from_cart(context, id);
   }
   if (body.offer_id) {
-    const auto id = parse_id<offer_id>(*body.offer_id);
-    if (!id) co_return id.problem();
-    co_return co_await make_command_from_offer(context, *id);
+    CO_TRY(id, parse_id<offer_id>(*body.offer_id));
+    co_return co_await make_command_from_offer(context, id);
   }
-  const auto id = parse_id<listing_id>(*body.listing_id);
-  if (!id) co_return id.problem();
-  co_return co_await make_command_from_listing(context, *id, body.quantity->value);
+  CO_TRY(id, parse_id<listing_id>(*body.listing_id));
+  co_return co_await make_command_from_listing(context, id, body.quantity->value);
 }
 
-handler_result start_checkout(request_context& context) {
-  if (auto refusal = checkout::check_field_combination(context.body<checkout::start_body>()))
-    co_return *std::move(refusal);
-  auto start = co_await make_start_command(context);
+handler_result start_checkout(request_context& context, const checkout::start_body& body) {
+  CO_TRY_VOID(checkout::check_field_combination(body));
+  auto start = co_await make_start_command(context, body);
   if (start) start->terms = context.services().options.order_terms;
-  const auto& codes = context.body<checkout::start_body>().coupon_codes;
+  const auto& codes = body.coupon_codes;
   for (std::size_t i = 0; start && codes && i < codes->size(); ++i) {
     const auto terms = co_await fetch_coupon(context, (*codes)[i].value);
     if (terms) start->coupons.push_back(*terms);
@@ -83,49 +74,37 @@ handler_result start_checkout(request_context& context) {
   const checkout_id id{context.user().slot, context.ulid_from_idempotency_key("checkout")};
   // Send the command even if the cart or listing could not be read: a retry still gets its first
   // response, and a first attempt without lines changes nothing.
-  auto request = context.command<checkout::command>(id, start ? *start : checkout::start{});
+  auto request = context.request_to(id, start ? *start : checkout::start{});
   auto response = co_await context.send(std::move(request));
-  co_return to_http_response(replayed_response_or_problem(std::move(response), start));
+  co_return replayed_response_or_problem(std::move(response), start);
 }
 
 milliseconds reservation_duration(const request_context& context) {
   return milliseconds{context.services().options.reservation_ms};
 }
 
-handler_result reserve_checkout(request_context& context) {
-  return send_to_entity(
-      context, checkout_id::kind, request_mode::command,
-      packed_as<checkout::command>(checkout::reserve{reservation_duration(context)}));
+template <class Command>
+handler_result reserve_or_extend(request_context& context) {
+  return context.relay_to_path(Command{reservation_duration(context)});
 }
 
-handler_result extend_checkout(request_context& context) {
-  return send_to_entity(
-      context, checkout_id::kind, request_mode::command,
-      packed_as<checkout::command>(checkout::extend{reservation_duration(context)}));
-}
-
-handler_result complete_checkout(request_context& context) {
-  const auto& body = context.body<checkout::complete_body>();
+handler_result complete_checkout(request_context& context, const checkout::complete_body& body) {
   checkout::complete command{.payment_method = {}, .reservation_ms = reservation_duration(context)};
   if (body.payment_method) command.payment_method = body.payment_method->value;
-  return send_to_entity(context, checkout_id::kind, request_mode::command,
-                        packed_as<checkout::command>(command));
+  return context.relay_to_path(command);
 }
 
 handler_result list_checkouts(request_context& context) {
   const auto& user = context.user();
-  list_query checkouts{.index = checkout::buyer_checkouts_index(user),
-                       .slot = user.slot,
-                       .kind = checkout_id::kind,
-                       .query = packed_as<checkout::query>(checkout::read{})};
-  co_return co_await respond_with_entity_list(context, std::move(checkouts));
+  list_query checkouts{.index = checkout::buyer_checkouts_index(user), .slot = user.slot};
+  co_return co_await respond_with_entity_list(context, std::move(checkouts), checkout::read{});
 }
 
 }  // namespace
 
 api_resource checkout_routes() {
   using enum http_method;
-  using api = entity_routes<checkout_id, checkout::command, checkout::query, checkout::view>;
+  using api = entity_routes<checkout::protocol>;
   return {
       .name = "Checkouts",
       .description =
@@ -145,32 +124,25 @@ api_resource checkout_routes() {
         "payment_method": "pm_card_visa"
       })",
       .routes = {
-          {.method = post,
-           .pattern = "/v1/checkouts",
+          {.at = {post, "/v1/checkouts"},
            .summary = "Starts a checkout.",
            .description =
                "Send `cart_id`, `offer_id`, or `listing_id` and `quantity`. Nothing is reserved "
                "yet.",
            .key = idempotency_key_rule::required,
-           .body = &json_body<checkout::start_body>,
-           .handler = start_checkout,
+           .handler = with_body<start_checkout>,
            .responses = {json_response_spec<checkout::view>(201)},
            .problems = {code::not_found, code::forbidden, code::insufficient_stock,
                         code::currency_mismatch, code::invalid_transition, code::already_exists,
                         code::coupon_unavailable, code::reservation_expired}},
-          {.method = get,
-           .pattern = "/v1/checkouts",
-           .summary = "Lists your checkouts, newest first.",
-           .parameters = {limit_parameter, cursor_parameter},
-           .handler = list_checkouts,
-           .responses = {page_response_spec<checkout::view>()}},
-          api::query<checkout::read>({.method = get,
-                                      .pattern = "/v1/checkouts/{id}",
+          list_route<checkout::view>({.at = {get, "/v1/checkouts"},
+                                      .summary = "Lists your checkouts, newest first.",
+                                      .handler = list_checkouts}),
+          api::query<checkout::read>({.at = {get, "/v1/checkouts/{id}"},
                                       .summary = "Returns a checkout.",
                                       .description = "Only the buyer can see it."}),
           api::command<checkout::update, checkout::update_body>(
-              {.method = patch,
-               .pattern = "/v1/checkouts/{id}",
+              {.at = {patch, "/v1/checkouts/{id}"},
                .summary = "Sets the address and the shipping methods of a checkout.",
                .description = "The items of one seller are one shipment. While `requirements` has "
                               "`address`, the checkout cannot be paid.",
@@ -180,8 +152,7 @@ api_resource checkout_routes() {
                  "address": {"name": "Mara Example", "line1": "Harbour Street 5", "line2": null,
                    "postal_code": "20095", "city": "Hamburg", "country": "DE", "phone": null}
                })"}),
-          {.method = post,
-           .pattern = "/v1/checkouts/{id}/reserve",
+          {.at = {post, "/v1/checkouts/{id}/reserve"},
            .summary = "Reserves the items of a checkout.",
            .description =
                "No other buyer can have the items until `reservation_expires_at`. If one "
@@ -189,8 +160,7 @@ api_resource checkout_routes() {
                "says which. If you have reserved it in another checkout, that one is cancelled and "
                "its reservation taken over.",
            .key = idempotency_key_rule::required,
-           .body = &json_body<empty_body>,
-           .handler = reserve_checkout,
+           .handler = reserve_or_extend<checkout::reserve>,
            .responses = {json_response_spec<checkout::view>()},
            .problems = {code::insufficient_stock, code::price_changed, code::reservation_expired,
                         code::checkout_completed, code::invalid_transition, code::forbidden,
@@ -200,13 +170,11 @@ api_resource checkout_routes() {
              "reservation_expires_at": "2027-03-01T12:15:00.000Z",
              "allowed_actions": ["complete", "cancel", "update", "extend"]
            })"},
-          {.method = post,
-           .pattern = "/v1/checkouts/{id}/extend",
+          {.at = {post, "/v1/checkouts/{id}/extend"},
            .summary = "Extends the reservation of a checkout.",
            .description = "The reservation time starts again. In total a reservation lasts at most "
                           "twice that time.",
-           .body = &json_body<empty_body>,
-           .handler = extend_checkout,
+           .handler = reserve_or_extend<checkout::extend>,
            .responses = {json_response_spec<checkout::view>()},
            .problems = {code::reservation_expired, code::checkout_completed,
                         code::invalid_transition},
@@ -215,8 +183,7 @@ api_resource checkout_routes() {
              "reservation_expires_at": "2027-03-01T12:25:00.000Z",
              "allowed_actions": ["complete", "cancel", "update", "extend"]
            })"},
-          {.method = post,
-           .pattern = "/v1/checkouts/{id}/complete",
+          {.at = {post, "/v1/checkouts/{id}/complete"},
            .summary = "Pays a checkout and places the orders.",
            .description =
                "Reserves the items first, if that has not been done. There is one order for "
@@ -225,8 +192,7 @@ api_resource checkout_routes() {
                "a total of 0 needs no `payment_method`. After `payment_action_required`, confirm "
                "the payment that `meta.payment_id` names.",
            .key = idempotency_key_rule::required,
-           .body = &json_body<checkout::complete_body>,
-           .handler = complete_checkout,
+           .handler = with_body<complete_checkout>,
            .responses = {json_response_spec<checkout::view>()},
            .problems = {code::payment_declined, code::limit_exceeded, code::payment_action_required,
                         code::provider_error, code::insufficient_stock, code::price_changed,
@@ -239,8 +205,7 @@ api_resource checkout_routes() {
              "allowed_actions": []
            })"},
           api::command<checkout::cancel>(
-              {.method = del,
-               .pattern = "/v1/checkouts/{id}",
+              {.at = {del, "/v1/checkouts/{id}"},
                .summary = "Cancels a checkout.",
                .description =
                    "Its reserved items are available to others again. A completed checkout "

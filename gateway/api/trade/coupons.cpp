@@ -2,60 +2,47 @@
 // coupons on the admin listener.
 
 #include "actors/trade/coupon.hpp"
+#include "gateway/api/catalog/listing_quotes.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
 
 namespace resalehub {
 namespace {
 
-handler_result create_coupon(request_context& context) {
-  if (context.caller) {
-    auto query = context.query<user::query>(context.user(), user::read_seller_status{});
-    const auto seller = unpack_answer<user::seller_status>(co_await context.send(std::move(query)));
-    if (!seller) co_return seller.problem();
-    if (!seller->is_seller)
-      co_return problem{code::seller_not_ready, "Open your seller account first."};
-  }
-  const coupon::create command{context.body<coupon::create_body>()};
-  auto request = context.command<coupon::command>(
-      coupon::derive_id(command.body.code.value, context.parts()), command);
-  co_return to_http_response(co_await context.send(std::move(request)));
+handler_result create_coupon(request_context& context, const coupon::create_body& body) {
+  if (context.caller) CO_TRY_VOID(co_await check_seller(context));
+  const coupon::create command{body};
+  co_return co_await context.relay(coupon::derive_id(command.body.code.value, context.parts()),
+                                   command);
 }
 
 handler_result list_coupons(request_context& context) {
-  return respond_with_entity_list(context, {.index = coupon::issuer_index(context.caller_id()),
-                                            .kind = coupon::coupon_id::kind,
-                                            .query = packed_as<coupon::query>(coupon::read{})});
+  return respond_with_entity_list(context, {.index = coupon::issuer_index(context.caller_id())},
+                                  coupon::read{});
 }
 
 handler_result disable_coupon(request_context& context) {
-  auto request = context.command<coupon::command>(
+  co_return co_await context.relay(
       coupon::derive_id(context.path_parameters.at(0), context.parts()), coupon::disable{});
-  co_return to_http_response(co_await context.send(std::move(request)));
 }
 
 std::vector<route> make_coupon_routes(std::string_view all, std::string_view one) {
   std::vector<route> routes;
   routes.push_back(
-      {.method = http_method::post,
-       .pattern = all,
+      {.at = {http_method::post, all},
        .summary = "Creates a coupon.",
        .description = "Send either `percent_off` or `amount_off`. A code exists once in the whole "
                       "marketplace, in any case of its letters. The terms cannot be changed later.",
-       .body = &json_body<coupon::create_body>,
-       .handler = create_coupon,
+       .handler = with_body<create_coupon>,
        .responses = {json_response_spec<coupon::view>(201),
                      json_response_spec<coupon::view>(200, "You have this coupon already.")},
        .problems = {code::seller_not_ready, code::already_exists}});
-  routes.push_back({.method = http_method::get,
-                    .pattern = all,
-                    .summary = "Lists your coupons, newest first.",
-                    .description = "A new coupon appears here within a second.",
-                    .parameters = {limit_parameter, cursor_parameter},
-                    .handler = list_coupons,
-                    .responses = {page_response_spec<coupon::view>()}});
-  routes.push_back({.method = http_method::del,
-                    .pattern = one,
+  routes.push_back(
+      list_route<coupon::view>({.at = {http_method::get, all},
+                                .summary = "Lists your coupons, newest first.",
+                                .description = "A new coupon appears here within a second.",
+                                .handler = list_coupons}));
+  routes.push_back({.at = {http_method::del, one},
                     .summary = "Disables a coupon.",
                     .description = "Checkouts that have reserved it can still be paid.",
                     .handler = disable_coupon,

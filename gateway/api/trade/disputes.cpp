@@ -1,6 +1,5 @@
-#include <algorithm>
 
-#include "actors/community/room.hpp"
+#include "actors/community/dispute_evidence.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/trade/dispute.hpp"
 #include "actors/trade/order.hpp"
@@ -10,120 +9,61 @@
 namespace resalehub {
 namespace {
 
-// The copy of the conversation must fit into one log entry.
-constexpr std::size_t evidence_rooms_max = 10;
-constexpr std::uint32_t evidence_messages_max = 200;
-constexpr std::size_t evidence_bytes_max = 128 * 1024;
-
-/// Copies the latest chat messages about an order and its listings, oldest first.
-task<result<std::vector<dispute::statement>>> copy_conversation(const request_context& context,
-                                                                const order::view& sold) {
-  std::vector<room_id> rooms;
-  rooms.push_back(room::derive_id(sold.buyer_id, sold.id, context.parts()));
-  for (const auto& line : sold.lines)
-    if (rooms.size() < evidence_rooms_max)
-      rooms.push_back(room::derive_id(sold.buyer_id, line.item.listing_id, context.parts()));
-  std::vector<dispute::statement> copies;
-  for (const auto& id : rooms) {
-    scan latest;
-    latest.index = room::messages_index(id);
-    latest.to = row_key::ascending(UINT64_MAX);
-    latest.descending = true;
-    latest.slot = id.slot;
-    latest.limit = evidence_messages_max;
-    latest.deadline = context.deadline;
-    const auto rows = co_await context.loop.entities->scan_index(std::move(latest));
-    if (!rows) co_return rows.problem();
-    for (const auto& row : *rows) {
-      auto message = from_own_json<room::message>(row.value);
-      if (!message) co_return message.problem();
-      if (message->text.empty()) continue;
-      copies.push_back({.by = message->sender_id == sold.buyer_id ? role::buyer : role::seller,
-                        .text = std::move(message->text),
-                        .created_at = message->created_at,
-                        .from_chat = true});
+handler_result open_order_dispute(request_context& context, const dispute::claim& claim) {
+  CO_TRY(id, context.path_id<order_id>());
+  CO_TRY(sold, co_await context.call(id, order::read{}));
+  std::vector<room::message> messages;
+  for (const auto& room : dispute::evidence_rooms(sold, context.parts())) {
+    const scan latest{.index = room::messages_index(room),
+                      .to = row_key::ascending(UINT64_MAX),
+                      .descending = true,
+                      .limit = dispute::evidence_messages_max,
+                      .slot = room.slot};
+    CO_TRY(rows, co_await context.read_rows(latest));
+    for (const auto& row : rows) {
+      CO_TRY(message, decode_any_format<room::message>(row.value));
+      messages.push_back(std::move(message));
     }
   }
-  std::stable_sort(copies.begin(), copies.end(),
-                   [](const auto& a, const auto& b) { return a.created_at > b.created_at; });
-  std::size_t kept = 0;
-  std::size_t bytes = 0;
-  while (kept < copies.size() && kept < evidence_messages_max && bytes < evidence_bytes_max)
-    bytes += copies[kept++].text.size();
-  copies.resize(kept);
-  std::reverse(copies.begin(), copies.end());
-  co_return copies;
+  const order::open_dispute command{
+      .claim = claim,
+      .terms = context.services().options.dispute_terms,
+      .conversation = dispute::evidence_of(sold, std::move(messages))};
+  co_return co_await context.relay(id, command);
 }
-
-handler_result open_order_dispute(request_context& context) {
-  const auto id = context.path_id<order_id>();
-  if (!id) co_return id.problem();
-  auto request = context.query<order::query>(*id, order::read{});
-  const auto response = co_await context.send(std::move(request));
-  if (!response) co_return response.problem();
-  const auto sold = from_own_json<order::view>(response->bytes);
-  if (!sold) co_return sold.problem();
-  auto conversation = co_await copy_conversation(context, *sold);
-  if (!conversation) co_return conversation.problem();
-  auto command = packed_as<order::command>(
-      order::open_dispute{.claim = context.body<dispute::claim>(),
-                          .terms = context.services().options.dispute_terms,
-                          .conversation = *std::move(conversation)});
-  co_return co_await send_to_entity(context, order_id::kind, request_mode::command,
-                                    std::move(command));
-}
-
-result<std::string> stored_statement(listed_row& row) { return std::move(row.value); }
 
 handler_result list_dispute_statements(request_context& context) {
-  const auto id = context.path_id<dispute_id>();
-  if (!id) co_return id.problem();
-  if (auto page = page_request_of(context); !page) co_return std::move(page).problem();
-  auto request = context.query<dispute::query>(*id, dispute::read{});
-  if (const auto visible = co_await context.send(std::move(request)); !visible)
-    co_return visible.problem();
-  const bool is_evidence = context.row.pattern.ends_with("/evidence");
-  list_query rows{
-      .index = is_evidence ? dispute::evidence_index(*id) : dispute::messages_index(*id),
-      .slot = id->slot};
-  co_return co_await respond_with_index_rows(context, std::move(rows), stored_statement);
+  const bool is_evidence = context.row.at.pattern.ends_with("/evidence");
+  return respond_with_rows_of_entity<dispute::statement>(
+      context, dispute::read{}, is_evidence ? dispute::evidence_index : dispute::messages_index);
 }
 
 handler_result list_disputes_under_review(request_context& context) {
-  list_query disputes{.index = std::string{dispute::review_index},
-                      .kind = dispute_id::kind,
-                      .query = packed_as<dispute::query>(dispute::read{})};
-  return respond_with_entity_list(context, std::move(disputes));
+  list_query disputes{.index = std::string{dispute::review_index}};
+  return respond_with_entity_list(context, std::move(disputes), dispute::read{});
 }
 
 }  // namespace
 
 api_resource dispute_routes() {
   using enum http_method;
-  using api = entity_routes<dispute_id, dispute::command, dispute::query, dispute::view>;
+  using api = entity_routes<dispute::protocol>;
   const auto opening = [](std::string_view pattern) {
     return route{
-        .method = post,
-        .pattern = pattern,
+        .at = {post, pattern},
         .summary = "Opens a dispute about an order.",
         .description = "The chat about the order and its listings is copied into the evidence.",
         .key = idempotency_key_rule::required,
-        .body = &json_body<dispute::claim>,
-        .handler = open_order_dispute,
+        .handler = with_body<open_order_dispute>,
         .responses = {json_response_spec<dispute::view>(201)},
         .problems = {code::invalid_transition}};
   };
   const auto list = [](std::string_view pattern, std::string_view summary) {
-    return route{.method = get,
-                 .pattern = pattern,
-                 .summary = summary,
-                 .parameters = {limit_parameter, cursor_parameter},
-                 .handler = list_dispute_statements,
-                 .responses = {page_response_spec<dispute::statement>()}};
+    return list_route<dispute::statement>(
+        {.at = {get, pattern}, .summary = summary, .handler = list_dispute_statements});
   };
   const auto step = [](std::string_view pattern, std::string_view summary) {
-    return route{.method = post,
-                 .pattern = pattern,
+    return route{.at = {post, pattern},
                  .summary = summary,
                  .problems = {code::invalid_transition, code::limit_exceeded}};
   };
@@ -148,7 +88,7 @@ api_resource dispute_routes() {
       .routes = {
           opening("/v1/orders/{id}/disputes"),
           api::query<dispute::read>(
-              {.method = get, .pattern = "/v1/disputes/{id}", .summary = "Returns a dispute."}),
+              {.at = {get, "/v1/disputes/{id}"}, .summary = "Returns a dispute."}),
           list("/v1/disputes/{id}/messages", "Lists the messages of a dispute, oldest first."),
           list("/v1/disputes/{id}/evidence", "Lists the evidence of a dispute, oldest first."),
           api::command<dispute::post_message, dispute::text_body>(step(
@@ -169,27 +109,22 @@ api_resource dispute_routes() {
           api::command<dispute::accept_decision>(
               step("/v1/disputes/{id}/accept-decision", "Gives up the right to appeal.")),
 
-          api::query<dispute::read>({.method = get,
-                                     .pattern = "/v1/admin/disputes/{id}",
+          api::query<dispute::read>({.at = {get, "/v1/admin/disputes/{id}"},
                                      .summary = "Returns any dispute.",
                                      .caller = access::support}),
           admin_route(opening("/admin/orders/{id}/disputes")),
-          admin_route({.method = get,
-                       .pattern = "/admin/disputes",
-                       .summary = "Lists the disputes under review, the most urgent first.",
-                       .parameters = {limit_parameter, cursor_parameter},
-                       .handler = list_disputes_under_review,
-                       .responses = {page_response_spec<dispute::view>()}}),
-          admin_route(api::query<dispute::read>({.method = get,
-                                                 .pattern = "/admin/disputes/{id}",
-                                                 .summary = "Returns any dispute."})),
+          admin_route(list_route<dispute::view>(
+              {.at = {get, "/admin/disputes"},
+               .summary = "Lists the disputes under review, the most urgent first.",
+               .handler = list_disputes_under_review})),
+          admin_route(api::query<dispute::read>(
+              {.at = {get, "/admin/disputes/{id}"}, .summary = "Returns any dispute."})),
           admin_route(list("/admin/disputes/{id}/messages", "Lists the messages of a dispute.")),
           admin_route(list("/admin/disputes/{id}/evidence", "Lists the evidence of a dispute.")),
           admin_route(api::command<dispute::post_message, dispute::text_body>(
               step("/admin/disputes/{id}/messages", "Posts a message to both sides."))),
           admin_route(api::command<dispute::resolve, dispute::resolve_body>(
-              {.method = post,
-               .pattern = "/admin/disputes/{id}/resolve",
+              {.at = {post, "/admin/disputes/{id}/resolve"},
                .summary = "Decides a dispute that is under review.",
                .description = "The losing side can appeal once, unless `final` is true.",
                .key = idempotency_key_rule::required,

@@ -14,21 +14,15 @@ handler_result list_orders(request_context& context) {
   const bool as_seller = context.query_parameters.text_value("role") == "seller";
   list_query orders{
       .index = as_seller ? earning::sales_index(user) : order::buyer_orders_index(user),
-      .slot = user.slot,
-      .kind = order_id::kind,
-      .query = packed_as<order::query>(order::read{})};
-  co_return co_await respond_with_entity_list(context, std::move(orders));
+      .slot = user.slot};
+  co_return co_await respond_with_entity_list(context, std::move(orders), order::read{});
 }
 
 handler_result list_order_events(request_context& context) {
-  const auto id = context.path_id<order_id>();
-  if (!id) co_return id.problem();
-  auto request = context.query<order::query>(*id, order::read_history{});
-  const auto history =
-      unpack_answer<std::vector<order::history_entry>>(co_await context.send(std::move(request)));
-  if (!history) co_return history.problem();
-  std::vector<std::string> items;
-  for (const auto& entry : *history) items.push_back(to_json(entry));
+  CO_TRY(id, context.path_id<order_id>());
+  CO_TRY(history, co_await context.call(id, order::read_history{}));
+  std::vector<document_ptr> items;
+  for (const auto& entry : history) items.push_back(to_document(entry));
   co_return list_response(context, items, {});
 }
 
@@ -41,64 +35,47 @@ struct order_group_view {
 RESALEHUB_DESCRIBE(order_group_view, id, checkout_id, orders, total)
 
 handler_result read_order_group(request_context& context) {
-  const auto id = context.path_id<order_group_id>();
-  if (!id) co_return id.problem();
-  auto request = context.query<checkout::query>(order::checkout_of(*id), checkout::read{});
-  const auto response = co_await context.send(std::move(request));
-  if (!response) co_return response.problem();
-  const auto bought = from_own_json<checkout::view>(response->bytes);
-  if (!bought) co_return bought.problem();
-  if (!bought->order_group_id) co_return entity_not_found();
-  std::vector<request_envelope> queries;
-  for (const auto& one : bought->order_ids)
-    queries.push_back(context.query<order::query>(one, order::read{}));
-  const auto orders = co_await context.loop.entities->send_all(std::move(queries));
-  order_group_view group{.id = *id,
-                         .checkout_id = bought->id,
+  CO_TRY(id, context.path_id<order_group_id>());
+  CO_TRY(bought, co_await context.call(order::checkout_of(id), checkout::read{}));
+  if (!bought.order_group_id) co_return entity_not_found();
+  auto orders = co_await context.call_each(bought.order_ids, order::read{});
+  order_group_view group{.id = id,
+                         .checkout_id = bought.id,
                          .orders = {},
-                         .total = bought->totals.total};
-  for (const auto& one : orders) {
-    if (!one) co_return one.problem();
-    auto view = from_own_json<order::view>(one->bytes);
-    if (!view) co_return view.problem();
-    group.orders.push_back(*std::move(view));
+                         .total = bought.totals.total};
+  for (auto& one : orders) {
+    CO_TRY(sold, std::move(one));
+    group.orders.push_back(std::move(sold));
   }
-  co_return json_response(200, to_json(group));
+  co_return json_response(200, std::move(group));
 }
 
-handler_result hand_over_order(request_context& context) {
-  auto command = packed_as<order::command>(order::hand_over{context.body<order::hand_over_body>()});
-  auto response =
-      co_await send_to_entity(context, order_id::kind, request_mode::command, std::move(command));
-  if (!response) co_return response;
-  const auto view = from_own_json<order::view>(response->body);
-  if (!view) co_return view.problem();
-  const auto tries_left = view->fulfilment.pickup_tries_left;
-  if (!tries_left) co_return response;
+handler_result hand_over_order(request_context& context, const order::hand_over_body& body) {
+  CO_TRY(id, context.path_id<order_id>());
+  const order::hand_over command{body};
+  auto response = co_await context.send(context.request_to(id, command));
+  const auto tries_left = response ? response->reply.fulfilment.pickup_tries_left : std::nullopt;
+  if (!tries_left) co_return to_http_response(std::move(response));
   co_return problem{code::wrong_pickup_code, "This is not the buyer's code."}.with(
       "tries_left", static_cast<std::int64_t>(*tries_left));
 }
 
-handler_result refund_order(request_context& context) {
-  const auto& body = context.body<order::refund_body>();
-  const auto id = parse_id<order_id>(body.order_id);
-  if (!id) co_return id.problem();
-  auto request = context.command<order::command>(*id, order::refund{body});
+handler_result refund_order(request_context& context, const order::refund_body& body) {
+  CO_TRY(id, parse_id<order_id>(body.order_id));
+  auto request = context.request_to(id, order::refund{body});
   auto response = co_await context.send(std::move(request));
   if (response) response->version = 0;  // no ETag: the version is that of the order
   co_return to_http_response(std::move(response));
 }
 
 route order_refund_route(std::string_view pattern) {
-  return {.method = http_method::post,
-          .pattern = pattern,
+  return {.at = {http_method::post, pattern},
           .summary = "Refunds an order or a part of it.",
           .description =
               "For the seller and operators. Send `amount`, or `lines` to refund what was paid for "
               "them, or neither to refund all that is left.",
           .key = idempotency_key_rule::required,
-          .body = &json_body<order::refund_body>,
-          .handler = refund_order,
+          .handler = with_body<refund_order>,
           .responses = {json_response_spec<payment::refund_view>(201)},
           .problems = {code::not_found, code::invalid_transition, code::currency_mismatch,
                        code::refund_exceeds_captured, code::limit_exceeded, code::order_in_dispute},
@@ -109,12 +86,9 @@ route order_refund_route(std::string_view pattern) {
 
 api_resource order_routes() {
   using enum http_method;
-  using api = entity_routes<order_id, order::command, order::query, order::view>;
+  using api = entity_routes<order::protocol>;
   const auto step = [](std::string_view pattern, std::string_view summary) {
-    return route{.method = post,
-                 .pattern = pattern,
-                 .summary = summary,
-                 .problems = {code::invalid_transition}};
+    return route{.at = {post, pattern}, .summary = summary, .problems = {code::invalid_transition}};
   };
   const auto money_by_hand = [](route row) {
     row.moves_money = true;
@@ -143,31 +117,25 @@ api_resource order_routes() {
         "allowed_actions": []
       })",
       .routes = {
-          {.method = get,
-           .pattern = "/v1/orders",
-           .summary = "Lists your orders, newest first.",
-           .description = "A new sale appears in the seller's list within a second.",
-           .parameters = {{.name = "role",
-                           .kind = parameter_kind::choice,
-                           .description =
-                               "Whether to list what you have bought or what you have sold.",
-                           .choices = "buyer|seller",
-                           .default_value = "buyer"},
-                          limit_parameter,
-                          cursor_parameter},
-           .handler = list_orders,
-           .responses = {page_response_spec<order::view>()}},
-          api::query<order::read>({.method = get,
-                                   .pattern = "/v1/orders/{id}",
+          list_route<order::view>(
+              {.at = {get, "/v1/orders"},
+               .summary = "Lists your orders, newest first.",
+               .description = "A new sale appears in the seller's list within a second.",
+               .parameters = {{.name = "role",
+                               .kind = parameter_kind::choice,
+                               .description =
+                                   "Whether to list what you have bought or what you have sold.",
+                               .choices = "buyer|seller",
+                               .default_value = "buyer"}},
+               .handler = list_orders}),
+          api::query<order::read>({.at = {get, "/v1/orders/{id}"},
                                    .summary = "Returns an order.",
                                    .description = "Only its buyer and its seller can see it."}),
-          {.method = get,
-           .pattern = "/v1/orders/{id}/events",
+          {.at = {get, "/v1/orders/{id}/events"},
            .summary = "Lists the history of an order, oldest first, on one page.",
            .handler = list_order_events,
            .responses = {page_response_spec<order::history_entry>()}},
-          {.method = get,
-           .pattern = "/v1/order-groups/{id}",
+          {.at = {get, "/v1/order-groups/{id}"},
            .summary = "Returns the orders of one of your purchases.",
            .handler = read_order_group,
            .responses = {json_response_spec<order_group_view>()}},
@@ -176,13 +144,11 @@ api_resource order_routes() {
                    "Accepts a sale, so that the buyer can no longer cancel it.")),
           api::command<order::ship, order::parcel>(
               step("/v1/orders/{id}/ship", "Reports that you have shipped an order.")),
-          {.method = post,
-           .pattern = "/v1/orders/{id}/hand-over",
+          {.at = {post, "/v1/orders/{id}/hand-over"},
            .summary = "Hands over an order that the buyer picks up.",
            .description = "The buyer gives the seller the code. After five wrong codes, only the "
                           "buyer can confirm the receipt.",
-           .body = &json_body<order::hand_over_body>,
-           .handler = hand_over_order,
+           .handler = with_body<hand_over_order>,
            .responses = {json_response_spec<order::view>()},
            .problems = {code::invalid_transition, code::wrong_pickup_code}},
           api::command<order::mark_delivered>(
@@ -206,13 +172,12 @@ api_resource order_routes() {
               step("/v1/orders/{id}/receive-return",
                    "Confirms that you have the items back, and refunds them.")),
           order_refund_route("/v1/refunds"),
-          api::query<order::read>({.method = get,
-                                   .pattern = "/v1/admin/orders/{id}",
+          api::query<order::read>({.at = {get, "/v1/admin/orders/{id}"},
                                    .summary = "Returns any order.",
                                    .caller = access::support}),
           money_by_hand(order_refund_route("/admin/refunds")),
           admin_route(api::query<order::read>(
-              {.method = get, .pattern = "/admin/orders/{id}", .summary = "Returns any order."})),
+              {.at = {get, "/admin/orders/{id}"}, .summary = "Returns any order."})),
           money_by_hand(api::command<order::mark_delivered>(
               step("/admin/orders/{id}/mark-delivered", "Reports that a parcel was delivered."))),
           money_by_hand(api::command<order::cancel>(

@@ -144,11 +144,11 @@ TEST_CASE("an account is created when its e-mail address is claimed") {
   const auto& reply = d.made().deferred_replies.at(0);
   CHECK(reply.created);
   session_grant grant{};
-  REQUIRE(unpack(std::get<reply_bytes>(reply.content).bytes, grant));
+  grant = std::any_cast<session_grant>(std::get<reply_value>(reply.content).value);
   CHECK(grant.user_id == ann);
   CHECK(grant.session == 1);
   CHECK(grant.generation == 1);
-  CHECK(grant.user_json == active().view_for(ann));
+  CHECK(to_json(grant.user.value()) == active().view_for(ann));
   active().when(ann, accepted).then();
 }
 
@@ -216,7 +216,7 @@ TEST_CASE("a person changes their name, their language and their addresses") {
 }
 
 TEST_CASE("everybody may know a person's name and whether they sell") {
-  CHECK(selling().ask(bob, read_public_profile{})->bytes ==
+  CHECK(json_of_any_format<public_profile>(selling().ask(bob, read_public_profile{})->bytes).text ==
         R"({"id":")" + to_text(ann) +
             R"(","display_name":"Ann","created_at":"2026-01-01T12:00:00.000Z","seller":true,)"
             R"("avatar":null,"verification":{"email_verified":false,"phone_verified":false},)"

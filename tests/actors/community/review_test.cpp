@@ -104,7 +104,7 @@ TEST_CASE("only the two sides see the order of a review", "[reviews]") {
 
 TEST_CASE("a rating is rounded, and ignores a removal that overtook its review", "[reviews]") {
   CHECK(to_json(rating_of({{4, 1}, {5, 2}, {1, -1}})) == R"({"count":3,"avg":4.67})");
-  CHECK(from_own_json<rating>(R"({"count":3,"avg":4.67})")->avg.value == 467);
+  CHECK(decode_any_format<rating>(R"({"count":3,"avg":4.67})")->avg.value == 467);
   CHECK_FALSE(rating_of({{1, -1}}));
 }
 

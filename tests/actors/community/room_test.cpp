@@ -122,7 +122,7 @@ TEST_CASE("a message gets the next number, is stored and is pushed") {
   CHECK(d.made().reply.created);
   CHECK(std::holds_alternative<reply_stored_row>(d.made().reply.content));
   const auto row = d.effects<store_row>().at(0);
-  const auto& json = row.value;
+  const auto json = json_of_any_format<message>(row.value).text;
   CHECK(json.find(
             R"("seq":3,"sender_id":")" + to_text(bob) +
             R"(","client_msg_id":"c2","text":"Yes","created_at":"2026-01-01T12:00:00.000Z",)") !=

@@ -1,6 +1,7 @@
 #include "actors/market/category_tree.hpp"
 
 #include <catch2/catch.hpp>
+#include "base/json.hpp"
 
 using namespace resalehub;
 
@@ -12,7 +13,7 @@ TEST_CASE("the built-in categories have names in English and German") {
   CHECK(tree.contains("bikes.city"));
   CHECK_FALSE(tree.contains("Bikes"));
   CHECK(
-      tree.list_as_json(*currency::from_text("EUR"))
+      to_json(tree.list(*currency::from_text("EUR")))
           .starts_with(
               R"({"data":[{"id":"bikes","names":{"de":"Fahrräder","en":"Bicycles"},"children":[{)"));
 }

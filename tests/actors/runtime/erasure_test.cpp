@@ -49,7 +49,7 @@ struct erasure_fixture : marketplace_fixture {
   bool has_status(const user_id& person, const std::string& status) {
     const auto shown =
         read<deletion::query>(deletion::derive_id(person), operator_caller, deletion::read{});
-    return (*shown)->bytes.find('"' + status + '"') != std::string::npos;
+    return name_of(decode_any_format<deletion::view>((*shown)->bytes)->status) == status;
   }
   void erase(const user_id& person) {
     send<deletion::command>(deletion::derive_id(person), operator_caller, deletion::erase_now{});
@@ -198,7 +198,7 @@ TEST_CASE_METHOD(erasure_fixture, "an erasure waits for a sale and pays its earn
   for (int hours = 0; hours < 6; ++hours) skip(std::chrono::hours{1});
   CHECK(has_status(seller, "erased"));
   const auto left = read<balance::query>(balance::derive_id(seller), seller, balance::read{});
-  CHECK_THAT((*left)->bytes, Catch::Contains(R"("available":{"amount":0,)"));
+  CHECK(decode_any_format<balance::view>((*left)->bytes)->balances.at(0).available.amount == 0);
   CHECK(is_sound());
 }
 

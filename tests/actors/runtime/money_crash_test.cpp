@@ -16,7 +16,7 @@ struct sold_bike {
   std::int64_t moved(sandbox_bank::movement_kind kind) {
     const auto read =
         market.read<sandbox_bank::query>(sandbox_bank::derive_id(ann), ann, sandbox_bank::read{});
-    const auto bank = *from_own_json<sandbox_bank::view>((*read)->bytes);
+    const auto bank = *decode_any_format<sandbox_bank::view>((*read)->bytes);
     std::int64_t sum = 0;
     for (const auto& one : bank.movements)
       if (one.kind == kind && one.status == payout_port::bank_status::paid)

@@ -103,7 +103,7 @@ struct retention_fixture : mail_provider, marketplace_fixture {
     request.body = packed(wanted);
     const auto response = node.response_to(std::move(request)).value();
     if (!response) return response.problem();
-    return from_own_json<inspected>(response->bytes);
+    return decode_any_format<inspected>(response->bytes);
   }
   std::string history_of(const entity_id& id) {
     const auto found = inspect(id);
@@ -340,7 +340,8 @@ TEST_CASE_METHOD(retention_fixture, "a notification stays until it is read", "[r
   CHECK(stored() == 3);
   skip_days(2);
   CHECK(stored() == 2);
-  CHECK(execute(messaging::inbox_of(buyer), buyer, inbox::mark_read{2}) == R"({"unread":1})");
+  CHECK(execute(messaging::inbox_of(buyer), buyer, inbox::mark_read{2}) ==
+        packed(inbox::unread_view{1}));
   skip_days(1);
   CHECK(stored() == 1);
 }

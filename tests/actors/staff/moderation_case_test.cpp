@@ -92,7 +92,8 @@ TEST_CASE("late submissions and reports do not undo a decision", "[moderation]")
 TEST_CASE("the author learns of objections, but not who made them", "[moderation]") {
   CHECK_FALSE(decided_as(outcome::approve).ask(ann, read{}).ok());
   CHECK_FALSE(decided_as(outcome::warn).ask(bob, read{}).ok());
-  const auto shown = decided_as(outcome::warn).ask(ann, read{}).value().bytes;
+  const auto shown =
+      json_of_any_format<view>(decided_as(outcome::warn).ask(ann, read{}).value().bytes).text;
   for (const auto& other : {bob, mo}) CHECK(shown.find(to_text(other)) == std::string::npos);
 }
 

@@ -131,14 +131,13 @@ TEST_CASE("the reply to an added item shows the prices and problems of all lines
   add_item lamps{of(lamp), 1};
   lamps.others = {{bike, of(bike, nine, 1)}};
   const auto d = of_two().when(bob, lamps);
-  const auto& json = std::get<reply_bytes>(d.made().reply.content).bytes;
+  const auto json = to_json(d.reply_as<view>());
   CHECK(json.find(R"("code":"price_changed")") != std::string::npos);
   CHECK(json.find(R"("code":"insufficient_stock")") != std::string::npos);
   CHECK(json.find(R"("total":{"amount":2000,"currency":"EUR"}},"version":4)") != std::string::npos);
   lamps.others = {{bike, std::nullopt}};
   const auto gone = of_two().when(bob, lamps);
-  CHECK(std::get<reply_bytes>(gone.made().reply.content).bytes.find(R"("code":"gone")") !=
-        std::string::npos);
+  CHECK(to_json(gone.reply_as<view>()).find(R"("code":"gone")") != std::string::npos);
 }
 
 TEST_CASE("the buyer accepts a new price, but only the one that was shown") {
@@ -180,7 +179,7 @@ TEST_CASE("a checkout can complete its cart repeatedly") {
   const auto d = of_two().when(purchase, all);
   d.then(lines_bought{purchase, all.bought}, completed{purchase});
   complete_response left{};
-  REQUIRE(unpack(std::get<reply_bytes>(d.made().reply.content).bytes, left));
+  left = d.reply_as<decltype(left)>();
   CHECK(left.emptied);
   completed_one().when(purchase, all).then();
 }
@@ -212,7 +211,7 @@ TEST_CASE("a line added after the checkout started stays in the cart") {
   CHECK(d.state().phase == phase::open);
   CHECK(d.state().lines == std::vector<sale_line>{line(1, bike, 1), line(2, lamp, 1)});
   complete_response left{true};
-  REQUIRE(unpack(std::get<reply_bytes>(d.made().reply.content).bytes, left));
+  left = d.reply_as<decltype(left)>();
   CHECK_FALSE(left.emptied);
 }
 
@@ -239,7 +238,7 @@ TEST_CASE("a cart is read with current prices and its problems") {
   contents s{};
   REQUIRE(unpack(of_two().ask(bob, read_contents{})->bytes, s));
   const auto now = [&](std::optional<listing::quote> first) {
-    return view_json_at_current_prices(s, {std::move(first), of(lamp)});
+    return to_json(view_at_current_prices(s, {std::move(first), of(lamp)}));
   };
   CHECK(now(of(bike)).find(R"("problems":[])") != std::string::npos);
   CHECK(now({}).find(R"("code":"gone")") != std::string::npos);

@@ -35,7 +35,8 @@ void check_stock(entity_simulator& world, const entity_id& self) {
 
 listing::quote quote_of(entity_simulator& world, const listing_id& id) {
   listing::quote quote{};
-  const auto answer = listing::ask(world.state_of<listing::state>(id), listing::read_quote{}, {});
+  const auto answer =
+      call_ask(world.state_of<listing::state>(id), listing::query{listing::read_quote{}}, {});
   REQUIRE(unpack(answer->bytes, quote));
   return quote;
 }

@@ -52,7 +52,7 @@ std::string expected_code(const route& row, const std::string& caller) {
   const auto admitted_if = [](bool condition, const char* refusal) {
     return condition ? "unknown_parameter" : refusal;
   };
-  const bool reads = row.method == http_method::get;
+  const bool reads = row.at.method == http_method::get;
   if (row.caller == access::anonymous || row.caller == access::optional_sign_in)
     return "unknown_parameter";
   if (caller == "anonymous") return "unauthenticated";
@@ -67,9 +67,10 @@ std::string expected_code(const route& row, const std::string& caller) {
   if (caller == "key")
     return admitted_if(row.scope == (reads ? "orders" : "listings"), "forbidden");
   if (caller == "acting_support")
-    return admitted_if(!row.is_owner_only && (reads || row.pattern == "/v1/listings/{id}/pause" ||
-                                              row.pattern.starts_with("/v1/carts")),
-                       "forbidden");
+    return admitted_if(
+        !row.is_owner_only && (reads || row.at.pattern == "/v1/listings/{id}/pause" ||
+                               row.at.pattern.starts_with("/v1/carts")),
+        "forbidden");
   return "unknown_parameter";
 }
 
@@ -80,12 +81,12 @@ TEST_CASE("every route answers every kind of caller as its row says", "[access]"
   const auto callers = make_callers(api);
   for (const auto& group : api_resources())
     for (const auto& row : group.routes) {
-      const std::string method{name_of(row.method)};
-      std::string target{row.pattern};
+      const std::string method{name_of(row.at.method)};
+      std::string target{row.at.pattern};
       std::erase_if(target, [](char c) { return c == '{' || c == '}'; });
-      CAPTURE(method, row.pattern);
-      CHECK(row.is_for_staff() == row.pattern.starts_with("/v1/admin/"));
-      if (row.pattern.starts_with("/admin/")) CHECK(row.served_on == listener::admin);
+      CAPTURE(method, row.at.pattern);
+      CHECK(row.is_for_staff() == row.at.pattern.starts_with("/v1/admin/"));
+      if (row.at.pattern.starts_with("/admin/")) CHECK(row.served_on == listener::admin);
       if (row.served_on == listener::admin) continue;
       for (const auto& [caller, token] : callers) {
         CAPTURE(caller);

@@ -12,14 +12,14 @@ namespace {
 
 /// The pattern with the id of a missing listing for each parameter.
 std::string target_of(const route& row) {
-  std::string out{row.pattern};
+  std::string out{row.at.pattern};
   for (auto open = out.find('{'); open != std::string::npos; open = out.find('{'))
     out.replace(open, out.find('}') - open + 1, "lst_00000000000000000000000000000");
   return out;
 }
 
 /// A well-formed request for this route, without a body.
-request_parts request_for(const route& row, const std::string& token) {
+request_parts example_request(const route& row, const std::string& token) {
   request_parts out;
   if (row.caller >= access::signed_in) out.token = token;
   if (row.key == idempotency_key_rule::required) out.key = "some-key";
@@ -39,7 +39,7 @@ std::vector<const route*> public_routes() {
   return out;
 }
 
-std::string method_of(const route& row) { return std::string{name_of(row.method)}; }
+std::string method_of(const route& row) { return std::string{name_of(row.at.method)}; }
 
 }  // namespace
 
@@ -63,7 +63,7 @@ TEST_CASE("every protected route refuses missing, invalid and query-string token
   gateway_fixture api;
   for (const auto* row : public_routes()) {
     if (row->caller < access::signed_in) continue;
-    CAPTURE(method_of(*row), row->pattern);
+    CAPTURE(method_of(*row), row->at.pattern);
     const auto target = target_of(*row);
     CHECK(api.call(method_of(*row), target).code() == "unauthenticated");
     CHECK(api.call(method_of(*row), target, {.token = "a.b.c"}).code() == "unauthenticated");
@@ -77,10 +77,10 @@ TEST_CASE("every route refuses unknown parameters, a missing key and a malformed
   gateway_fixture api;
   const auto token = api.sign_up_staff("anna", "administrator").token;
   for (const auto* row : public_routes()) {
-    if (row->pattern == "/v1/ws") continue;
-    CAPTURE(method_of(*row), row->pattern);
+    if (row->at.pattern == "/v1/ws") continue;
+    CAPTURE(method_of(*row), row->at.pattern);
     const auto target = target_of(*row);
-    auto with = request_for(*row, token);
+    auto with = example_request(*row, token);
     CHECK(api.call(method_of(*row), target + "?foo=1", with).code() == "unknown_parameter");
     with.fields = {{"if-match", "v3"}};
     CHECK(api.call(method_of(*row), target, with).status == 400);
@@ -88,7 +88,7 @@ TEST_CASE("every route refuses unknown parameters, a missing key and a malformed
     if (row->responses.front().media_type == "application/json")
       CHECK(api.call(method_of(*row), target, with).code() == "not_acceptable");
     if (row->key == idempotency_key_rule::no) continue;
-    with = request_for(*row, token);
+    with = example_request(*row, token);
     with.key.clear();
     CHECK(api.call(method_of(*row), target, with).code() == "idempotency_key_required");
   }
@@ -99,15 +99,15 @@ TEST_CASE("every route with a body refuses invalid bodies") {
   const auto token = api.sign_up_staff("anna", "administrator").token;
   const std::string deep(200'000, '[');
   for (const auto* row : public_routes()) {
-    CAPTURE(method_of(*row), row->pattern);
+    CAPTURE(method_of(*row), row->at.pattern);
     const auto answer = [&](const std::string& body, std::map<std::string, std::string> fields) {
-      auto with = request_for(*row, token);
+      auto with = example_request(*row, token);
       with.raw_body = body;
       with.fields = std::move(fields);
       return api.call(method_of(*row), target_of(*row), with);
     };
     if (row->takes_raw_body) continue;
-    if (row->body == nullptr) {
+    if (row->handler.body == nullptr) {
       CHECK(answer("{}", {}).code() == "unexpected_body");
       continue;
     }
@@ -125,7 +125,7 @@ TEST_CASE("every route with a body refuses invalid bodies") {
     CHECK(unknown.status == 422);
     CHECK(unknown.text.find("/role") != std::string::npos);
     CHECK(answer("{}", {{"content-type", "text/plain"}}).code() == "unsupported_media");
-    if (row->body->may_be_absent) continue;
+    if (row->handler.body->may_be_absent) continue;
     CHECK(answer("", {}).code() == "length_required");
     CHECK(answer("", {{"content-length", "0"}}).code() == "malformed_json");
   }
@@ -135,13 +135,14 @@ TEST_CASE("a malformed id in a path is not found") {
   gateway_fixture api;
   const auto token = api.sign_up_staff("anna", "administrator").token;
   for (const auto* row : public_routes()) {
-    if (row->pattern.find('{') == std::string_view::npos || row->body != nullptr) continue;
-    CAPTURE(method_of(*row), row->pattern);
+    if (row->at.pattern.find('{') == std::string_view::npos || row->handler.body != nullptr)
+      continue;
+    CAPTURE(method_of(*row), row->at.pattern);
     for (const auto* id : {"x", "lst_1", "usr_00000000000000000000000000000", "%00", "%2F"}) {
-      std::string target{row->pattern};
+      std::string target{row->at.pattern};
       for (auto open = target.find('{'); open != std::string::npos; open = target.find('{'))
         target.replace(open, target.find('}') - open + 1, id);
-      CHECK(api.call(method_of(*row), target, request_for(*row, token)).code() == "not_found");
+      CHECK(api.call(method_of(*row), target, example_request(*row, token)).code() == "not_found");
     }
   }
 }
@@ -159,19 +160,19 @@ const json& operation_of(const documents& all, const route& row) {
   auto method = method_of(row);
   std::transform(method.begin(), method.end(), method.begin(),
                  [](unsigned char c) { return std::tolower(c); });
-  return document.at("paths").at(std::string{row.pattern}).at(method);
+  return document.at("paths").at(std::string{row.at.pattern}).at(method);
 }
 
 TEST_CASE("the OpenAPI documents are valid, list every route and have no broken reference") {
   gateway_fixture api;
   const documents all{api};
   for (const auto* row : all_routes()) {
-    CAPTURE(method_of(*row), row->pattern);
+    CAPTURE(method_of(*row), row->at.pattern);
     const auto& operation = operation_of(all, *row);
     REQUIRE(operation.is_object());
     for (const auto& one : row->responses)
       CHECK(operation["responses"].contains(std::to_string(one.status)));
-    CHECK(operation.contains("requestBody") == (row->body != nullptr));
+    CHECK(operation.contains("requestBody") == (row->handler.body != nullptr));
   }
   CHECK_FALSE(all.public_api["paths"].contains("/metrics"));
   CHECK_FALSE(all.admin["paths"].contains("/v1/me"));
@@ -198,12 +199,12 @@ TEST_CASE("the OpenAPI document has a valid example of every body and response")
   gateway_fixture api;
   const documents all{api};
   for (const auto* row : all_routes()) {
-    CAPTURE(method_of(*row), row->pattern);
+    CAPTURE(method_of(*row), row->at.pattern);
     const auto& operation = operation_of(all, *row);
     std::vector<json> examples;
-    if (row->body != nullptr) {
+    if (row->handler.body != nullptr) {
       examples.push_back(operation["requestBody"]["content"]["application/json"]["example"]);
-      const auto body = row->body->read(examples.front().dump());
+      const auto body = row->handler.body->read(examples.front().dump());
       CAPTURE(examples.front().dump());
       CHECK(body.ok());
     }
@@ -228,7 +229,7 @@ TEST_CASE("every operation and parameter in the OpenAPI document is described in
            value.ends_with('.');
   };
   for (const auto* row : all_routes()) {
-    CAPTURE(method_of(*row), row->pattern);
+    CAPTURE(method_of(*row), row->at.pattern);
     const auto& operation = operation_of(all, *row);
     CHECK(is_sentence(operation["summary"]));
     for (const auto& parameter : operation["parameters"]) {

@@ -4,6 +4,7 @@ import uuid
 
 import pytest
 
+from harness.client import Client
 from harness.pictures import (complete, decode, download, encode, photograph, send_file,
                               start_upload, upload)
 from harness.s3 import Bucket
@@ -69,6 +70,26 @@ def test_a_direct_address_takes_one_file_once(bucket, seller_with):
     assert decode(download(seller.api, picture)).size == (640, 480)
     assert send_file(None, started, FILE).status == 412
     assert bucket.sizes()[f"uploads/{picture['id']}/1"] == 0
+
+
+def test_a_direct_upload_counts_against_the_limit_while_it_is_read(bucket, seller_with):
+    seller = seller_with("s3_direct", {"pictures.queue": 4})  # one upload for each person
+    files = (FILE, encode(photograph(1)))
+    first, second = (start_upload(seller, file) for file in files)
+    for started, file in zip((first, second), files):
+        assert send_file(None, started, file).status == 200
+    meanwhile = []
+    other_client = Client(seller.api.address, seller.api.token)
+
+    def complete_second(request):
+        if "/uploads/" in request.path:
+            bucket.before_response = lambda _: None
+            meanwhile.append(other_client.post(f"/v1/uploads/{second['upload_id']}/complete"))
+
+    bucket.before_response = complete_second
+    complete(seller, first).expect(200)
+    meanwhile[0].expect_problem(503, "overloaded")
+    complete(seller, second).expect(200)
 
 
 def test_only_the_objects_of_used_pictures_stay_despite_an_outage(bucket, seller_with):

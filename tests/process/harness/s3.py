@@ -47,6 +47,7 @@ class Bucket:
     def __init__(self, name):
         self.name = name
         self.is_down = False
+        self.before_response = lambda request: None
         self.refused = []  # method and error code of each request that the gate has stopped
         self.moto = create_backend_app("s3").test_client()
         assert self.moto.put(f"/{name}").status_code == 200
@@ -56,6 +57,7 @@ class Bucket:
                         "s3.region": REGION, "s3.key_id": KEY_ID, "s3.secret": SECRET}
 
     def respond(self, request):
+        self.before_response(request)
         for is_fine, status, code in ((not self.is_down, 503, "ServiceUnavailable"),
                                       (is_signed(request), 403, "SignatureDoesNotMatch"),
                                       (has_right_hash(request), 400, "BadDigest")):

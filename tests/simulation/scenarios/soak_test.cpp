@@ -139,7 +139,7 @@ class soaked_market {
     execute(id, buyer, checkout::reserve{15min});
     if (listings_ % 7 == 0) return;
     const auto paid = execute(id, buyer, checkout::complete{"pm_card_visa", 15min});
-    const auto ordered = from_own_json<checkout::view>(paid)->order_ids.at(0);
+    const auto ordered = decode_any_format<checkout::view>(paid)->order_ids.at(0);
     if (++purchases_ % 7 == 0) return;
     execute(ordered, item.seller_id, order::ship{{"DHL"}});
     execute(ordered, buyer, order::confirm_receipt{});

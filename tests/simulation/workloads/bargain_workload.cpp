@@ -103,8 +103,8 @@ class bargain_workload final : public client_workload {
     std::map<user_id, std::int64_t> used_by;
     std::set<offer_id> bought_offers;
     for (const auto& [id, who] : checkouts_) {
-      const auto view =
-          from_own_json<checkout::view>(read(query_of<checkout::query>(id, who, checkout::read{})));
+      const auto view = decode_any_format<checkout::view>(
+          read(query_of<checkout::query>(id, who, checkout::read{})));
       if (!view || view->status != checkout::phase::completed) continue;
       ++sold;
       used += std::ssize(view->coupons);
@@ -120,11 +120,11 @@ class bargain_workload final : public client_workload {
           packed(used_by[who]))
         return to_text(counter) + " has not counted the paid uses";
     }
-    const auto counted = from_own_json<coupon::view>(
+    const auto counted = decode_any_format<coupon::view>(
         read(query_of<coupon::query>(coupon::derive_id(name, {}), seller_, coupon::read{})));
     if (!counted || counted->used != used || counted->reserved != 0)
       return "the coupon has other uses than the " + std::to_string(used) + " paid ones";
-    const auto left = from_own_json<listing::view>(
+    const auto left = decode_any_format<listing::view>(
         read(query_of<listing::query>(quote_.listing_id, seller_, listing::read{})));
     if (!left || sold > stock || left->available != stock - sold)
       return "the listing lacks other items than the " + std::to_string(sold) + " paid ones";

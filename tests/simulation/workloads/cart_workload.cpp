@@ -12,21 +12,6 @@
 
 namespace resalehub::simulation {
 
-/// The response to a command of a cart. It contains no current prices, so `problems` is empty.
-struct shown_cart {
-  cart_id id;
-  cart::phase status = cart::phase::open;
-  std::vector<line_view> lines;
-  std::vector<line_view> saved_for_later;
-  std::vector<pricing::discount_view> coupons;
-  std::vector<std::string> problems;
-  cart::totals_view totals;
-  std::uint64_t version = 0;
-  std::vector<std::string> allowed_actions;
-};
-RESALEHUB_DESCRIBE(shown_cart, id, status, lines, saved_for_later, coupons, problems, totals,
-                   version, allowed_actions)
-
 namespace {
 
 constexpr std::uint32_t carts_max = 2;
@@ -147,7 +132,7 @@ class cart_workload final : public client_workload {
       return report_violation("cart version", "a change of version " +
                                                   std::to_string(*made.expected) + " made " +
                                                   std::to_string(version));
-    const auto view = from_json<shown_cart>((*response)->bytes);
+    const auto view = decode_any_format<cart::view>((*response)->bytes);
     if (!view) return report_violation("A1", "a cart was answered with " + (*response)->bytes);
     what.quantity = made.quantity_after;
     for (const auto& line : view->lines)

@@ -99,7 +99,7 @@ class erasure_workload final : public client_workload {
   std::string find_remains(const life& one) {
     if (!shows(query_of<deletion::query>(deletion::derive_id(one.person), operator_caller,
                                          deletion::read{}),
-               "\"erased\""))
+               "erased"))
       return to_text(one.person) + " is not erased";
     if (shows(query_of<room::query>(one.room, one.partner, room::read{}), one.canary))
       return to_text(one.room) + " shows " + one.canary;

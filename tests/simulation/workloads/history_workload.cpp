@@ -93,14 +93,9 @@ class history_workload final : public client_workload {
     return step(sandbox_bank::derive_id(seller), seller, sandbox_bank::choose{how});
   }
 
-  /// Returns the first id of a kind in the JSON of a response, or none.
-  static entity_id id_in(const client_response& response, kind_prefix kind) {
+  static entity_id dispute_in(const client_response& response) {
     if (!response || !*response) return {};
-    const auto& json = (*response)->bytes;
-    const auto at = json.find('"' + kind.text() + '_');
-    if (at == std::string::npos) return {};
-    return entity_id_from_text(json.substr(at + 1, json.find('"', at + 1) - at - 1))
-        .value_or(entity_id{});
+    return decode_any_format<dispute::view>((*response)->bytes)->details.id;
   }
 
   /// Sends the steps in turn, whatever their outcome. A step without a receiver goes to the dispute
@@ -113,8 +108,7 @@ class history_workload final : public client_workload {
     send(
         std::move(first),
         [=, this](const client_response& response) mutable {
-          if (!steps.empty() && steps.front().to.is_none())
-            steps.front().to = id_in(response, dispute_id::kind);
+          if (!steps.empty() && steps.front().to.is_none()) steps.front().to = dispute_in(response);
           cluster_.time().after(random_.exponential(200) * millisecond_ns,
                                 [=, this] { play(steps, then, how); });
         },
@@ -143,7 +137,7 @@ class history_workload final : public client_workload {
       send(pay, [=, this](const client_response& response) {
         schedule_next(client);
         if (!response || !*response) return play({step(id, buyer, checkout::cancel{})}, [] {});
-        const auto paid = *from_own_json<checkout::view>((*response)->bytes);
+        const auto paid = *decode_any_format<checkout::view>((*response)->bytes);
         for (const auto& ordered : paid.order_ids) continue_order(buyer, ordered, how);
       });
     });
@@ -152,7 +146,7 @@ class history_workload final : public client_workload {
   void continue_order(const user_id& buyer, const order_id& id, sandbox_charge::behaviour how) {
     send(query_of<order::query>(id, buyer, order::read{}), [=, this](const client_response& read) {
       if (!read || !*read) return;
-      const auto placed = *from_own_json<order::view>((*read)->bytes);
+      const auto placed = *decode_any_format<order::view>((*read)->bytes);
       play(life_of(placed), [] {});
       // Without a webhook, nobody learns what the provider does by itself.
       const bool may_provider_act = how != sandbox_charge::behaviour::lost_webhook;
@@ -324,7 +318,7 @@ class history_workload final : public client_workload {
         send(onboarding(seller), [](const client_response&) {});
         return to_text(seller) + " has no payout account";
       }
-      const auto statement = *from_own_json<sandbox_bank::view>((*bank)->bytes);
+      const auto statement = *decode_any_format<sandbox_bank::view>((*bank)->bytes);
       for (const auto& one : statement.movements) {
         const auto [amount, unit] = one.amount;
         if (one.kind == sandbox_bank::movement_kind::transfer) {

@@ -239,7 +239,7 @@ class list_workload final : public client_workload {
     } else if (!response || !*response) {
       return;  // response_of has reported it
     } else {
-      const auto view = from_json<listing::view>((*response)->bytes);
+      const auto view = decode_any_format<listing::view>((*response)->bytes);
       if (!view) return report_violation("A1", "a listing was answered with " + (*response)->bytes);
       one.phase = view->status;
     }

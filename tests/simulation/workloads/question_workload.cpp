@@ -43,7 +43,7 @@ class question_workload final : public client_workload {
           machine, query_of<moderation_case::query>(moderation::case_of(one.id), staff_caller,
                                                     moderation_case::read{}));
       if (!found || !*found) return to_text(one.id) + " has no case";
-      const auto view = from_own_json<moderation_case::view>((*found)->bytes).value();
+      const auto view = decode_any_format<moderation_case::view>((*found)->bytes).value();
       if (one.decisions > (view.ruling ? 1 : 0) + (view.appeal_ruling ? 1 : 0))
         return "a decision about " + to_text(one.id) + " was lost or made twice";
       should_be_public = view.target.content_status == moderation::content_status::approved;

@@ -102,7 +102,7 @@ class room_workload final : public client_workload {
     if (!response)
       return report_violation("A1", name + " was refused: " + response.problem().detail);
     auto& what = one.posted[name];
-    const auto message = from_json<room::message>(response->bytes);
+    const auto message = decode_any_format<room::message>(response->bytes);
     if (!message || message->client_msg_id != name || message->text != what.text ||
         message->sender_id != what.sender)
       return report_violation("C1", name + " was answered with " + response->bytes);
@@ -154,7 +154,7 @@ class room_workload final : public client_workload {
     const auto rows = rows_of(1, rows_after(one, 0, all_rows));
     std::set<std::string> seen;
     for (const auto& row : rows) {
-      const auto message = from_json<room::message>(row.value);
+      const auto message = decode_any_format<room::message>(row.value);
       if (!message) return report_violation("C1", "a row cannot be parsed as a message");
       const auto& name = message->client_msg_id;
       const auto seq = one.messages.size() + 1;
@@ -221,8 +221,8 @@ class room_workload final : public client_workload {
     const auto first = keys::index_row_key(partition, index, "");
     store.scan({family::rows, first, keys::prefix_end_key(first)},
                [&](std::string_view, std::string_view value) {
-                 rows.emplace_back(value);
-                 if (const auto m = from_json<room::message>(value))
+                 rows.push_back(json_of_any_format<room::message>(value).text);
+                 if (const auto m = decode_any_format<room::message>(value))
                    of_rows.push_back(summary_of(m->id, m->seq, m->sender_id));
                  return true;
                });

@@ -62,7 +62,7 @@ class search_workload final : public client_workload {
            if (!response) return schedule_next(client);
            if (!*response || !(*response)->commit)
              return report_violation("search", "no commit token: " + describe_outcome(response));
-           search_for_change(client, *from_own_json<listing::view>((*response)->bytes),
+           search_for_change(client, *decode_any_format<listing::view>((*response)->bytes),
                              *(*response)->commit);
          });
   }
@@ -95,7 +95,7 @@ class search_workload final : public client_workload {
     for (const auto& id : ids_) {
       const auto response = response_of(1, query_of<listing::query>(id, {}, listing::read{}));
       if (!response || !*response) continue;
-      const auto now = from_own_json<listing::view>((*response)->bytes);
+      const auto now = decode_any_format<listing::view>((*response)->bytes);
       if (now->status == listing::phase::published) published[id] = search::make_document(*now);
     }
     auto samples = samples_;  // each attempt makes the same searches

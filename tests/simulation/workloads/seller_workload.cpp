@@ -76,7 +76,7 @@ class seller_workload final : public client_workload {
   template <class View>
   View fetch(const resalehub::request_envelope& request) {
     const auto response = response_of(1, request);
-    if (response && *response) return from_own_json<View>((*response)->bytes).value();
+    if (response && *response) return decode_any_format<View>((*response)->bytes).value();
     report_violation("sellers", "a request was " + describe_outcome(response));
     return {};
   }

@@ -333,7 +333,7 @@ void shopping::record_response(std::size_t number, const client_response& respon
       report_violation("A1", "a purchase was " + describe_outcome(response));
     return;
   }
-  const auto view = from_json<checkout::view>((*response)->bytes);
+  const auto view = decode_any_format<checkout::view>((*response)->bytes);
   if (!view) return report_violation("A1", "a purchase was answered with " + (*response)->bytes);
   auto& one = purchases_[number];
   const auto [at, fresh] = one.seen.emplace(view->version, view->status);

@@ -94,7 +94,7 @@ bool shopping::read_purchase(purchase& one) {
     return true;
   }
   if (!response || !*response) return false;
-  const auto view = from_json<checkout::view>((*response)->bytes);
+  const auto view = decode_any_format<checkout::view>((*response)->bytes);
   if (!view) return false;
   one.last = *view;
   one.seen.emplace(view->version, view->status);
@@ -186,7 +186,7 @@ void shopping::check_order(const purchase& one, const order_id& id, std::int64_t
   if (!response || !*response)
     return report_violation(
         "O10", to_text(id) + " of " + to_text(one.id) + ": " + describe_outcome(response));
-  const auto there = from_json<order::view>((*response)->bytes);
+  const auto there = decode_any_format<order::view>((*response)->bytes);
   if (!there || there->checkout_id != one.id || there->buyer_id != one.buyer)
     return report_violation("O10", to_text(id) + " is not an order of " + to_text(one.id));
   std::int64_t sum = 0;
@@ -210,7 +210,7 @@ void shopping::check_order(const purchase& one, const order_id& id, std::int64_t
 void shopping::check_stock(const item& one) {
   const auto response =
       response_of(any_machine(), query_of<listing::query>(one.id, one.seller, listing::read{}));
-  const auto there = response && *response ? from_json<listing::view>((*response)->bytes)
+  const auto there = response && *response ? decode_any_format<listing::view>((*response)->bytes)
                                            : result<listing::view>{problem{}};
   if (!there)
     return report_violation("O10", "a listing cannot be read: " + describe_outcome(response));

@@ -32,7 +32,7 @@ class webhook_workload final : public client_workload {
       const auto response = response_of(
           1, query_of<webhook_endpoint::query>(endpoint_, owner_, webhook_endpoint::read{}));
       if (!response || !*response) return "reading the endpoint was " + describe_outcome(response);
-      const auto shown = *from_own_json<webhook_endpoint::view>((*response)->bytes);
+      const auto shown = *decode_any_format<webhook_endpoint::view>((*response)->bytes);
       if (shown.status == webhook_endpoint::phase::disabled)
         response_of(1, endpoint_command(webhook_endpoint::enable{}, fresh_key()));
       for (const auto& [id, one] : listings_)
@@ -97,7 +97,7 @@ class webhook_workload final : public client_workload {
   result<std::string> receive(const std::string& key, const std::string& packed_request) {
     webhook::request request{};
     resalehub::check(unpack(packed_request, request), "a webhook can be read");
-    const auto source = from_own_json<event_view>(request.body)->entity;
+    const auto source = decode_any_format<event_view>(request.body)->entity;
     auto& accepted = listings_[listing_id{source.id}].accepted_version;
     auto& received = received_.try_emplace(key, received_webhook{request.body}).first->second;
     if (received.body != request.body) report_violation("webhooks", key + " has two bodies");

@@ -107,9 +107,11 @@ class wish_workload final : public client_workload {
   std::string find_wrong_alert(const user_id& owner, const std::vector<wishlist::item>& items) {
     std::map<std::string, std::set<std::string>> alerts;  // the values by link
     for (const auto& row : read_rows(inbox::notifications_index(owner), owner.slot))
-      if (inbox::notification one{}; unpack(row.value, one) &&
-                                     one.notice.name == "wishlist.cheaper" &&
-                                     !alerts[one.notice.link].insert(one.notice.values).second)
+      if (inbox::notification one{};
+          unpack(row.value, one) && one.notice.name == "wishlist.cheaper" &&
+          !alerts[one.notice.link]
+               .insert(json_of_any_format<messaging::notice_values>(one.notice.values).text)
+               .second)
         return to_text(owner) + " has an alert twice";
     for (const auto& item : items) {
       listing::quote now{};
@@ -139,7 +141,7 @@ class wish_workload final : public client_workload {
       if (read_rows(watchers::wishes_index(listing::watchers_of(one.thing)), one.id.slot).size() !=
           wishes[one.thing])
         return "the watchers of " + to_text(one.thing) + " differ from the wishlists";
-      const auto profile = from_own_json<user::public_profile>(
+      const auto profile = decode_any_format<user::public_profile>(
           read_bytes(query_of<user::query>(one.id, {}, user::read_public_profile{})));
       if (std::ssize(read_rows(review::person_index(one.id, trade_side::seller), one.id.slot)) !=
           (profile && profile->rating ? profile->rating->count : 0))

@@ -9,14 +9,17 @@
 namespace resalehub {
 namespace {
 
+const event_type& event_type_named(std::string_view name) {
+  for (const auto& kind : entity_kinds())
+    if (const auto* found = kind.find_event_type(name)) return *found;
+  fail("a notification's event is declared");
+}
+
 /// Returns the example of the API document for the data of this type of event.
 nlohmann::json example_of_event_data(std::string_view type) {
   schema_registry schemas;
-  for (const auto& kind : entity_kinds())
-    for (const auto& one : kind.event_types)
-      if (one.name == type)
-        return nlohmann::json::parse(example_for(one.data_schema(schemas), schemas, {}));
-  return nullptr;
+  return nlohmann::json::parse(
+      example_for(event_type_named(type).data_schema(schemas), schemas, {}));
 }
 
 }  // namespace
@@ -36,6 +39,15 @@ TEST_CASE("each notification has texts in both languages that its event fills", 
     if (rule.to == audience::counterparty) CHECK(data.contains("by"));
     if (rule.to == audience::counterparty || rule.to == audience::seller)
       CHECK(data.contains("seller_id"));
+    // The example has null for an optional field, and a notice leaves those out.
+    if (data.contains("deadline_at")) data["deadline_at"] = "2026-01-01T12:00:00.000Z";
+    if (data.contains("title")) data["title"] = "Red bicycle";
+    // A packed event is read by the names of its members, so their types must be those of notices.
+    const auto fields = decode_any_format<messaging::notice_fields>(data.dump()).value();
+    const auto written = nlohmann::json::parse(to_json(fields));
+    for (const auto& [name, value] : written.items())
+      if (data.contains(name)) CHECK(value == data[name]);
+    if (data.contains("by")) CHECK_FALSE(entity_id_from_text(data["by"].get<std::string>()));
     for (const auto& name : placeholders_in(rule.link))
       CHECK((name == "id" || data.contains(name)));
     const user_id recipient{1, ulid{1}};
@@ -45,6 +57,22 @@ TEST_CASE("each notification has texts in both languages that its event fills", 
     for (const auto& line : english.templates.at(type))
       for (const auto& name : placeholders_in(line))
         CHECK_THAT(notice.values, Catch::Contains('"' + name + "\":"));
+  }
+}
+
+TEST_CASE("the ids that notifications read in packed events have one kind", "[notifications]") {
+  const std::map<std::string, std::string> prefixes{{"seller_id", "usr_"},
+                                                    {"checkout_id", "chk_"},
+                                                    {"order_id", "ord_"},
+                                                    {"listing_id", "lst_"}};
+  schema_registry schemas;
+  for (const auto& rule : notification_rules())
+    event_type_named(rule.event_type).data_schema(schemas);
+  for (const auto& [component, text] : schemas.components()) {
+    CAPTURE(component);
+    const auto fields = nlohmann::json::parse(text).at("properties");
+    for (const auto& [name, prefix] : prefixes)
+      if (fields.contains(name)) CHECK_THAT(fields[name].dump(), Catch::Contains(prefix));
   }
 }
 

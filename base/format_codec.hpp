@@ -1,0 +1,47 @@
+#pragma once
+/// Encodes the structs that data format 6 stores and sends as JSON, and later formats as
+/// MessagePack: replies for clients, chat messages and other rows, public events. The readers
+/// accept both, because stored JSON stays. Nothing else reads JSON that this program has written.
+/// Pure functions, any thread.
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "base/data_format.hpp"
+#include "base/json.hpp"
+#include "base/message_pack.hpp"
+
+namespace resalehub {
+
+/// A packed struct is a map, and no map of MessagePack starts with this byte.
+inline bool is_json_object(std::string_view bytes) { return bytes.starts_with('{'); }
+
+template <class T>
+std::string encode_in_format(const T& value, std::uint32_t format) {
+  return has_typed_replies(format) ? packed(value) : to_json(value);
+}
+
+/// Fails with `internal` if the bytes are no packed T.
+template <class T>
+result<T> decode_packed(std::string_view bytes) {
+  T value{};
+  if (unpack(bytes, value)) return value;
+  return problem{code::internal, "The server could not read data of its own."};
+}
+
+/// In both encodings, unknown members are skipped and missing ones keep their default.
+template <class T>
+result<T> decode_any_format(std::string_view bytes) {
+  if (!is_json_object(bytes)) return decode_packed<T>(bytes);
+  return json_text::read_document<T>(bytes, json_text::text_source::this_program);
+}
+
+/// Returns a stored T as JSON. Stored JSON is returned as it is.
+template <class T>
+raw_json json_of_any_format(std::string_view bytes) {
+  if (is_json_object(bytes)) return {std::string{bytes}};
+  return {to_json(unpack_trusted<T>(bytes, "a stored value can be read"))};
+}
+
+}  // namespace resalehub
