@@ -175,7 +175,7 @@ task<result<websocket_accepted>> accept_live_connection(request_context& context
   if (names_protocol && !offers_subprotocol(request, live_subprotocol))
     co_return problem{code::malformed_request, "Offer the subprotocol resalehub.v1.json, or none."};
   CO_TRY(claims, co_await redeem_ticket(context.loop, *ticket));
-  auto connection = std::make_shared<live_connection>(context.loop, std::move(claims));
+  auto connection = std::make_shared<live_connection>(context.loop, claims);
   websocket_accepted out;
   out.session = std::make_unique<live_session>(std::move(connection));
   if (names_protocol) out.subprotocol = live_subprotocol;

@@ -46,7 +46,7 @@ handler_result list_earnings(request_context& context) {
   for (auto& one : earnings) {
     CO_TRY(shown, std::move(one));
     CO_TRY_VOID(co_await add_payout_status(context, shown, payouts));
-    items.push_back(to_document(std::move(shown)));
+    items.push_back(to_document(shown));
   }
   co_return list_response(context, std::move(items), page.last_key);
 }
