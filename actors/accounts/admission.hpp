@@ -1,6 +1,6 @@
 #pragma once
-/// Who may sign up, which addresses get one-time codes, and how many. The gateway applies these
-/// rules before it sends a command to an account. Values and pure functions, any thread.
+/// Checks sign-ups and the addresses of one-time codes, and defines the quotas for codes. The
+/// gateway calls it before it sends a command to an account. Values and pure functions, any thread.
 
 #include "actors/accounts/quota.hpp"
 #include "actors/entity/ids.hpp"

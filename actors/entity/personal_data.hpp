@@ -51,7 +51,7 @@ struct personal_rows {
   std::function<user_id(std::string_view value)> owner_of;
   /// Returns the value with empty personal fields. Without this function the row is erased.
   std::function<std::string(std::string_view value)> emptied = {};
-  /// Returns a row for the export. Without this function it is converted without its type.
+  /// Returns a row as JSON for the export. If it is null, the MessagePack is converted as it is.
   raw_json (*as_json)(std::string_view value) = nullptr;
 };
 

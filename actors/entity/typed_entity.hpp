@@ -67,7 +67,7 @@ struct sent {
 
   bool names(const auto& command) const { return is_one_of<Commands...>(command); }
 };
-/// Nobody may send a command that no row names.
+/// Returns the senders of all rows that list the command, or `sent_by::nobody` if there is none.
 senders find_senders(const auto& command, const auto&... rows) {
   return (... | (rows.names(command) ? rows.by : sent_by::nobody));
 }

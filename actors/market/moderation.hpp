@@ -107,7 +107,7 @@ result<reply_value> answer_reporter(const content& what, const standing& now);
 /// The refusal of a text that cannot wait for a moderator, such as an edit of a chat message.
 problem content_blocked_problem();
 
-/// The part of its protocol that every entity with content has.
+/// The protocol that all entities with moderated content share.
 using protocol = entity_protocol<entity_id, void, command_list<no_reply<verdict>>,
                                  query_list<internal_reply<submission, read_reported>>>;
 protocol find_protocol(const read_reported&);

@@ -110,7 +110,7 @@ RESALEHUB_DESCRIBE(view, id, order_id, status, amount, commission, payout_id, cr
                    available_at)
 RESALEHUB_DESCRIBE(event_data, order_id, seller_id, amount)
 
-/// Adds to a view what the payout knows that has the earning's money now.
+/// Sets the earning's `payout_id` and status from the payout that now contains its money.
 void note_payout(view& shown, const payout::view& holder);
 
 RESALEHUB_PROTOCOL(earning_id, view, command_list<no_reply<report, end_hold, receive_answer>>,
