@@ -1,11 +1,11 @@
 #include "gateway/providers/stripe_api.hpp"
 
 #include <algorithm>
-#include <cctype>
 #include <charconv>
 #include <nlohmann/json.hpp>
 
 #include "base/log.hpp"
+#include "base/text.hpp"
 #include "gateway/routing/parameters.hpp"
 
 namespace resalehub::stripe {
@@ -82,8 +82,7 @@ form::value_type owner_parameter(const entity_id& owner) {
 
 form with_amount(const money& amount, form parameters) {
   parameters["amount"] = std::to_string(amount.amount);
-  for (const unsigned char c : amount.currency.text())
-    parameters["currency"] += static_cast<char>(std::tolower(c));
+  parameters["currency"] = lowercased(amount.currency.text());
   return parameters;
 }
 

@@ -30,8 +30,10 @@ result<document_ptr> take_document([[maybe_unused]] answer& from) {
   static_assert(Type::is_for_clients || Type::is_empty, "this reply is not for clients");
   if constexpr (Type::is_empty) {
     return document_ptr{};
+  } else if (auto* value = std::any_cast<typename Type::value_type>(&from.value)) {
+    return to_document(std::move(*value));
   } else {
-    TRY(reply, take_reply<Type>(from));
+    TRY(reply, Type::decode(from.bytes));
     return to_document(std::move(reply));
   }
 }

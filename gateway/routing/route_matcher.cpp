@@ -11,6 +11,7 @@ constexpr std::size_t parts_max = 12;  ///< limit for the parts of a path; no pa
 
 std::vector<std::string_view> split_path(std::string_view path) {
   std::vector<std::string_view> out;
+  out.reserve(parts_max + 1);
   if (!path.empty()) path.remove_prefix(1);
   while (true) {
     const auto end = path.find('/');
@@ -22,9 +23,10 @@ std::vector<std::string_view> split_path(std::string_view path) {
 
 bool is_parameter(std::string_view part) { return part.starts_with('{'); }
 
+/// Compares from the end, because nearly all patterns start alike.
 bool pattern_matches_path(const std::vector<std::string_view>& pattern,
                           const std::vector<std::string>& path) {
-  return std::equal(pattern.begin(), pattern.end(), path.begin(), path.end(),
+  return std::equal(pattern.rbegin(), pattern.rend(), path.rbegin(), path.rend(),
                     [](std::string_view expected, const std::string& part) {
                       return is_parameter(expected) ? !part.empty() : expected == part;
                     });
@@ -32,30 +34,33 @@ bool pattern_matches_path(const std::vector<std::string_view>& pattern,
 
 }  // namespace
 
-route_matcher::route_matcher(const std::vector<api_resource>& resources, listener served_on) {
+route_matcher::route_matcher(const std::vector<api_resource>& resources, listener served_on)
+    : routes_by_size_(parts_max + 2) {
   for (const auto& group : resources)
     for (const auto& row : group.routes) {
       check(row.handler.run != nullptr, "every route has a handler");
-      if (row.served_on == served_on || row.served_on == listener::both)
-        routes_.push_back({&row, split_path(row.at.pattern)});
+      if (row.served_on != served_on && row.served_on != listener::both) continue;
+      const auto parts = split_path(row.at.pattern);
+      routes_by_size_[parts.size()].push_back({&row, parts});
+      if (row.accept_websocket != nullptr) websockets_.push_back(&row);
     }
-  for (const auto& [row, parts] : routes_)
-    if (row->accept_websocket != nullptr) websockets_.push_back(row);
 }
 
 result<matched_route> route_matcher::match(http_method method, std::string_view path) const {
-  const problem unknown{code::not_found, "There is no resource at this address."};
+  static const problem unknown{code::not_found, "There is no resource at this address."};
   if (!path.starts_with('/')) return unknown;
+  const auto encoded = split_path(path);
   std::vector<std::string> given;
-  for (const auto part : split_path(path)) {
+  given.reserve(encoded.size());
+  for (const auto part : encoded) {
     auto decoded = percent_decode(part, url_part::path);
     if (!decoded) return problem{code::malformed_request, "The path is not percent-encoded UTF-8."};
     given.push_back(*std::move(decoded));
   }
   const auto wanted = method == http_method::head ? http_method::get : method;
   matched_route out;
-  for (const auto& [row, parts] : routes_) {
-    if (parts.size() != given.size() || !pattern_matches_path(parts, given)) continue;
+  for (const auto& [row, parts] : routes_by_size_[given.size()]) {
+    if (!pattern_matches_path(parts, given)) continue;
     if (row->at.method == wanted) {
       out.row = row;
       for (std::size_t i = 0; i < parts.size(); ++i)

@@ -34,7 +34,7 @@ class route_matcher {
     const route* row;
     std::vector<std::string_view> parts;
   };
-  std::vector<split_route> routes_;
+  std::vector<std::vector<split_route>> routes_by_size_;  ///< by the number of parts
   std::vector<const route*> websockets_;  ///< separate, because every request is compared with them
 };
 

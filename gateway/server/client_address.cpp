@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <atomic>
-#include <charconv>
 #include <optional>
 
 #include "base/log.hpp"
@@ -115,12 +114,9 @@ result<trusted_proxies> trusted_proxies::parse(const std::vector<std::string>& e
     const auto address = ip::make_address(entry.substr(0, slash), error);
     if (error) return invalid;
     const int bits_max = address.is_v4() ? 32 : 128;
-    int bits = bits_max;
-    if (slash < entry.size()) {
-      const char* const end = entry.data() + entry.size();
-      const auto [stop, failed] = std::from_chars(entry.data() + slash + 1, end, bits);
-      if (failed != std::errc{} || stop != end || bits < 0 || bits > bits_max) return invalid;
-    }
+    const int bits =
+        slash < entry.size() ? parse_number<int>(entry.substr(slash + 1)).value_or(-1) : bits_max;
+    if (bits < 0 || bits > bits_max) return invalid;
     out.networks_.push_back({.first = to_v6(address), .prefix_bits = bits + 128 - bits_max});
   }
   return out;

@@ -9,6 +9,7 @@
 #include <exception>
 #include <utility>
 
+#include "base/text.hpp"
 #include "cluster/network/as_error.hpp"
 #include "gateway/server/request_target.hpp"
 #include "gateway/server/websocket_handshake.hpp"
@@ -24,12 +25,6 @@ constexpr std::size_t queued_bytes_max = 64 * 1024;
 constexpr std::size_t body_read_bytes = 32 * 1024;
 constexpr std::string_view continue_bytes = "HTTP/1.1 100 Continue\r\n\r\n";
 constexpr std::string_view supported_methods = "GET, HEAD, POST, PUT, PATCH, DELETE, OPTIONS";
-
-void copy_lower(std::string& to, std::string_view from) {
-  to.assign(from);
-  for (char& byte : to)
-    if (byte >= 'A' && byte <= 'Z') byte = static_cast<char>(byte + 32);
-}
 
 }  // namespace
 
@@ -235,7 +230,7 @@ void http_session::copy_head_to_request() {
   request.query.assign(head.target.query);
   request.fields.resize(head.fields.size());
   for (std::size_t i = 0; i < head.fields.size(); ++i) {
-    copy_lower(request.fields[i].first, head.fields[i].name);
+    request.fields[i].first = lowercased(head.fields[i].name);
     // The host of an absolute target replaces the Host header (RFC 9112 section 3.2.2).
     const bool overridden = !head.target.authority.empty() && request.fields[i].first == "host";
     request.fields[i].second.assign(overridden ? head.target.authority : head.fields[i].value);

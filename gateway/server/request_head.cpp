@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstring>
 #include <utility>
 
 #include "gateway/server/ascii.hpp"
@@ -33,6 +34,14 @@ bool is_in_byte_class(char byte, std::uint8_t where) {
 // error of its own.
 constexpr std::string_view version_pattern = "HTTP/1.1";
 constexpr std::uint8_t leading_lines_max = 4;
+
+/// Returns true if the next eight bytes are all from 0x20 to 0x7E.
+bool are_eight_printable(const char* bytes) {
+  constexpr std::uint64_t ones = 0x0101010101010101;
+  std::uint64_t word = 0;
+  std::memcpy(&word, bytes, sizeof word);
+  return ((word | (word + ones) | (word - ones * 0x20)) & (ones * 0x80)) == 0;
+}
 
 }  // namespace
 
@@ -218,6 +227,7 @@ void head_reader::scan_header_value(std::string_view bytes) {
   }
   unsigned char seen = 0;
   auto at = position_;  // a member would be written to memory for each byte
+  while (at + 8 <= end && are_eight_printable(&bytes[at])) at += 8;  // tokens and cookies are long
   while (at < end && is_in_byte_class(bytes[at], in_value))
     seen |= static_cast<unsigned char>(bytes[at++]);
   position_ = at;

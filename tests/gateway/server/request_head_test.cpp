@@ -132,6 +132,20 @@ TEST_CASE("header values are trimmed, names are kept as sent") {
   CHECK(fields[3].value == "a b");
 }
 
+TEST_CASE("a byte in a long header value is judged as if it had arrived alone") {
+  const auto limits = test_limits();
+  for (const std::string name : {"Cookie", "Idempotency-Key", "X-Other"})
+    for (std::size_t place = 0; place < 17; ++place)
+      for (int byte = 0; byte < 256; ++byte) {
+        std::string value(24, '~');
+        value[place] = static_cast<char>(byte);
+        const auto head =
+            "GET / HTTP/1.1\r\nHost: shop.test\r\n" + name + ": " + value + "\r\n\r\n";
+        CAPTURE(name, place, byte);
+        REQUIRE(read_whole(head, limits) == read_bytewise(head, limits));
+      }
+}
+
 TEST_CASE("a restarted head reader keeps nothing of the previous request") {
   const auto limits = test_limits();
   head_reader reader(limits);
