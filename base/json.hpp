@@ -30,6 +30,15 @@ std::string to_json(const T& value) {
   return out;
 }
 
+/// Appends a member to the object that is still open at the end of `out`.
+template <class T>
+void write_json_member(std::string& out, std::string_view name, const T& value) {
+  if (out.back() != '{') out += ',';
+  write_json(out, name);
+  out += ':';
+  write_json(out, value);
+}
+
 /// Reads one JSON value of type T. Returns malformed_json for text that is not valid JSON,
 /// duplicate_key for an object with the same key twice, and json_too_deep for more than 32 levels.
 /// Up to 16 invalid fields are reported together, each with its JSON pointer. If all of them have

@@ -218,7 +218,8 @@ namespace resalehub {
 
 template <class T>
 void write_json(std::string& out, const T& value) {
-  json_text::write(out, value);
+  using json_text::write;  // a type may have a `write` of its own
+  write(out, value);
 }
 
 namespace json_text {

@@ -1,51 +1,15 @@
 #include "base/schema.hpp"
 
+#include <algorithm>
 #include <cctype>
 
+#include "base/check.hpp"
+
 namespace resalehub {
-namespace schema_text {
+namespace {
 
-std::string text_schema(std::size_t min, std::size_t max, text_form form) {
-  std::string out = R"({"type":"string","minLength":)" + std::to_string(min) + R"(,"maxLength":)" +
-                    std::to_string(max);
-  switch (form) {
-    case text_form::printable_ascii: out += R"(,"pattern":"^[!-~]*$")"; break;
-    case text_form::secret: out += R"(,"format":"password")"; break;
-    case text_form::line:
-    case text_form::title:
-    case text_form::paragraph: break;
-  }
-  return out + "}";
-}
-
-std::string integer_schema(std::int64_t low, std::int64_t high) {
-  return R"({"type":"integer","minimum":)" + std::to_string(low) + R"(,"maximum":)" +
-         std::to_string(high) + "}";
-}
-
-std::string id_schema(kind_prefix kind) {
-  const std::string letters = kind.packed == 0 ? "[a-z]{1,4}" : kind.text();
-  return R"({"type":"string","pattern":"^)" + letters +
-         R"(_[0-9A-HJKMNP-TV-Z]{3}[0-7][0-9A-HJKMNP-TV-Z]{25}$"})";
-}
-
-std::string enum_schema(const std::string_view* names, std::size_t count) {
-  std::string out = R"({"type":"string","enum":[)";
-  for (std::size_t i = 0; i < count; ++i) {
-    if (i > 0) out += ',';
-    json_text::write_text(out, names[i]);
-  }
-  return out + "]}";
-}
-
-std::string optional_schema(std::string schema) {
-  return R"({"anyOf":[)" + std::move(schema) + R"(,{"type":"null"}]})";
-}
-
-std::string component_reference(const std::string& component) {
-  return R"({"$ref":"#/components/schemas/)" + component + R"("})";
-}
-
+/// Returns the name of a type's component in the API document: `a_b_name` for
+/// resalehub::a::b::name.
 std::string component_name(std::string_view qualified) {
   std::string out;
   while (!qualified.empty()) {
@@ -62,72 +26,123 @@ std::string component_name(std::string_view qualified) {
   return out;
 }
 
-void object_builder::add(std::string_view name, const std::string& schema, presence must) {
-  if (!properties_.empty()) properties_ += ',';
-  json_text::write_text(properties_, name);
-  properties_ += ':';
-  properties_ += schema;
-  if (must == presence::optional) return;
-  if (!required_.empty()) required_ += ',';
-  json_text::write_text(required_, name);
+}  // namespace
+
+json_schema& json_schema::property(std::string_view wanted) {
+  const auto found = std::ranges::find(properties.value(), wanted, &json_schema::name);
+  check(found != properties->end(), "the schema has this property");
+  return *found;
 }
 
-std::string object_builder::text(schema_use use) const {
-  std::string out = R"({"type":"object","properties":{)" + properties_ + "}";
-  if (!required_.empty()) out += R"(,"required":[)" + required_ + "]";
-  if (use == schema_use::request) out += R"(,"additionalProperties":false)";
-  return out + "}";
+void write(std::string& out, const json_schema& schema) {
+  const auto add = [&](std::string_view key, const auto& value) {
+    write_json_member(out, key, value);
+  };
+  out += '{';
+  if (!schema.component.empty()) add("$ref", "#/components/schemas/" + schema.component);
+  if (!schema.type.empty()) add("type", schema.type);
+  if (!schema.any_of.empty()) add("anyOf", schema.any_of);
+  if (!schema.choices.empty()) add("enum", schema.choices);
+  if (schema.bounds) {
+    add(schema.type == "string" ? "minLength" : "minimum", schema.bounds->first);
+    add(schema.type == "string" ? "maxLength" : "maximum", schema.bounds->second);
+  }
+  if (!schema.pattern.empty()) add("pattern", schema.pattern);
+  if (!schema.format.empty()) add("format", schema.format);
+  for (const auto& one : schema.elements)
+    add(schema.type == "array" ? "items" : "additionalProperties", one);
+  if (schema.properties) {
+    std::vector<std::string_view> required;
+    add("properties", raw_json{"{"});
+    for (const auto& one : *schema.properties) {
+      add(one.name, one);
+      if (one.is_required) required.push_back(one.name);
+    }
+    out += '}';
+    if (!required.empty()) add("required", required);
+  }
+  if (schema.forbids_other_properties) add("additionalProperties", false);
+  out += '}';
 }
 
-}  // namespace schema_text
+namespace schema_parts {
 
-std::string schema_registry::add_component(std::string_view qualified_name,
+json_schema typed(std::string_view type, std::string_view format) {
+  return {.type = type, .format = format};
+}
+
+json_schema text_schema(std::size_t min, std::size_t max, text_form form) {
+  return {.type = "string",
+          .bounds = std::pair{min, max},
+          .pattern = form == text_form::printable_ascii ? "^[!-~]*$" : "",
+          .format = form == text_form::secret ? "password" : ""};
+}
+
+json_schema integer_schema(std::int64_t low, std::int64_t high) {
+  return {.type = "integer", .bounds = std::pair{low, high}};
+}
+
+json_schema currency_schema() { return {.type = "string", .pattern = "^[A-Z]{3}$"}; }
+
+json_schema id_schema(kind_prefix kind) {
+  const std::string letters = kind.packed == 0 ? "[a-z]{1,4}" : kind.text();
+  return {.type = "string",
+          .pattern = "^" + letters + "_[0-9A-HJKMNP-TV-Z]{3}[0-7][0-9A-HJKMNP-TV-Z]{25}$"};
+}
+
+json_schema enum_schema(std::span<const std::string_view> names) {
+  return {.type = "string", .choices = {names.begin(), names.end()}};
+}
+
+json_schema optional_schema(json_schema schema) {
+  return {.any_of = {std::move(schema), typed("null")}};
+}
+
+json_schema container_schema(std::string_view type, json_schema element) {
+  return {.type = type, .elements = {std::move(element)}};
+}
+
+json_schema object_schema(std::vector<json_schema> properties, schema_use use) {
+  return {.type = "object",
+          .properties = std::move(properties),
+          .forbids_other_properties = use == schema_use::request};
+}
+
+json_schema named(std::string_view name, json_schema property) {
+  property.name = name;
+  return property;
+}
+
+}  // namespace schema_parts
+
+json_schema schema_registry::add_component(std::string_view qualified_name,
                                            std::span<const member> members, bool is_partial,
                                            schema_use use) {
-  auto name = schema_text::component_name(qualified_name);
+  using namespace schema_parts;
+  auto name = component_name(qualified_name);
   if (use == schema_use::request) name += "_request";
   // The empty schema ends the recursion of a struct that contains itself.
-  if (components_.emplace(name, "{}").second) {
-    using presence = schema_text::object_builder::presence;
-    schema_text::object_builder object;
+  if (components_.try_emplace(name).second) {
+    std::vector<json_schema> properties;
     for (const auto& one : members) {
       const auto schema = (this->*one.schema)(use);
-      const bool may_miss = is_partial || (use == schema_use::request && one.is_optional);
-      object.add(one.name, is_partial ? schema_text::optional_schema(schema) : schema,
-                 may_miss ? presence::optional : presence::required);
+      properties.push_back(named(one.name, is_partial ? optional_schema(schema) : schema));
+      properties.back().is_required =
+          !is_partial && (use == schema_use::response || !one.is_optional);
     }
-    components_[name] = object.text(use);
+    components_[name] = object_schema(std::move(properties), use);
   }
-  return schema_text::component_reference(name);
+  return {.component = name};
 }
 
-std::string schema_registry::money_schema() {
-  schema_text::object_builder schema;
-  using presence = schema_text::object_builder::presence;
-  schema.add("amount", of<std::int64_t>(schema_use::response), presence::required);
-  schema.add("currency", of<currency>(schema_use::response), presence::required);
-  components_.emplace("money", schema.text(schema_use::response));
-  return schema_text::component_reference("money");
-}
-
-std::string schema_registry::price_schema() {
-  schema_text::object_builder schema;
-  using presence = schema_text::object_builder::presence;
-  schema.add("amount", schema_text::integer_schema(0, money_amount_max), presence::required);
-  schema.add("currency", of<currency>(schema_use::request), presence::required);
-  components_.emplace("price", schema.text(schema_use::request));
-  return schema_text::component_reference("price");
-}
-
-std::string schema_registry::components_json() const {
-  std::string out = "{";
-  for (const auto& [name, schema] : components_) {
-    if (out.size() > 1) out += ',';
-    json_text::write_text(out, name);
-    out += ':';
-    out += schema;
-  }
-  return out + "}";
+json_schema schema_registry::amount_schema(schema_use use) {
+  using namespace schema_parts;
+  const bool is_price = use == schema_use::request;
+  const auto amount = is_price ? integer_schema(0, money_amount_max) : of<std::int64_t>(use);
+  const auto* name = is_price ? "price" : "money";
+  components_[name] =
+      object_schema({named("amount", amount), named("currency", currency_schema())}, use);
+  return {.component = name};
 }
 
 }  // namespace resalehub

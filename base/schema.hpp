@@ -5,9 +5,11 @@
 #include <cstdint>
 #include <limits>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "base/json.hpp"
 #include "base/type_traits.hpp"
@@ -22,30 +24,41 @@ enum class schema_use {
   response,
 };
 
-namespace schema_text {
+/// The part of JSON Schema that the API documents use. An empty schema accepts any value.
+struct json_schema {
+  std::string_view type = {};
+  std::string component = {};  ///< refers to a component of the registry
+  std::vector<json_schema> any_of = {};
+  std::vector<std::string_view> choices = {};
+  /// Of an integer's value, or of a string's length.
+  std::optional<std::pair<std::int64_t, std::int64_t>> bounds = {};
+  std::string pattern = {};
+  std::string_view format = {};
+  std::vector<json_schema> elements = {};  ///< one, for an array or a map
+  std::optional<std::vector<json_schema>> properties = {};
+  bool forbids_other_properties = false;
+  std::string_view name = {};  ///< if this is a property
+  bool is_required = true;     ///< if this is a property
 
-std::string text_schema(std::size_t min, std::size_t max, text_form form);
-std::string integer_schema(std::int64_t low, std::int64_t high);
-/// Returns the schema of an id. If `kind` is empty, the schema accepts ids of all entity kinds.
-std::string id_schema(kind_prefix kind);
-std::string enum_schema(const std::string_view* names, std::size_t count);
-std::string optional_schema(std::string schema);
-std::string component_reference(const std::string& component);
-/// Returns the name of a type's component in the API document: `a_b_name` for
-/// resalehub::a::b::name.
-std::string component_name(std::string_view qualified);
-
-/// Builds the schema of an object member by member.
-class object_builder {
- public:
-  enum class presence { required, optional };
-  void add(std::string_view name, const std::string& schema, presence must);
-  std::string text(schema_use use) const;
-
- private:
-  std::string properties_;
-  std::string required_;
+  /// The property must exist.
+  json_schema& property(std::string_view wanted);
+  friend void write(std::string& out, const json_schema& schema);
 };
+
+namespace schema_parts {
+
+json_schema typed(std::string_view type, std::string_view format = {});
+json_schema text_schema(std::size_t min, std::size_t max, text_form form);
+json_schema integer_schema(std::int64_t low, std::int64_t high);
+json_schema currency_schema();
+/// Returns the schema of an id. If `kind` is empty, the schema accepts ids of all entity kinds.
+json_schema id_schema(kind_prefix kind);
+json_schema enum_schema(std::span<const std::string_view> names);
+json_schema optional_schema(json_schema schema);
+/// `type` is "array", or "object" for a map.
+json_schema container_schema(std::string_view type, json_schema element);
+json_schema object_schema(std::vector<json_schema> properties, schema_use use);
+json_schema named(std::string_view name, json_schema property);
 
 template <class T>
 constexpr std::string_view qualified_name() {
@@ -54,7 +67,7 @@ constexpr std::string_view qualified_name() {
   return whole.substr(begin, whole.find_first_of(";]", begin) - begin);
 }
 
-}  // namespace schema_text
+}  // namespace schema_parts
 
 /// Collects the schemas of one API document. A struct that is used in requests and in responses has
 /// two components, `checkout_line_request` and `checkout_line`.
@@ -63,16 +76,14 @@ class schema_registry {
   /// Returns the schema of T. For a struct this is a reference to a component, which this call
   /// adds.
   template <class T>
-  std::string of(schema_use use);
+  json_schema of(schema_use use);
 
-  const std::map<std::string, std::string>& components() const { return components_; }
-  /// Returns all components as {"name": schema, ...}, for `components.schemas` in the API document.
-  std::string components_json() const;
+  const std::map<std::string, json_schema>& components() const { return components_; }
 
  private:
   struct member {
     std::string_view name;
-    std::string (schema_registry::*schema)(schema_use);
+    json_schema (schema_registry::*schema)(schema_use);
     bool is_optional;
   };
   template <class... Types>
@@ -82,82 +93,70 @@ class schema_registry {
     return {member{members.places[n++].name, &schema_registry::of<Types>, is_optional<Types>}...};
   }
   template <class T>
-  std::string struct_schema(std::string_view qualified_name, bool is_partial, schema_use use);
+  json_schema struct_schema(std::string_view qualified_name, bool is_partial, schema_use use) {
+    static constexpr auto members = make_members(members_of<T>);
+    return add_component(qualified_name, members, is_partial, use);
+  }
   /// Adds the component of a struct if it is missing, and returns a reference to it.
-  std::string add_component(std::string_view qualified_name, std::span<const member> members,
+  json_schema add_component(std::string_view qualified_name, std::span<const member> members,
                             bool is_partial, schema_use use);
-  template <class T>
-  std::string map_schema(schema_use use);
-  std::string money_schema();
-  std::string price_schema();
+  /// Returns the component `price` for requests, and `money` for responses.
+  json_schema amount_schema(schema_use use);
 
-  std::map<std::string, std::string> components_;
+  std::map<std::string, json_schema> components_;
 };
 
 template <class T>
-std::string schema_registry::struct_schema(std::string_view qualified_name, bool is_partial,
-                                           schema_use use) {
-  static constexpr auto members = make_members(members_of<T>);
-  return add_component(qualified_name, members, is_partial, use);
-}
-
-template <class T>
-std::string schema_registry::map_schema(schema_use use) {
-  return R"({"type":"object","additionalProperties":)" + of<typename T::mapped_type>(use) + "}";
-}
-
-template <class T>
-std::string schema_registry::of(schema_use use) {
+json_schema schema_registry::of(schema_use use) {
+  using namespace schema_parts;
   if constexpr (std::is_same_v<T, bool>) {
-    return R"({"type":"boolean"})";
+    return typed("boolean");
   } else if constexpr (is_personal<T>) {
     return of<typename T::unmarked_type>(use);
   } else if constexpr (described_enum<T>) {
-    return schema_text::enum_schema(enum_names<T>.data(), enum_names<T>.size());
+    return enum_schema(enum_names<T>);
   } else if constexpr (std::is_integral_v<T>) {
     using limits = std::numeric_limits<T>;
     constexpr bool wide = sizeof(T) > 4;
-    return schema_text::integer_schema(
+    return integer_schema(
         std::is_unsigned_v<T> ? 0
         : wide                ? -json_text::safe_integer_max
                               : std::int64_t{limits::min()},
         wide ? json_text::safe_integer_max : static_cast<std::int64_t>(limits::max()));
   } else if constexpr (std::is_same_v<T, hundredths>) {
-    return R"({"type":"number"})";
+    return typed("number");
   } else if constexpr (std::is_same_v<T, std::string> || std::is_same_v<T, code>) {
-    return R"({"type":"string"})";
+    return typed("string");
   } else if constexpr (std::is_same_v<T, raw_json> || std::is_same_v<T, meta_value>) {
-    return "{}";
+    return {};
   } else if constexpr (std::is_same_v<T, instant>) {
-    return R"({"type":"string","format":"date-time"})";
+    return typed("string", "date-time");
   } else if constexpr (std::is_same_v<T, milliseconds>) {
-    return schema_text::integer_schema(0, json_text::safe_integer_max);
+    return integer_schema(0, json_text::safe_integer_max);
   } else if constexpr (std::is_same_v<T, currency>) {
-    return R"({"type":"string","pattern":"^[A-Z]{3}$"})";
+    return currency_schema();
   } else if constexpr (std::is_same_v<T, money>) {
-    return money_schema();
+    return amount_schema(schema_use::response);
   } else if constexpr (std::is_same_v<T, price>) {
-    return use == schema_use::request ? price_schema() : money_schema();
+    return amount_schema(use);
   } else if constexpr (std::is_same_v<T, entity_id>) {
-    return schema_text::id_schema({});
+    return id_schema({});
   } else if constexpr (is_typed_id<T>) {
-    return schema_text::id_schema(T::kind);
+    return id_schema(T::kind);
   } else if constexpr (is_text<T>) {
-    return use == schema_use::request ? schema_text::text_schema(T::min, T::max, T::form)
-                                      : of<std::string>(use);
+    return use == schema_use::request ? text_schema(T::min, T::max, T::form) : of<std::string>(use);
   } else if constexpr (is_bounded_integer<T>) {
-    return use == schema_use::request ? schema_text::integer_schema(T::low, T::high)
-                                      : of<std::int64_t>(use);
+    return use == schema_use::request ? integer_schema(T::low, T::high) : of<std::int64_t>(use);
   } else if constexpr (is_optional<T>) {
-    return schema_text::optional_schema(of<typename T::value_type>(use));
+    return optional_schema(of<typename T::value_type>(use));
   } else if constexpr (is_sequence<T>) {
-    return R"({"type":"array","items":)" + of<typename T::value_type>(use) + "}";
+    return container_schema("array", of<typename T::value_type>(use));
   } else if constexpr (is_map<T>) {
-    return map_schema<T>(use);
+    return container_schema("object", of<typename T::mapped_type>(use));
   } else if constexpr (is_partial<T>) {
-    return struct_schema<typename T::full_struct>(schema_text::qualified_name<T>(), true, use);
+    return struct_schema<typename T::full_struct>(qualified_name<T>(), true, use);
   } else if constexpr (encodable_struct<T>) {
-    return struct_schema<T>(schema_text::qualified_name<T>(), false, use);
+    return struct_schema<T>(qualified_name<T>(), false, use);
   } else {
     static_assert(always_false<T>, "this type has no schema: use RESALEHUB_DESCRIBE");
   }

@@ -57,7 +57,7 @@ bool matches_event_type(std::span<const std::string> patterns, std::string_view 
 struct event_type {
   std::string_view name;
   std::string_view summary;
-  std::string (*data_schema)(schema_registry&) = nullptr;
+  json_schema (*data_schema)(schema_registry&) = nullptr;
   /// A JSON object with example values for those fields of the data whose type suggests none.
   std::string_view example_values = {};
   raw_json (*data_as_json)(std::string_view data) = nullptr;
@@ -84,7 +84,7 @@ struct event_type_table {
 };
 
 template <class Data>
-std::string event_data_schema(schema_registry& schemas) {
+json_schema event_data_schema(schema_registry& schemas) {
   return schemas.of<Data>(schema_use::response);
 }
 

@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
 
 #include "base/check.hpp"
 #include "base/json.hpp"
 #include "base/schema.hpp"
+#include "base/text.hpp"
 #include "gateway/routing/openapi_examples.hpp"
 
 namespace resalehub {
@@ -34,23 +36,15 @@ them.
 
 **Money** is in minor units: the amount 4500 in EUR is 45.00 euros. **Times** are in UTC.)";
 
-std::string to_json_string(std::string_view text) { return to_json(std::string{text}); }
-
 /// Appends `item` to the members of a JSON array or object.
 void append_comma_separated(std::string& list, std::string_view item) {
   if (!list.empty()) list += ',';
   list += item;
 }
 
-std::string lower_case_method_name(http_method method) {
-  std::string out{name_of(method)};
-  for (auto& c : out) c = static_cast<char>(c + ('a' - 'A'));
-  return out;
-}
-
 /// Returns the function name for client generators, such as "get_v1_listings_id".
 std::string operation_id(const route& row) {
-  std::string out = lower_case_method_name(row.at.method);
+  std::string out = lowercased(name_of(row.at.method));
   for (const char c : row.at.pattern) {
     const bool plain = (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '_';
     if (plain) out += c;
@@ -67,15 +61,10 @@ std::string schema_of(const parameter_spec& row) {
   switch (row.kind) {
     case parameter_kind::word: out = R"({"type":"string","minLength":1)"; break;
     case parameter_kind::choice: {
-      std::string names;
-      std::string_view rest = row.choices;
-      while (true) {
-        const auto bar = rest.find('|');
-        append_comma_separated(names, to_json_string(rest.substr(0, bar)));
-        if (bar == std::string_view::npos) break;
-        rest.remove_prefix(bar + 1);
-      }
-      out = R"({"type":"string","enum":[)" + names + "]";
+      std::vector<std::string_view> names;
+      for (const auto name : std::views::split(row.choices, '|'))
+        names.emplace_back(name.begin(), name.end());
+      out = R"({"type":"string","enum":)" + to_json(names);
       break;
     }
     case parameter_kind::opaque:
@@ -87,9 +76,8 @@ std::string schema_of(const parameter_spec& row) {
       break;
   }
   if (!row.default_value.empty())
-    out += R"(,"default":)" + (row.kind == parameter_kind::integer
-                                   ? std::string{row.default_value}
-                                   : to_json_string(row.default_value));
+    out += R"(,"default":)" + (row.kind == parameter_kind::integer ? std::string{row.default_value}
+                                                                   : to_json(row.default_value));
   return out + "}";
 }
 
@@ -98,8 +86,8 @@ std::string path_parameter_of(std::string_view name, const api_resource& group) 
   const auto found = std::find_if(known.begin(), known.end(),
                                   [&](const path_parameter& one) { return one.name == name; });
   check(found != known.end(), "a resource describes every path parameter of its routes");
-  return R"({"in":"path","required":true,"schema":{"type":"string"},"name":)" +
-         to_json_string(name) + R"(,"description":)" + to_json_string(found->description) + "}";
+  return R"({"in":"path","required":true,"schema":{"type":"string"},"name":)" + to_json(name) +
+         R"(,"description":)" + to_json(found->description) + "}";
 }
 
 std::string parameters_of(const route& row, const api_resource& group) {
@@ -111,8 +99,8 @@ std::string parameters_of(const route& row, const api_resource& group) {
     rest.remove_prefix(end);
   }
   for (const auto& one : row.parameters)
-    append_comma_separated(out, R"({"in":"query","name":)" + to_json_string(one.name) +
-                                    R"(,"description":)" + to_json_string(one.description) +
+    append_comma_separated(out, R"({"in":"query","name":)" + to_json(one.name) +
+                                    R"(,"description":)" + to_json(one.description) +
                                     R"(,"schema":)" + schema_of(one) + "}");
   if (row.key == idempotency_key_rule::required)
     append_comma_separated(
@@ -140,10 +128,14 @@ std::string parameters_of(const route& row, const api_resource& group) {
 // -- bodies and responses -------------------------------------------------------------------------
 
 /// Returns {"application/json":{"schema":...,"example":...}}
-std::string media_type_content_json(std::string_view media_type, const std::string& schema,
+std::string media_type_content_json(std::string_view media_type, const json_schema& schema,
                                     const std::string& example) {
-  return "{" + to_json_string(media_type) + R"(:{"schema":)" + schema + R"(,"example":)" + example +
-         "}}";
+  return "{" + to_json(media_type) + R"(:{"schema":)" + to_json(schema) + R"(,"example":)" +
+         example + "}}";
+}
+
+std::vector<example_values> values_of(const route& row, const api_resource& group) {
+  return {read_example_values(row.example_values), read_example_values(group.example_values)};
 }
 
 std::string_view default_status_description(int status) {
@@ -161,17 +153,14 @@ std::string responses_of(const route& row, const api_resource& group, schema_reg
   std::map<int, std::string> by_status;
   for (const auto& one : row.responses) {
     std::string text =
-        R"({"description":)" + to_json_string(one.description.empty()
-                                                  ? default_status_description(one.status)
-                                                  : one.description);
+        R"({"description":)" +
+        to_json(one.description.empty() ? default_status_description(one.status) : one.description);
     if (one.schema != nullptr) {
       const auto schema = one.schema(schemas);
       const bool is_json = one.media_type == "application/json";
-      const auto example =
-          one.example.empty()
-              ? example_for(schema, schemas, {row.example_values, group.example_values})
-          : is_json ? std::string{one.example}
-                    : to_json_string(one.example);
+      const auto example = one.example.empty() ? example_for(schema, schemas, values_of(row, group))
+                           : is_json           ? std::string{one.example}
+                                               : to_json(one.example);
       text += R"(,"content":)" + media_type_content_json(one.media_type, schema, example);
     }
     by_status[one.status] = text + "}";
@@ -186,26 +175,26 @@ std::string responses_of(const route& row, const api_resource& group, schema_reg
     codes += known.name;
   }
   for (const auto& [status, codes] : codes_by_status)
-    by_status[status] = R"({"description":)" + to_json_string(codes) +
+    by_status[status] = R"({"description":)" + to_json(codes) +
                         R"(,"content":{"application/problem+json":{"schema":)"
                         R"({"$ref":"#/components/schemas/problem"}}}})";
-  std::string out;
+  std::string out = "{";
   for (const auto& [status, text] : by_status)
-    append_comma_separated(out, "\"" + std::to_string(status) + "\":" + text);
-  return out;
+    write_json_member(out, std::to_string(status), raw_json{text});
+  return out + "}";
 }
 
 std::string openapi_operation_json(const route& row, const api_resource& group,
                                    schema_registry& schemas) {
-  std::string out = R"({"operationId":)" + to_json_string(operation_id(row)) + R"(,"tags":[)" +
-                    to_json_string(group.name) + R"(],"summary":)" + to_json_string(row.summary);
-  if (!row.description.empty()) out += R"(,"description":)" + to_json_string(row.description);
-  if (row.is_for_staff()) out += R"(,"x-role":)" + to_json_string(name_of(row.caller));
-  if (!row.scope.empty()) out += R"(,"x-scope":)" + to_json_string(row.required_scope());
+  std::string out = R"({"operationId":)" + to_json(operation_id(row)) + R"(,"tags":[)" +
+                    to_json(group.name) + R"(],"summary":)" + to_json(row.summary);
+  if (!row.description.empty()) out += R"(,"description":)" + to_json(row.description);
+  if (row.is_for_staff()) out += R"(,"x-role":)" + to_json(name_of(row.caller));
+  if (!row.scope.empty()) out += R"(,"x-scope":)" + to_json(row.required_scope());
   out += R"(,"parameters":[)" + parameters_of(row, group) + "]";
   if (row.handler.body != nullptr) {
     const auto schema = row.handler.body->schema(schemas);
-    const auto example = example_for(schema, schemas, {row.example_values, group.example_values});
+    const auto example = example_for(schema, schemas, values_of(row, group));
     out += std::string{R"(,"requestBody":{"required":)"} +
            (row.handler.body->may_be_absent ? "false" : "true") + R"(,"content":)" +
            media_type_content_json("application/json", schema, example) + "}";
@@ -215,7 +204,7 @@ std::string openapi_operation_json(const route& row, const api_resource& group,
     case access::optional_sign_in: out += R"(,"security":[{},{"bearer":[]}])"; break;
     default: out += R"(,"security":[{"bearer":[]}])"; break;
   }
-  return out + R"(,"responses":{)" + responses_of(row, group, schemas) + "}}";
+  return out + R"(,"responses":)" + responses_of(row, group, schemas) + "}";
 }
 
 constexpr std::string_view problem_schema = R"({
@@ -286,12 +275,13 @@ std::vector<code> problem_codes_of(const route& row) {
   return {out.begin(), out.end()};
 }
 
-std::string page_schema(const std::string& item_schema) {
-  return R"({"type":"object","required":["data","page"],"properties":{"data":{"type":"array",)"
-         R"("items":)" +
-         item_schema +
-         R"(},"page":{"type":"object","required":["next_cursor","has_more"],"properties":{)"
-         R"("next_cursor":{"type":["string","null"]},"has_more":{"type":"boolean"}}}}})";
+json_schema page_schema(const json_schema& item) {
+  using namespace schema_parts;
+  const auto position = object_schema(
+      {named("next_cursor", optional_schema(typed("string"))), named("has_more", typed("boolean"))},
+      schema_use::response);
+  return object_schema({named("data", container_schema("array", item)), named("page", position)},
+                       schema_use::response);
 }
 
 std::string openapi_document(const std::vector<api_resource>& resources, listener served_on) {
@@ -304,24 +294,23 @@ std::string openapi_document(const std::vector<api_resource>& resources, listene
       if (row.served_on != served_on && row.served_on != listener::both) continue;
       has_routes = true;
       append_comma_separated(by_path[row.at.pattern],
-                             "\"" + lower_case_method_name(row.at.method) +
+                             "\"" + lowercased(name_of(row.at.method)) +
                                  "\":" + openapi_operation_json(row, group, schemas));
     }
     if (has_routes)
-      append_comma_separated(tags, R"({"name":)" + to_json_string(group.name) +
-                                       R"(,"description":)" + to_json_string(group.description) +
-                                       "}");
+      append_comma_separated(tags, R"({"name":)" + to_json(group.name) + R"(,"description":)" +
+                                       to_json(group.description) + "}");
   }
   std::string paths;
   for (const auto& [pattern, operations] : by_path)
-    append_comma_separated(paths, to_json_string(pattern) + ":{" + operations + "}");
+    append_comma_separated(paths, to_json(pattern) + ":{" + operations + "}");
   std::string components = R"("problem":)" + std::string{problem_schema};
   for (const auto& [name, schema] : schemas.components())
-    append_comma_separated(components, to_json_string(name) + ":" + schema);
+    append_comma_separated(components, to_json(name) + ":" + to_json(schema));
   const std::string title =
       served_on == listener::admin ? "Resale Hub: admin listener" : "Resale Hub";
-  return R"({"openapi":"3.1.0","info":{"version":"1","title":)" + to_json_string(title) +
-         R"(,"description":)" + to_json_string(introduction) +
+  return R"({"openapi":"3.1.0","info":{"version":"1","title":)" + to_json(title) +
+         R"(,"description":)" + to_json(introduction) +
          R"(,"license":{"name":"Proprietary","identifier":"LicenseRef-proprietary"}},)"
          R"("servers":[{"url":"/"}],"tags":[)" +
          tags + R"(],"paths":{)" + paths +

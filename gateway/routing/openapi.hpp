@@ -17,6 +17,6 @@ std::string openapi_document(const std::vector<api_resource>& resources, listene
 std::vector<code> problem_codes_of(const route& row);
 
 /// Returns the JSON schema of one page of a list: {"data":[item, ...],"page":{...}}.
-std::string page_schema(const std::string& item_schema);
+json_schema page_schema(const json_schema& item);
 
 }  // namespace resalehub

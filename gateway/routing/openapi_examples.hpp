@@ -2,19 +2,24 @@
 /// Makes the examples in the API document from its schemas, so that they always have exactly the
 /// fields that the server reads and writes. A pure function; the document is built once.
 
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "base/schema.hpp"
+
 namespace resalehub {
 
-class schema_registry;
+using example_values = std::map<std::string, raw_json>;  ///< by the name of a field
 
-/// Returns a JSON example for `schema`, whose references are components of `schemas`. `values` are
-/// JSON objects. A field of the example gets the value of the first member in them that has its
-/// name. Other fields get a value that fits their schema: null if it is allowed, "string" for text
-/// of any form.
-std::string example_for(const std::string& schema, const schema_registry& schemas,
-                        const std::vector<std::string_view>& values);
+/// Reads the JSON object that is written beside a route or a type of event. It may be missing.
+example_values read_example_values(std::string_view written);
+
+/// Returns a JSON example for `schema`, whose references are components of `schemas`. A field of
+/// the example gets the first of the `values` that has its name. Other fields get a value that fits
+/// their schema: null if it is allowed, "string" for text of any form.
+std::string example_for(const json_schema& schema, const schema_registry& schemas,
+                        const std::vector<example_values>& values);
 
 }  // namespace resalehub

@@ -24,6 +24,7 @@ namespace resalehub {
 struct gateway_services;
 struct request_context;
 struct websocket_accepted;
+struct json_schema;
 class schema_registry;
 
 /// Whether a route needs an access token, and which role. An administrator has every role.
@@ -50,14 +51,14 @@ struct body_type {
   /// Returns the body as canonical JSON, which is equal for equal bodies. Its hash shows whether a
   /// retry with the same idempotency key has the same body.
   std::string (*canonical)(const void* body) = nullptr;
-  std::string (*schema)(schema_registry& schemas) = nullptr;
+  json_schema (*schema)(schema_registry& schemas) = nullptr;
 };
 
 /// One status with which a route answers when it succeeds. Make it with a function of
 /// route_templates.hpp.
 struct success_response_spec {
   int status = 200;
-  std::string (*schema)(schema_registry& schemas) = nullptr;  ///< null: the response has no body
+  json_schema (*schema)(schema_registry& schemas) = nullptr;  ///< null: the response has no body
   /// Text for the API document. If it is empty, the default text of the status is used.
   std::string_view description{};
   std::string_view media_type = "application/json";

@@ -73,7 +73,7 @@ route list_route(route row) {
 /// Describes a successful response with text that is not JSON.
 inline success_response_spec text_response_spec(std::string_view media_type,
                                                 std::string_view example) {
-  return {.schema = [](schema_registry&) { return std::string{R"({"type":"string"})"}; },
+  return {.schema = [](schema_registry&) { return schema_parts::typed("string"); },
           .description = "The text.",
           .media_type = media_type,
           .example = example};

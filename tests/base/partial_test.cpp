@@ -84,7 +84,7 @@ TEST_CASE("only the present members of a partial struct are packed") {
 TEST_CASE("the schema of a partial struct requires no member") {
   schema_registry book;
   (void)book.of<gallery::picture_edit>(schema_use::request);
-  const auto& schema = book.components().at("gallery_picture_edit_request");
+  const auto schema = to_json(book.components().at("gallery_picture_edit_request"));
   CHECK(schema.find("required") == std::string::npos);
   CHECK(schema.find(R"("name":{"anyOf":[{"type":"string","minLength":1,"maxLength":10},)"
                     R"({"type":"null"}]})") != std::string::npos);

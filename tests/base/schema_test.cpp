@@ -25,16 +25,16 @@ RESALEHUB_DESCRIBE(order_body, title, price, lines, condition)
 
 TEST_CASE("a request schema has bounds and forbids additional fields") {
   schema_registry book;
-  CHECK(book.of<shop::order_body>(schema_use::request) ==
+  CHECK(to_json(book.of<shop::order_body>(schema_use::request)) ==
         R"({"$ref":"#/components/schemas/shop_order_body_request"})");
-  CHECK(book.components().at("shop_order_body_request") ==
+  CHECK(to_json(book.components().at("shop_order_body_request")) ==
         R"({"type":"object","properties":{)"
         R"("title":{"type":"string","minLength":1,"maxLength":80},)"
         R"("price":{"$ref":"#/components/schemas/price"},)"
         R"("lines":{"type":"array","items":{"$ref":"#/components/schemas/shop_line_request"}},)"
         R"("condition":{"anyOf":[{"type":"string","enum":["new","good"]},{"type":"null"}]}},)"
         R"("required":["title","price","lines"],"additionalProperties":false})");
-  CHECK(book.components().at("shop_line_request") ==
+  CHECK(to_json(book.components().at("shop_line_request")) ==
         R"({"type":"object","properties":{)"
         R"("listing_id":{"type":"string",)"
         R"("pattern":"^lst_[0-9A-HJKMNP-TV-Z]{3}[0-7][0-9A-HJKMNP-TV-Z]{25}$"},)"
@@ -44,31 +44,28 @@ TEST_CASE("a request schema has bounds and forbids additional fields") {
 
 TEST_CASE("a response schema requires every field and allows additional ones") {
   schema_registry book;
-  CHECK(book.of<shop::line>(schema_use::response) ==
+  CHECK(to_json(book.of<shop::line>(schema_use::response)) ==
         R"({"$ref":"#/components/schemas/shop_line"})");
-  const auto& schema = book.components().at("shop_line");
+  const auto schema = to_json(book.components().at("shop_line"));
   CHECK(schema.ends_with(R"("required":["listing_id","quantity"]})"));
 }
 
-TEST_CASE("the components are one JSON object") {
+TEST_CASE("the types of members become components, too") {
   schema_registry book;
   (void)book.of<shop::order_body>(schema_use::request);
   (void)book.of<money>(schema_use::response);
   (void)book.of<problem>(schema_use::response);
-  const auto read = from_json<std::map<std::string, raw_json>>(book.components_json());
-  REQUIRE(read);
-  CHECK(read->count("price") == 1);
-  CHECK(read->count("money") == 1);
-  CHECK(read->count("problem") == 1);
-  CHECK(read->count("field_problem") == 1);
+  for (const auto* name : {"price", "money", "problem", "field_problem"})
+    CHECK(book.components().count(name) == 1);
 }
 
 TEST_CASE("scalar types have their own schemas") {
   schema_registry book;
-  CHECK(book.of<bool>(schema_use::response) == R"({"type":"boolean"})");
-  CHECK(book.of<instant>(schema_use::response) == R"({"type":"string","format":"date-time"})");
-  CHECK(book.of<std::uint8_t>(schema_use::response) ==
+  CHECK(to_json(book.of<bool>(schema_use::response)) == R"({"type":"boolean"})");
+  CHECK(to_json(book.of<instant>(schema_use::response)) ==
+        R"({"type":"string","format":"date-time"})");
+  CHECK(to_json(book.of<std::uint8_t>(schema_use::response)) ==
         R"({"type":"integer","minimum":0,"maximum":255})");
-  CHECK(book.of<std::map<std::string, bool>>(schema_use::response) ==
+  CHECK(to_json(book.of<std::map<std::string, bool>>(schema_use::response)) ==
         R"({"type":"object","additionalProperties":{"type":"boolean"}})");
 }

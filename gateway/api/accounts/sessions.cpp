@@ -228,13 +228,11 @@ handler_result read_key_set(request_context& context) {
 
 /// Describes a response that is a `session_view` or a `cookie_session_view`.
 success_response_spec session_response_spec(int status, std::string_view description) {
-  return {.status = status,
-          .schema =
-              [](schema_registry& schemas) {
-                return R"({"anyOf":[)" + schemas.of<session_view>(schema_use::response) + "," +
-                       schemas.of<cookie_session_view>(schema_use::response) + "]}";
-              },
-          .description = description};
+  const auto schema = [](schema_registry& schemas) {
+    return json_schema{.any_of = {schemas.of<session_view>(schema_use::response),
+                                  schemas.of<cookie_session_view>(schema_use::response)}};
+  };
+  return {.status = status, .schema = schema, .description = description};
 }
 
 /// Returns what the user entity stores about the client that signs in.

@@ -58,7 +58,7 @@ handler_result read_openapi(request_context&) {
 api_resource documentation_routes() {
   using enum http_method;
   const success_response_spec openapi_response{
-      .schema = [](schema_registry&) { return std::string{R"({"type":"object"})"}; },
+      .schema = [](schema_registry&) { return schema_parts::typed("object"); },
       .description = "An OpenAPI 3.1 document.",
       .example = R"({"openapi":"3.1.0"})"};
   return {

@@ -68,9 +68,9 @@ TEST_CASE("the ids that notifications read in packed events have one kind", "[no
   schema_registry schemas;
   for (const auto& rule : notification_rules())
     event_type_named(rule.event_type).data_schema(schemas);
-  for (const auto& [component, text] : schemas.components()) {
+  for (const auto& [component, schema] : schemas.components()) {
     CAPTURE(component);
-    const auto fields = nlohmann::json::parse(text).at("properties");
+    const auto fields = nlohmann::json::parse(to_json(schema)).at("properties");
     for (const auto& [name, prefix] : prefixes)
       if (fields.contains(name)) CHECK_THAT(fields[name].dump(), Catch::Contains(prefix));
   }
