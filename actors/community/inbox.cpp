@@ -195,7 +195,7 @@ void notify(draft& d, const feed_event& cause, const notice& news) {
                         .id = row.id,
                         .seq = row.seq,
                         .type = news.name,
-                        .data = json_of_any_format<messaging::notice_values>(news.values),
+                        .data = json_of_any_format<messaging::notice_fields>(news.values),
                         .link = news.link,
                         .unread = d.s.status.unread()})});
 }

@@ -158,7 +158,7 @@ std::optional<messaging::notice> notice_of(const feed_event& event, const user_i
   if (!subject || !values || !is_in_audience(rule->to, *subject, account)) return std::nullopt;
   return messaging::notice{
       .name = event.type,
-      .values = is_json_object(event.data) ? to_json(*values) : packed(*values),
+      .values = is_json_object(event.data) ? to_json(values->values) : packed(*values),
       .link = link_of(rule->link, event, *subject)};
 }
 

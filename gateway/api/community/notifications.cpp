@@ -72,7 +72,7 @@ notification_view view_of_notification(const inbox::notification& one, const lan
           .subject = std::move(rendered.subject),
           .text = std::move(rendered.text),
           .link = one.notice.link,
-          .data = json_of_any_format<messaging::notice_values>(one.notice.values),
+          .data = json_of_any_format<messaging::notice_fields>(one.notice.values),
           .channels = one.channels,
           .created_at = one.created_at,
           .seen_at = mark != status.marks.end() ? std::optional{mark->at} : std::nullopt};

@@ -66,7 +66,9 @@ TEST_CASE("an event is one message on each wanted channel with an address", "[no
   CHECK(messages[1].to == "+4915112345678");
   CHECK(messages[2].keys == browser.keys);
   CHECK(std::set{messages[0].id, messages[1].id, messages[2].id}.size() == 3);
-  CHECK(messages[0].notices.at(0).values == R"({"title":"Tent"})");
+  CHECK(messages[0].notices.at(0).values ==
+        R"({"amount":null,"carrier":null,"deadline_at":null,"title":"Tent",)"
+        R"("tracking_number":null,"url":null})");
   CHECK(outcome.effects<store_row>().size() == 1);
   CHECK(with({.channels = channel_table{{"disputes", {}}}})
             .when(log, news("dispute.opened"))
