@@ -30,6 +30,13 @@ target_compile_options(resalehub_flags INTERFACE
   $<${is_test}:-Wno-missing-field-initializers>
   -ffile-prefix-map=${CMAKE_SOURCE_DIR}/=  # objects are the same in every checkout
   -fno-omit-frame-pointer -fstack-protector-strong -D_GLIBCXX_ASSERTIONS)
+# g++ 14 (Debian 13) takes a copied std::variant for uninitialised, and a returned reference for
+# dangling if any argument is a temporary. It also deprecates std::atomic_load of a shared_ptr, whose
+# replacement the thread sanitizer of g++ 12 does not understand.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+  target_compile_options(resalehub_flags INTERFACE
+    -Wno-maybe-uninitialized -Wno-dangling-reference -Wno-deprecated-declarations)
+endif()
 # BOOST_DISABLE_ASSERTS: clients can trigger assertions of Beast.
 target_compile_definitions(resalehub_flags INTERFACE
   BOOST_DISABLE_ASSERTS BOOST_ASIO_NO_DEPRECATED BOOST_ASIO_SEPARATE_COMPILATION
