@@ -8,7 +8,7 @@ import uuid
 from dataclasses import dataclass
 
 from harness.connections import HttpConnection
-from harness.waiting import TIMEOUT_FACTOR
+from harness.waiting import TIMEOUT_FACTOR, wait_until
 
 # Functions that are called with every (address, method, path, response). document.py adds one that
 # checks responses against the OpenAPI document.
@@ -165,3 +165,15 @@ class Client:
 
     def close(self):
         self.connection.close()
+
+
+class RetryingClient(Client):
+    """Repeats a request, with the same key, while its partition changes leader."""
+
+    def exchange(self, method, path, body, fields):
+        def attempt():
+            response = Client.exchange(self, method, path, body, fields)
+            has_moved = response.status == 503 and response.json["code"] == "shard_unavailable"
+            return None if has_moved else [response]
+
+        return wait_until(attempt, f"{method} {path} finds a leader", pause=0.1)[0]

@@ -2,7 +2,7 @@
 
 import uuid
 
-from harness.client import Client, fresh_key
+from harness.client import Client, RetryingClient, fresh_key
 from harness.live import Live
 from harness.waiting import wait_until
 
@@ -25,6 +25,8 @@ def bicycle(**other):
 
 class Market:
     """The shop, at the addresses of one node."""
+
+    client_class = Client  # of its people
 
     def __init__(self, http, admin=None):
         self.http = http
@@ -70,12 +72,18 @@ class Market:
         return found
 
 
+class RetryingMarket(Market):
+    """For load on a new cluster, which is still spreading its leaders."""
+
+    client_class = RetryingClient
+
+
 class Person:
     def __init__(self, market, name="Ada", email=None):
         self.market = market
         self.name = name
         self.email = email or f"{uuid.uuid4().hex}@example.org"
-        self.api = Client(market.http)
+        self.api = market.client_class(market.http)
         self.session = self.api.post_with_key("/v1/auth/signup", {
             "email": self.email, "password": PASSWORD, "display_name": name}).expect(201)
         self.use_session(self.session)

@@ -17,7 +17,7 @@ from harness.cluster import Cluster
 from harness.namespaces import Namespace, namespace_error
 from harness.node import Node, binary, clean_environment
 from harness.s3 import Bucket
-from harness.story import Market
+from harness.story import Market, RetryingMarket
 from harness.waiting import TIMEOUT_FACTOR, wait_until
 
 OPTIONS = {"backup.secret": SECRET, "backup.pause_ms": int(3000 * TIMEOUT_FACTOR),
@@ -44,7 +44,8 @@ def test_a_backup_under_load_restores_its_moment_into_a_smaller_cluster(backups,
         wait_until(lambda: len(purchases) >= wanted, "people buy", 60)
 
     with Cluster(3, OPTIONS) as cluster, concurrent.futures.ThreadPoolExecutor(6) as threads:
-        buyers = [threads.submit(keep_buying, one.market()) for one in cluster.members * 2]
+        buyers = [threads.submit(keep_buying, RetryingMarket(one.http))
+                  for one in cluster.members * 2]
         try:
             wait_for_purchases()
             moment, _, _ = backups.create(cluster[1])

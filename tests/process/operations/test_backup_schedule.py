@@ -15,7 +15,7 @@ from harness.node import run_program
 from harness.operating import metric, run_with_options, start_three
 from harness.payouts import balance, earn, onboard, payouts, wait_for
 from harness.seaweed import Seaweed
-from harness.story import Market, euros
+from harness.story import Market, RetryingMarket, euros
 from harness.waiting import TIMEOUT_FACTOR, wait_until
 
 INTERVAL_S = 60 if os.environ.get("RESALEHUB_FULL_SIZE") else 2
@@ -82,7 +82,7 @@ def test_everything_is_lost_under_load_and_restored_to_a_chosen_time(location, t
     purchases, stopped = [], threading.Event()
 
     def keep_buying(node):
-        shop = Market(node.http)
+        shop = RetryingMarket(node.http)
         buyer, listing = shop.person(), shop.seller().sell(quantity=9999)
         while not stopped.is_set():
             begun = time.time()
