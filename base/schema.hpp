@@ -30,17 +30,17 @@ struct json_schema {
   std::string component = {};  ///< refers to a component of the registry
   std::vector<json_schema> any_of = {};
   std::vector<std::string_view> choices = {};
-  /// Of an integer's value, or of a string's length.
+  /// The lowest and highest value of an integer, or length of a string.
   std::optional<std::pair<std::int64_t, std::int64_t>> bounds = {};
   std::string pattern = {};
   std::string_view format = {};
-  std::vector<json_schema> elements = {};  ///< one, for an array or a map
+  std::vector<json_schema> elements = {};  ///< holds the one schema of an array's or map's values
   std::optional<std::vector<json_schema>> properties = {};
   bool forbids_other_properties = false;
-  std::string_view name = {};  ///< if this is a property
-  bool is_required = true;     ///< if this is a property
+  std::string_view name = {};  ///< set if this schema is one of an object's `properties`
+  bool is_required = true;     ///< the object must have this property
 
-  /// The property must exist.
+  /// Returns the property with this name, which must exist.
   json_schema& property(std::string_view wanted);
   friend void write(std::string& out, const json_schema& schema);
 };

@@ -13,7 +13,7 @@ namespace resalehub {
 
 using example_values = std::map<std::string, raw_json>;  ///< by the name of a field
 
-/// Reads the JSON object that is written beside a route or a type of event. It may be missing.
+/// Reads the `example_values` of a route or a type of event. An empty text gives no values.
 example_values read_example_values(std::string_view written);
 
 /// Returns a JSON example for `schema`, whose references are components of `schemas`. A field of

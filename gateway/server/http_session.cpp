@@ -220,7 +220,7 @@ http_session::parse_step http_session::classify_request_or_handshake() {
   return handshake ? parse_step::handshake : parse_step::request;
 }
 
-/// Copies the head into the request. The previous request's strings are overwritten, not replaced,
+/// Copies the head into the request. The previous request's values are overwritten, not replaced,
 /// so that they keep their memory.
 void http_session::copy_head_to_request() {
   const auto& head = workspace_->head.head();

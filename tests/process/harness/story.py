@@ -26,7 +26,7 @@ def bicycle(**other):
 class Market:
     """The shop, at the addresses of one node."""
 
-    client_class = Client  # of its people
+    client_class = Client  # each Person of this market gets such a client
 
     def __init__(self, http, admin=None):
         self.http = http
