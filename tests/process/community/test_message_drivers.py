@@ -62,9 +62,21 @@ class MailServer(Controller):
                          server_hostname="mail.example", **settings)
         self.accepted, self.refusals = queue.Queue(), []
         self.hangs_at, self.hangs = None, threading.Event()
+        self.connections = []
 
     def factory(self):
-        return InterruptibleSmtp(self, **self.SMTP_kwargs)
+        self.connections.append(InterruptibleSmtp(self, **self.SMTP_kwargs))
+        return self.connections[-1]
+
+    def stop(self):
+        """Cuts the connections first: from Python 3.12 on, a server waits until all have ended."""
+        async def cut():
+            for connection in self.connections:
+                if connection.transport is not None:
+                    connection.transport.abort()
+
+        asyncio.run_coroutine_threadsafe(cut(), self.loop).result(WAIT_S)
+        super().stop()
 
     async def reach(self, step):
         if step == self.hangs_at and not self.hangs.is_set():
