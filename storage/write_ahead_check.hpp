@@ -8,8 +8,8 @@
 /// drop synced data. If the last record has more than one wrong bit, it cannot be distinguished
 /// from a torn write.
 ///
-/// This parses a private file format of RocksDB 7.8; tests/storage/write_ahead_check_test.cpp fails
-/// with a newer version. Delete this file once RocksDB does these checks itself.
+/// This parses a private file format of RocksDB 7.8 and 9.10; write_ahead_check_test.cpp fails with
+/// any other version. Delete this file once RocksDB does these checks itself.
 
 #include <optional>
 #include <string>

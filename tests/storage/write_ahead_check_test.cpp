@@ -7,15 +7,12 @@
 #include "tests/storage/store_samples.hpp"
 
 TEST_CASE("the RocksDB library has the write-ahead format that we parse", "[write_ahead_check]") {
-  const bool is_known_version = ROCKSDB_MAJOR == 7 && ROCKSDB_MINOR == 8;
-  INFO(
-      "storage/write_ahead_check.cpp parses a private file format of RocksDB 7.8, and this is "
-      "RocksDB "
-      << ROCKSDB_MAJOR << "." << ROCKSDB_MINOR
-      << ". Compare db/log_format.h and db/log_reader.cc of both versions, run this folder's "
-         "tests, "
-         "and then change the version here. Also review the workarounds in "
-         "storage/rocks_options.*.");
+  const auto version = std::to_string(ROCKSDB_MAJOR) + "." + std::to_string(ROCKSDB_MINOR);
+  const bool is_known_version = version == "7.8" || version == "9.10";
+  INFO("storage/write_ahead_check.cpp parses a private file format of RocksDB, and was not written "
+       << "for version " << version << ". Compare its db/log_format.h and db/log_reader.cc with "
+       << "those of a known version, run this folder's tests, and then add the version here. Also "
+       << "review storage/rocks_options.* and the symbols in tests/support/driven_env.cpp.");
   CHECK(is_known_version);
 }
 

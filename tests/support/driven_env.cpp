@@ -3,6 +3,7 @@
 #include <rocksdb/env.h>
 #include <rocksdb/file_system.h>
 #include <rocksdb/system_clock.h>
+#include <rocksdb/version.h>
 
 #include <array>
 #include <cstdio>
@@ -158,12 +159,16 @@ std::string session_id_of(rocksdb::Env* env) {
   return id;
 }
 
-/// Replaces DBImpl::WriteOptionsFile. Nothing reads that file, and writing it takes half of the
-/// time to open a database.
-rocksdb::Status write_no_options(void* database, bool lock,
-                                 bool enter) __asm__("_ZN7rocksdb6DBImpl16WriteOptionsFileEbb");
+/// Replaces DBImpl::WriteOptionsFile. Nothing reads that file, it contains addresses in memory, and
+/// writing it takes half of the time to open a database.
+#if ROCKSDB_MAJOR < 9
+rocksdb::Status write_no_options() __asm__("_ZN7rocksdb6DBImpl16WriteOptionsFileEbb");
+#else
+rocksdb::Status write_no_options() __asm__(
+    "_ZN7rocksdb6DBImpl16WriteOptionsFileERKNS_12WriteOptionsEb");
+#endif
 
-rocksdb::Status write_no_options(void*, bool, bool) { return rocksdb::Status::OK(); }
+rocksdb::Status write_no_options() { return rocksdb::Status::OK(); }
 
 /// Replaces DBImpl::StartPeriodicTaskScheduler, which starts a thread that flushes RocksDB's text
 /// log.

@@ -20,7 +20,7 @@ const tally::tally_id inspected_tally{0, derive_ulid("tally", "1")};
 struct inspection_fixture : simulated_node {
   inspection_fixture() : simulated_node(tallies) { start(); }
 
-  void send(const tally::command& c) {
+  void execute(const tally::command& c) {
     request_envelope request;
     request.to = inspected_tally;
     request.body = tally::packed_command(c);
@@ -53,7 +53,7 @@ TEST_CASE("a missing entity and an unreadable request show nothing") {
   auto response = node.send_inspection(packed(inspection_request{}));
   REQUIRE_FALSE(response.ok());
   CHECK(response.problem().code == code::not_found);
-  node.send(tally::increase{1});
+  node.execute(tally::increase{1});
   response = node.send_inspection("not a packed inspection");
   REQUIRE_FALSE(response.ok());
   CHECK(response.problem().code == code::malformed_request);
@@ -61,9 +61,9 @@ TEST_CASE("a missing entity and an unreadable request show nothing") {
 
 TEST_CASE("inspection shows an entity's state and timers without changing it") {
   inspection_fixture node;
-  node.send(tally::increase{5});
+  node.execute(tally::increase{5});
   const instant due{node.clock.at.unix_ms + 60'000};
-  node.send(tally::start_alarm{due});
+  node.execute(tally::start_alarm{due});
   for (int times = 0; times < 2; ++times) {
     const auto seen = node.inspect();
     CHECK(seen.id == static_cast<entity_id>(inspected_tally));
@@ -79,7 +79,7 @@ TEST_CASE("inspection shows an entity's state and timers without changing it") {
 
 TEST_CASE("the history is complete up to the shown version, also paged and after a crash") {
   inspection_fixture node;
-  for (int i = 1; i <= 5; ++i) node.send(tally::increase{i});
+  for (int i = 1; i <= 5; ++i) node.execute(tally::increase{i});
   const auto check_all = [&] {
     const auto seen = node.inspect({0, 100});
     REQUIRE(seen.events.size() == 5);
@@ -104,7 +104,7 @@ TEST_CASE("the history is complete up to the shown version, also paged and after
 
 TEST_CASE("inspection shows the state and the history as of an earlier event") {
   inspection_fixture node;
-  for (int i = 1; i <= 5; ++i) node.send(tally::increase{i});
+  for (int i = 1; i <= 5; ++i) node.execute(tally::increase{i});
   const auto seen = node.inspect({.events_max = 100, .as_of = 3});
   CHECK(seen.state.text.starts_with(R"({"total":6,)"));
   CHECK(seen.events.size() == 3);
