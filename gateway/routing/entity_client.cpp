@@ -8,6 +8,9 @@ namespace {
 
 using awaitable_token = boost::asio::use_awaitable_t<loop_executor>;
 
+/// A smaller batch wakes the actors' thread more often, and a larger one leaves it idle for longer.
+constexpr std::size_t batch_size = 8;
+
 }  // namespace
 
 std::shared_ptr<entity_client> entity_client::create(loop_executor loop, entity_router& entities,
@@ -15,30 +18,37 @@ std::shared_ptr<entity_client> entity_client::create(loop_executor loop, entity_
   return std::shared_ptr<entity_client>(new entity_client(loop, entities, tracer));
 }
 
-/// Sends the requests (node_actors::send). When all responses have arrived, `complete_requests`
-/// resumes the coroutine.
-void entity_client::start_requests(std::vector<request_envelope>& requests,
-                                   std::vector<result<answer>>& responses, resume_callback next) {
+/// Sends the requests (node_actors::send) together with others: when a batch is full, or after the
+/// tasks that wait on the loop. The last response that `deliver` gets resumes the coroutine.
+void entity_client::start_requests(std::span<request_envelope> requests,
+                                   std::span<result<answer>> responses, resume_callback next) {
   const auto group = std::make_shared<waiting_coroutine>(std::move(next));
-  group->responses = &responses;
   group->missing = requests.size();
+  if (unsent_.empty()) boost::asio::post(loop_, [self = shared_from_this()] { self->flush(); });
   for (std::size_t i = 0; i < requests.size(); ++i) {
-    requests[i].ticket = ++last_ticket_;
-    requests[i].sink = shared_from_this();
-    if (tracer_ != nullptr) tracer_->trace_call(requests[i]);
-    pending_requests_.emplace(last_ticket_, pending_request{group, i});
+    unsent_.emplace_back(std::move(requests[i])).ticket = ++last_ticket_;
+    pending_requests_.emplace(last_ticket_, pending_request{group, &responses[i]});
   }
-  for (auto& request : requests) entities_.send(std::move(request));
+  if (unsent_.size() >= batch_size) flush();
+}
+
+void entity_client::flush() {
+  for (auto& request : unsent_) {
+    request.sink = shared_from_this();
+    if (tracer_ != nullptr) tracer_->trace_call(request);
+    entities_.send(std::move(request));
+  }
+  unsent_.clear();
 }
 
 task<result<answer>> entity_client::send(request_envelope request) {
-  std::vector<request_envelope> requests;
-  requests.push_back(std::move(request));
-  std::vector<result<answer>> responses(1, answer{});
+  result<answer> response = answer{};
+  const std::span requests(&request, 1);
+  const std::span responses(&response, 1);
   awaitable_token token;
   co_await boost::asio::async_initiate<awaitable_token, void()>(
       [&](resume_callback next) { start_requests(requests, responses, std::move(next)); }, token);
-  co_return std::move(responses.front());
+  co_return response;
 }
 
 task<std::vector<result<answer>>> entity_client::send_all(std::vector<request_envelope> requests) {
@@ -79,33 +89,25 @@ task<std::vector<result<std::vector<listed_row>>>> entity_client::scan_all(
 
 void entity_client::deliver(std::vector<response_envelope> batch) {
   boost::asio::post(loop_, [self = shared_from_this(), batch = std::move(batch)]() mutable {
-    self->complete_requests(batch);
+    for (auto& one : batch) {
+      auto node = self->pending_requests_.extract(one.ticket);
+      if (node.empty()) continue;
+      auto& [group, response] = node.mapped();
+      *response = std::move(one.outcome);
+      // Resume the coroutine directly: posting a task for each one would cost more.
+      if (--group->missing == 0) std::exchange(group, nullptr)->resume();
+    }
   });
 }
 
 void entity_client::deliver_scan(scan_response response) {
   boost::asio::post(loop_, [self = shared_from_this(), response = std::move(response)]() mutable {
-    self->complete_scan(response);
+    auto node = self->pending_scans_.extract(response.ticket);
+    if (node.empty()) return;
+    if (auto* age = node.mapped().age) *age = std::max(*age, response.age);
+    *node.mapped().rows = std::move(response.outcome);
+    if (auto& group = *node.mapped().group; --group.missing == 0) group.resume();
   });
-}
-
-void entity_client::complete_requests(std::vector<response_envelope>& batch) {
-  for (auto& one : batch) {
-    auto node = pending_requests_.extract(one.ticket);
-    if (node.empty()) continue;
-    auto& [group, index] = node.mapped();
-    (*group->responses)[index] = std::move(one.outcome);
-    // Resume the coroutine directly: posting a task for each one would cost more.
-    if (--group->missing == 0) std::exchange(group, nullptr)->resume();
-  }
-}
-
-void entity_client::complete_scan(scan_response& response) {
-  auto node = pending_scans_.extract(response.ticket);
-  if (node.empty()) return;
-  if (auto* age = node.mapped().age) *age = std::max(*age, response.age);
-  *node.mapped().rows = std::move(response.outcome);
-  if (auto& group = *node.mapped().group; --group.missing == 0) group.resume();
 }
 
 }  // namespace resalehub

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <span>
 #include <unordered_map>
 #include <vector>
 
@@ -47,13 +48,11 @@ class entity_client final : public response_sink,
   struct waiting_coroutine {
     explicit waiting_coroutine(resume_callback next) : resume(std::move(next)) {}
     resume_callback resume;
-    /// Points to the variable in which the waiting coroutine receives the responses.
-    std::vector<result<answer>>* responses = nullptr;
     std::size_t missing = 0;
   };
   struct pending_request {
     std::shared_ptr<waiting_coroutine> group;
-    std::size_t index = 0;  ///< position of the request's response in the coroutine's `responses`
+    result<answer>* response = nullptr;  ///< the variable in which the coroutine receives it
   };
   struct pending_scan {
     std::shared_ptr<waiting_coroutine> group;
@@ -64,15 +63,15 @@ class entity_client final : public response_sink,
 
   entity_client(loop_executor loop, entity_router& entities, request_tracer* tracer)
       : loop_(loop), entities_(entities), tracer_(tracer) {}
-  void start_requests(std::vector<request_envelope>& requests,
-                      std::vector<result<answer>>& responses, resume_callback next);
-  void complete_requests(std::vector<response_envelope>& batch);
-  void complete_scan(scan_response& response);
+  void start_requests(std::span<request_envelope> requests, std::span<result<answer>> responses,
+                      resume_callback next);
+  void flush();
 
   loop_executor loop_;
   entity_router& entities_;
   request_tracer* tracer_;
   std::uint64_t last_ticket_ = 0;
+  std::vector<request_envelope> unsent_;
   /// The requests that await a response, by their ticket number.
   std::unordered_map<std::uint64_t, pending_request> pending_requests_;
   /// The index scans that await a response, by their ticket number.
