@@ -14,11 +14,13 @@ find_program(MOLD mold)
 
 # The options of all targets. Targets that link resalehub_test_main are tests. They are not
 # optimised, because compiling them takes much longer than running them. A target with the property
-# IS_COLD spends little time in its own code, and -O1 compiles it a third faster than -O2.
+# IS_COLD spends little time in its own code, and is optimised less, so that it compiles faster.
 add_library(resalehub_flags INTERFACE)
 target_include_directories(resalehub_flags INTERFACE ${CMAKE_SOURCE_DIR})
 set(is_test $<OR:$<STREQUAL:$<TARGET_PROPERTY:NAME>,resalehub_test_main>,$<IN_LIST:resalehub_test_main,$<TARGET_PROPERTY:LINK_LIBRARIES>>>)
-set(optimisation -O$<IF:${is_test},0,$<IF:$<BOOL:$<TARGET_PROPERTY:IS_COLD>>,1,2>>)
+set(is_cold $<BOOL:$<TARGET_PROPERTY:IS_COLD>>)
+set(optimisation -O$<IF:${is_test},0,$<IF:${is_cold},1,2>>
+  "$<$<AND:${is_cold},$<CXX_COMPILER_ID:GNU>>:-fno-tree-pta$<SEMICOLON>-fno-tree-dominator-opts>")
 if(RESALEHUB_DEBUG)
   set(optimisation -O0 -g)
 elseif(RESALEHUB_SANITIZE)
@@ -63,6 +65,12 @@ add_subdirectory(search)
 add_subdirectory(cluster)
 add_subdirectory(gateway)
 add_subdirectory(app)
+
+# These two libraries have many units, which would each spend seconds on the same header.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  target_precompile_headers(resalehub_actors PRIVATE <actors/entity/typed_entity.hpp>)
+  target_precompile_headers(resalehub_gateway PRIVATE <gateway/routing/route_templates.hpp>)
+endif()
 
 # -- tests and benchmarks -----------------------------------------------------------------------------
 add_subdirectory(tests)

@@ -145,3 +145,4 @@ add_library(resalehub_actors STATIC
   verify/verifier.cpp
 )
 target_link_libraries(resalehub_actors PUBLIC resalehub_entity)
+set_target_properties(resalehub_actors PROPERTIES IS_COLD ON)

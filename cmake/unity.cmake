@@ -4,6 +4,8 @@
 
 # These folders are one unit together with their subfolders.
 set(whole_folders "actors/runtime|app|tests/gateway/api")
+# These folders are too small for units of their own, and share one in each target.
+set(small_folders "actors(/market|/promotion)?|gateway(/pages|/api/(market|promotion|shared))?")
 
 function(compile_folders_as_units target)
   get_target_property(sources ${target} SOURCES)
@@ -13,6 +15,7 @@ function(compile_folders_as_units target)
     cmake_path(GET source PARENT_PATH folder)
     cmake_path(RELATIVE_PATH folder BASE_DIRECTORY ${CMAKE_SOURCE_DIR})
     string(REGEX REPLACE "^(${whole_folders})/.*" "\\1" folder "${folder}")
+    string(REGEX REPLACE "^(${small_folders})$" small folder "${folder}")
     cmake_path(GET folder FILENAME group)
     set_source_files_properties(${source} TARGET_DIRECTORY ${target}
                                 PROPERTIES UNITY_GROUP ${group})

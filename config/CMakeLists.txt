@@ -7,3 +7,4 @@ add_library(resalehub_config STATIC
   stage.cpp
 )
 target_link_libraries(resalehub_config PUBLIC resalehub_base prometheus-cpp-core)
+set_target_properties(resalehub_config PROPERTIES IS_COLD ON)
