@@ -288,7 +288,8 @@ void close_if_final(draft& d) {
 }
 
 order::command outcome_for_order(const state& s) {
-  const auto what = s.resolution ? s.resolution->remedy : remedy{.outcome = outcome::release};
+  if (!s.resolution) return order::end_dispute{};
+  const auto& what = s.resolution->remedy;
   switch (what.outcome) {
     case outcome::refund_full: return order::demand_refund{};
     case outcome::refund_partial:
