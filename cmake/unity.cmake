@@ -6,10 +6,13 @@
 set(whole_folders "actors/runtime|app|tests/gateway/api")
 # These folders are too small for units of their own, and share one in each target.
 set(small_folders "actors(/market|/promotion)?|gateway(/pages|/api/(market|promotion|shared))?")
+# The sources of these folders take turns between two units, so that an edit compiles quickly.
+set(large_folders "gateway/api/(accounts|catalog|trade)")
 
 function(compile_folders_as_units target)
   get_target_property(sources ${target} SOURCES)
   get_target_property(base ${target} SOURCE_DIR)
+  set(turn 0)
   foreach(source IN LISTS sources)
     cmake_path(ABSOLUTE_PATH source BASE_DIRECTORY ${base} NORMALIZE)
     cmake_path(GET source PARENT_PATH folder)
@@ -17,6 +20,10 @@ function(compile_folders_as_units target)
     string(REGEX REPLACE "^(${whole_folders})/.*" "\\1" folder "${folder}")
     string(REGEX REPLACE "^(${small_folders})$" small folder "${folder}")
     cmake_path(GET folder FILENAME group)
+    if(folder MATCHES "^(${large_folders})$")
+      math(EXPR turn "1 - ${turn}")
+      string(APPEND group ${turn})
+    endif()
     set_source_files_properties(${source} TARGET_DIRECTORY ${target}
                                 PROPERTIES UNITY_GROUP ${group})
   endforeach()
