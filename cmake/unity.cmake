@@ -6,7 +6,7 @@
 set(whole_folders "actors/runtime|app|tests/gateway/api")
 # These folders are too small for units of their own, and share one in each target.
 set(small_folders "actors(/market|/promotion)?|gateway(/pages|/api/(market|promotion|shared))?")
-# The sources of these folders take turns between two units, so that an edit compiles quickly.
+# Each of these folders is split into two units, so that a rebuild after an edit is quick.
 set(large_folders "gateway/api/(accounts|catalog|trade)")
 
 function(compile_folders_as_units target)

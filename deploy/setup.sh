@@ -194,7 +194,7 @@ compile() {
     print_step "building $target in $folder (the first time this takes several minutes)"
   [ -t 2 ] || quiet=(--quiet)
   # With the base folder, other checkouts on this machine use the same entries of the cache. Without
-  # the second setting, ccache skips the units that use a precompiled header.
+  # CCACHE_SLOPPINESS, ccache skips the units that use a precompiled header.
   CCACHE_BASEDIR=$PWD CCACHE_SLOPPINESS=pch_defines,time_macros \
     ninja -C "$folder" -j "$(nproc)" "${quiet[@]}" "$target" >&2 || fail "the build failed"
   exec 9>&-

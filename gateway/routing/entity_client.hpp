@@ -52,7 +52,7 @@ class entity_client final : public response_sink,
   };
   struct pending_request {
     std::shared_ptr<waiting_coroutine> group;
-    result<answer>* response = nullptr;  ///< the variable in which the coroutine receives it
+    result<answer>* response = nullptr;  ///< the coroutine's variable for the response
   };
   struct pending_scan {
     std::shared_ptr<waiting_coroutine> group;
@@ -71,7 +71,7 @@ class entity_client final : public response_sink,
   entity_router& entities_;
   request_tracer* tracer_;
   std::uint64_t last_ticket_ = 0;
-  std::vector<request_envelope> unsent_;
+  std::vector<request_envelope> unsent_;  ///< the requests that `flush` sends next
   /// The requests that await a response, by their ticket number.
   std::unordered_map<std::uint64_t, pending_request> pending_requests_;
   /// The index scans that await a response, by their ticket number.

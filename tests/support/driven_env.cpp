@@ -159,8 +159,8 @@ std::string session_id_of(rocksdb::Env* env) {
   return id;
 }
 
-/// Replaces DBImpl::WriteOptionsFile. Nothing reads that file, it contains addresses in memory, and
-/// writing it takes half of the time to open a database.
+/// Replaces DBImpl::WriteOptionsFile. Nothing reads that file, and writing it takes half of the
+/// time to open a database. The function's parameters differ between RocksDB 7.8 and 9.10.
 #if ROCKSDB_MAJOR < 9
 rocksdb::Status write_no_options() __asm__("_ZN7rocksdb6DBImpl16WriteOptionsFileEbb");
 #else
