@@ -59,7 +59,7 @@ rocksdb::DBOptions database_options(const store_options& options,
 rocksdb::BlockBasedTableOptions table_options() {
   rocksdb::BlockBasedTableOptions table;
   table.checksum = rocksdb::kXXH3;
-  table.format_version = 5;
+  table.format_version = 5;  // the newest that RocksDB 7.8 (Debian 12) reads
   return table;
 }
 
@@ -117,6 +117,7 @@ rocksdb::ColumnFamilyOptions position_family_options(const store_options& option
   // before each flush (see rocks_state_store::try_flush()).
   auto chosen = family_options(options.write_buffer_bytes);
   chosen.compression = rocksdb::kNoCompression;
+  chosen.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table_options()));
   return chosen;
 }
 
