@@ -50,7 +50,8 @@ result<done> fill_data_directory(const std::string& path, const cluster_seed& se
   roster known;
   known.restore = seed.restore;
   if (source.map.version > 0) known.map = source.map;
-  for (auto& group : known.map.added) group.founders = {static_cast<node_number>(identity.node)};
+  for (auto& group : known.map.added)
+    group.founders.assign(1, static_cast<node_number>(identity.node));
   if (auto saved = directory->save_peers(encoded(node_message{known})); !saved) return saved;
 
   auto settings = node_options_of(set).state_store;

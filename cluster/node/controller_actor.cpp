@@ -344,7 +344,7 @@ void controller_actor::send_replica_command(const placement::action& action,
   if (const auto* add = std::get_if<placement::add_learner>(&action.what)) {
     command.voters = group.members.voters;
     command.learners = group.members.learners;
-    command.added = {add->node};
+    command.added.push_back(add->node);
   } else if (const auto* set = std::get_if<placement::set_members>(&action.what)) {
     command.voters = set->voters;
     command.learners = set->learners;

@@ -66,7 +66,7 @@ success_response_spec page_response_spec() {
 template <class View>
 route list_route(route row) {
   row.parameters.insert(row.parameters.end(), {limit_parameter, cursor_parameter});
-  row.responses = {page_response_spec<View>()};
+  row.responses.assign(1, page_response_spec<View>());
   return row;
 }
 
