@@ -11,6 +11,7 @@
 namespace resalehub {
 
 struct person {
+  static constexpr bool is_looked_up = true;
   user_id id;
   std::string display_name{};  ///< empty until the gateway has filled it in
 };

@@ -47,6 +47,11 @@ struct command_description {
   senders sent_by;
 };
 
+struct inspected_view {
+  std::string json;
+  std::vector<entity_id> named_ids = {};
+};
+
 /// One entity in memory. Used by one actor only, so it needs no lock.
 class loaded_entity {
  public:
@@ -65,8 +70,11 @@ class loaded_entity {
   virtual std::string encode_view(const entity_id& viewer, std::uint32_t /*format*/) const {
     return view_json(viewer);
   }
-  /// Returns the ids in the view of a caller without rights.
-  virtual std::vector<entity_id> named_ids() const { return {}; }
+  /// Returns the view of a caller without rights. A part whose type declares `is_looked_up` is
+  /// replaced by the packed part with the same `id`, if one is given.
+  virtual inspected_view inspect_view(std::span<const std::string>) const {
+    return {view_json({})};
+  }
   virtual std::vector<index_row> index_rows() const { return {}; }  ///< derived from the state
   /// Returns null if the kind has no `data_owners`. The result must not outlive the entity.
   virtual std::unique_ptr<personal_data_holder> personal_data() { return nullptr; }

@@ -49,11 +49,18 @@ std::optional<problem> check_reply(const reply_codec& declared, const std::type_
 void encode_replies(const loaded_entity& entity, std::span<const reply_codec> codecs,
                     const context& ctx, packed_decision& out);
 
-struct id_collector {
-  std::vector<entity_id> ids;
+struct view_inspector {
+  std::span<const std::string> looked_up;
+  std::vector<entity_id> ids = {};
 
   void visit(const entity_id& id) {
     if (!id.is_none()) ids.push_back(id);
+  }
+  template <class Part, bool = Part::is_looked_up>
+  void visit(Part& part) {
+    visit(part.id);
+    for (const auto& bytes : looked_up)
+      if (Part whole; unpack(bytes, whole) && whole.id == part.id) part = std::move(whole);
   }
 };
 
@@ -196,13 +203,13 @@ class typed_entity<State, Command, std::variant<Events...>, Query> final : publi
     else return view_json(viewer);
   }
 
-  std::vector<entity_id> named_ids() const override {
-    typed_entity_detail::id_collector found;
+  inspected_view inspect_view(std::span<const std::string> looked_up) const override {
+    typed_entity_detail::view_inspector inspector{looked_up};
     if constexpr (has_view<State>) {
       auto shown = view_of(state_, entity_id{});
-      visit_parts(shown, found);
-    }
-    return found.ids;
+      visit_parts(shown, inspector);
+      return {to_json(shown), std::move(inspector.ids)};
+    } else return {view_json({})};
   }
 
   std::vector<index_row> index_rows() const override { return collect_index_rows(state_); }

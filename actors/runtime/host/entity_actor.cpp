@@ -63,7 +63,7 @@ entity_response entity_actor::process(const entity_request& request) {
     case request_mode::command:
     case request_mode::keyed: decide(request, response); break;
     case request_mode::query: answer_query(request, response); break;
-    case request_mode::inspect: inspect(response); break;
+    case request_mode::inspect: inspect(request, response); break;
     case request_mode::erase: fail("the entity host carries out erasures itself");
     case request_mode::backup:
     case request_mode::move: fail("the partition actor carries out backups and moves itself");
@@ -111,16 +111,12 @@ void entity_actor::answer_query(const entity_request& request, entity_response& 
 
 /// Sets the response to the view and the state of the entity. The entity host adds timers and
 /// events.
-void entity_actor::inspect(entity_response& response) const {
-  if (setup_.version == 0) {
+void entity_actor::inspect(const entity_request& request, entity_response& response) const {
+  if (setup_.version == 0)
     response.content = problem{code::not_found, "there is no entity with this id"};
-    return;
-  }
-  const partial_inspection parts{.shown = setup_.entity->view_json({}),
-                                 .state = setup_.entity->snapshot(),
-                                 .timers = {},
-                                 .named_ids = setup_.entity->named_ids()};
-  response.content = answer{.bytes = encoded(parts), .version = setup_.version};
+  else
+    response.content =
+        answer{.bytes = inspect_loaded(*setup_.entity, request.body), .version = setup_.version};
 }
 
 /// Returns true if the events since the last snapshot have at least as many bytes as the snapshot.

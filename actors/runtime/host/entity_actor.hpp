@@ -65,7 +65,7 @@ class entity_actor : public caf::event_based_actor {
   entity_response process(const entity_request& request);
   void decide(const entity_request& request, entity_response& response);
   void answer_query(const entity_request& request, entity_response& response) const;
-  void inspect(entity_response& response) const;
+  void inspect(const entity_request& request, entity_response& response) const;
   bool snapshot_is_due() const;
   bool has_sent_deferred_reply_to(const request_id& request) const;
 

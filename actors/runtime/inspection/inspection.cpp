@@ -8,7 +8,8 @@
 
 namespace resalehub {
 
-RESALEHUB_DESCRIBE(partial_inspection, shown, state, timers, named_ids)
+RESALEHUB_DESCRIBE(inspected_view, json, named_ids)
+RESALEHUB_DESCRIBE(partial_inspection, shown, state, timers)
 
 namespace {
 
@@ -56,18 +57,18 @@ void add_events(const inspection_target& target, const inspection_request& wante
              });
 }
 
-/// Applies the first `version` events to a new entity. The result has no timers, because decisions
-/// without events change them too.
-result<partial_inspection> replay_up_to(const inspection_target& target, std::uint64_t version,
-                                        const state_store& store) {
+/// Applies the first `wanted.as_of` events to a new entity. The result has no timers, because
+/// decisions without events change them too.
+result<partial_inspection> replay(const inspection_target& target, const inspection_request& wanted,
+                                  const state_store& store) {
   const auto entity = target.kind->make_entity();
-  const auto seen = replay_history(store, target.partition, target.entity, version, *entity);
-  if (!seen || *seen < version)
+  const auto seen = replay_history(store, target.partition, target.entity, wanted.as_of, *entity);
+  if (!seen || *seen < wanted.as_of)
     return problem{code::events_deleted, "events that led to this version were deleted"};
   // A view may rely on invariants that do not hold between the events of one decision.
-  return partial_inspection{.shown = *seen == version ? entity->view_json({}) : std::string{},
-                            .state = entity->snapshot(),
-                            .timers = {}};
+  return partial_inspection{
+      .shown = *seen == wanted.as_of ? entity->inspect_view(wanted.looked_up) : inspected_view{},
+      .state = entity->snapshot()};
 }
 
 slot_receivers find_receivers(const inspection_target& target,
@@ -90,13 +91,17 @@ slot_receivers find_receivers(const inspection_target& target,
 
 }  // namespace
 
-std::string encoded(const partial_inspection& parts) { return packed(parts); }
+std::string inspect_loaded(const loaded_entity& entity, std::string_view body) {
+  inspection_request wanted;
+  if (!unpack(body, wanted)) wanted = {};  // `inspect` refuses the request
+  return packed(partial_inspection{entity.inspect_view(wanted.looked_up), entity.snapshot()});
+}
 
 std::string add_timers_to_inspection(std::string_view bytes,
                                      const std::vector<stored_timer>& timers) {
   auto parts = decode_partial_inspection(bytes);
   parts.timers = timers;
-  return encoded(parts);
+  return packed(parts);
 }
 
 result<answer> inspect(const inspection_target& target, std::string_view bytes,
@@ -111,9 +116,8 @@ result<answer> inspect(const inspection_target& target, std::string_view bytes,
   if (wanted.as_of > target.version)
     return problem{code::not_found, "the entity has not reached this version"};
   const bool is_present = wanted.as_of == 0;
-  TRY(found, is_present ? result<partial_inspection>{decode_partial_inspection(bytes)}
-                        : replay_up_to(target, wanted.as_of, store));
-  auto& parts = found;
+  TRY(parts, is_present ? result<partial_inspection>{decode_partial_inspection(bytes)}
+                        : replay(target, wanted, store));
   inspected out{.id = target.entity,
                 .kind = std::string{kind.name},
                 .version = is_present ? target.version : wanted.as_of,
@@ -122,13 +126,11 @@ result<answer> inspect(const inspection_target& target, std::string_view bytes,
                 .state = to_readable_json(parts.state, kind),
                 .timers = std::move(parts.timers),
                 .events = {},
-                .named_ids = std::move(parts.named_ids)};
+                .named_ids = std::move(parts.shown.named_ids)};
   // Entities that clients can read return their view as JSON. Other views may be any text, which is
   // converted to a JSON string.
-  if (!parts.shown.empty())
-    out.shown.text = is_json_object(parts.shown) || parts.shown.starts_with('[')
-                         ? std::move(parts.shown)
-                         : to_json(parts.shown);
+  if (auto& text = parts.shown.json; !text.empty())
+    out.shown.text = is_json_object(text) || text[0] == '[' ? std::move(text) : to_json(text);
   if (wanted.events_max > 0) add_events(target, wanted, store, out);
   return answer{.bytes = encode_in_format(out, wanted.format), .version = target.version};
 }

@@ -40,8 +40,9 @@ struct inspection_request {
   std::vector<decision_reference> effects_of = {};
   /// The newest data format that the sender reads, for the encoding of `inspected`.
   std::uint32_t format = oldest_data_format;
+  std::vector<std::string> looked_up = {};  ///< for `loaded_entity::inspect_view`
 };
-RESALEHUB_DESCRIBE(inspection_request, after, events_max, as_of, effects_of, format)
+RESALEHUB_DESCRIBE(inspection_request, after, events_max, as_of, effects_of, format, looked_up)
 
 inline constexpr std::uint32_t inspected_events_max = 1000;
 /// Limit on the total size of the events in one inspection response.
@@ -79,12 +80,12 @@ RESALEHUB_DESCRIBE(inspected, id, kind, version, partition, shown, state, timers
 /// The part of the response that the entity actor returns. The entity host adds the timers with
 /// `add_timers_to_inspection`.
 struct partial_inspection {
-  std::string shown;
+  inspected_view shown;
   std::string state;
-  std::vector<stored_timer> timers;
-  std::vector<entity_id> named_ids = {};
+  std::vector<stored_timer> timers = {};
 };
-std::string encoded(const partial_inspection& parts);
+/// Returns the encoded `partial_inspection` for the request in `body`.
+std::string inspect_loaded(const loaded_entity& entity, std::string_view body);
 std::string add_timers_to_inspection(std::string_view parts,
                                      const std::vector<stored_timer>& timers);
 

@@ -14,6 +14,7 @@
 #include "config/metric.hpp"
 #include "gateway/api/operations/cluster_admin_views.hpp"
 #include "gateway/api/operations/entity_trace.hpp"
+#include "gateway/routing/people.hpp"
 #include "gateway/routing/route_templates.hpp"
 
 namespace resalehub {
@@ -353,7 +354,20 @@ handler_result inspect_entity(request_context& context) {
   auto request = context.make_request(*id, request_mode::inspect, packed(wanted));
   CO_TRY(response, co_await context.send(std::move(request)));
   CO_TRY(found, decode_any_format<inspected>(response.bytes));
-  co_return json_response(200, std::move(found));
+  // The entity knows only the ids of people. It shows their names when it is asked again with them.
+  std::vector<rated_seller> people;
+  for (const auto& named : found.named_ids)
+    if (user_id::has_same_kind(named)) people.push_back({.id = user_id{named}});
+  if (people.empty()) co_return json_response(200, std::move(found));
+  document_reader reader;
+  visit_parts(people, reader);
+  const auto unnamed = fill_in_cached_names(context.loop, reader);
+  if (!unnamed.empty()) co_await fill_in_missing_names(context.loop, unnamed, reader);
+  for (const auto& one : people) wanted.looked_up.push_back(packed(one));
+  request = context.make_request(*id, request_mode::inspect, packed(wanted));
+  CO_TRY(again, co_await context.send(std::move(request)));
+  CO_TRY(named, decode_any_format<inspected>(again.bytes));
+  co_return json_response(200, std::move(named));
 }
 
 handler_result serve_purge(request_context& context) {

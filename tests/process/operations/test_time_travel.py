@@ -21,6 +21,20 @@ def test_inspect_shows_an_earlier_state(node, market):
     assert "First title" in shown and "Second title" not in shown
 
 
+def test_inspect_shows_the_names_of_people(node, market):
+    sam, ada = market.seller(), market.person()
+    listing = sam.sell()
+    [order] = ada.buy(listing)["order_ids"]
+    public = ada.api.get(f"/v1/orders/{order}").expect(200)
+    assert public["buyer"]["display_name"] and public["seller"]["display_name"]
+
+    def shown(entity, *more):
+        return json.loads(output_of(node, "ctl", "inspect", entity, "--json", *more))["shown"]
+
+    assert (shown(order)["buyer"], shown(order)["seller"]) == (public["buyer"], public["seller"])
+    assert shown(listing["id"], "--as-of", str(listing["version"]))["seller"] == listing["seller"]
+
+
 def test_trace_shows_one_purchase_and_every_state_on_its_way(node, market):
     listing = market.seller().sell(quantity=2)
     ada = market.person()
