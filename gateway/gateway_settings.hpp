@@ -11,8 +11,8 @@ namespace resalehub {
 /// if the main currency is unknown.
 result<done> check_catalog_options(const options& set);
 
-/// Returns the gateway's settings. Tests pass `options{}` to get the defaults and then change
-/// single members. Call check_catalog_options() first.
+/// Returns the gateway's settings, which refer to `set`. Call check_catalog_options() first.
 gateway_options gateway_options_of(const options& set);
+gateway_options gateway_options_of(const options&&) = delete;
 
 }  // namespace resalehub

@@ -27,7 +27,7 @@ constexpr std::uint32_t sitemap_listings_max = 1000;
 std::string security_policy(const gateway_services& shared) {
   std::string sources = "connect-src 'self'";
   if (shared.ports.bucket != nullptr) sources += ' ' + shared.ports.bucket->origin();  // uploads
-  if (!shared.options.stripe_publishable_key.empty())
+  if (!shared.options.set->stripe_publishable_key->empty())
     sources +=
         " https://api.stripe.com; "
         "script-src 'self' https://js.stripe.com https://*.js.stripe.com; "
@@ -75,7 +75,7 @@ struct page_head {
 /// Returns index.html with this head. The browser then renders the page that the address names.
 http_response page_response(const loop_state& loop, const http_request& request, int status,
                             const std::optional<page_head>& head) {
-  const auto& stripe_key = loop.shared.options.stripe_publishable_key;
+  const auto& stripe_key = *loop.shared.options.set->stripe_publishable_key;
   const auto* index = find_web_file("/index.html");
   check(index != nullptr, "the web build has an index.html");
   http_response out{.status = status, .content_type = "text/html; charset=utf-8", .route = "pages"};

@@ -44,8 +44,8 @@ loop_state::loop_state(gateway_services& all, loop_executor loop)
     : shared(all),
       executor(loop),
       entities(entity_client::create(loop, all.ports.entities, all.ports.tracer)),
-      sessions(all.keys.fingerprint, all.options.token_cache_max),
-      limits(all.options.rates, all.options.rate_buckets_max) {}
+      sessions(all.keys.fingerprint, all.options.set->auth_token_cache),
+      limits(all.options.rates, all.options.set->limits_callers_tracked) {}
 
 task<rate_limit_result> take_rate_limit_permit(loop_state& loop, rate_class which,
                                                std::string_view bucket) {

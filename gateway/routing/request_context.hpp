@@ -64,7 +64,8 @@ struct request_context {
   /// Returns the slot of a new person at this node, given an evenly distributed one.
   slot_number home_slot(slot_number any) const {
     const auto& settings = services().options;
-    return parts().trade_slot(placement::slot_at_home(settings.homes, settings.region, any));
+    return parts().trade_slot(
+        placement::slot_at_home(settings.homes, *settings.set->node_region, any));
   }
   entity_id caller_id() const {
     return caller ? static_cast<entity_id>(caller->user) : entity_id{};

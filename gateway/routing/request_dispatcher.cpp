@@ -39,7 +39,7 @@ freshness freshness_for(const route& row) {
 }
 
 task<std::optional<problem>> check_access(request_context& context) {
-  if (context.row.moves_money && !context.services().options.admin_moves_money)
+  if (context.row.moves_money && !*context.services().options.set->admin_moves_money)
     co_return problem{code::forbidden,
                       "This takes two members of staff: POST /v1/admin/approvals."};
   if (context.row.caller == access::anonymous) co_return std::nullopt;
@@ -324,7 +324,7 @@ task<std::optional<problem>> request_dispatcher::check_request(request_context& 
 /// Checks the token that the admin listener requires for all its routes if the option `admin.token`
 /// is set. Without a token, web pages in an operator's browser must be kept out instead.
 std::optional<problem> request_dispatcher::check_admin_token(const http_request& request) const {
-  const auto& token = shared_.options.admin_token;
+  const auto& token = *shared_.options.set->admin_token;
   if (listener_ != listener::admin) return std::nullopt;
   if (token.empty()) {
     if (!is_from_foreign_page(request)) return std::nullopt;
@@ -376,8 +376,8 @@ void request_dispatcher::add_common_headers(const http_request& request,
 
 void request_dispatcher::on_response(const access_log_entry& entry) {
   shared_.ports.node.count_request(name_of(entry.method), entry.route, entry.status, entry.took_us);
-  if (!shared_.options.log_requests) return;
-  const bool is_whole = shared_.options.log_personal_data;
+  if (!*shared_.options.set->log_requests) return;
+  const bool is_whole = *shared_.options.set->log_personal_data;
   const auto path = is_whole ? std::string{entry.path} : redact_path(entry.path, entry.route);
   log_event(log_level::info, "request",
             {{"request_id", entry.request_id},

@@ -39,7 +39,8 @@ void counted_entropy::fill_with_random_bytes(void* bytes, std::size_t count) {
 }
 
 gateway_options gateway_fixture::fast_test_options() {
-  auto options = gateway_options_of(resalehub::options{});
+  static const resalehub::options defaults;
+  auto options = gateway_options_of(defaults);
   options.passwords = {.passes = 1, .memory_kib = 8, .threads = 1, .queue_max = 64};
   options.rates = {};
   return options;

@@ -38,7 +38,7 @@ handler_result request_deletion(request_context& context) {
     co_return problem{code::money_open, "You have open orders, reservations or money."}.with(
         "ids", std::move(ids));
   const auto& options = context.services().options;
-  const deletion::request command{options.deletion_grace_ms, quiet_time_of(options)};
+  const deletion::request command{*options.set->accounts_deletion_grace_ms, quiet_time_of(options)};
   co_return co_await accept_deletion(context,
                                      context.request_to(deletion::derive_id(person), command));
 }

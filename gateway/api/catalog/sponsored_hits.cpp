@@ -17,7 +17,7 @@ void insert_sponsored_hits(const request_context& context, std::uint64_t auction
   std::erase_if(found.hits, [](const search::hit& hit) { return !hit.view; });
   std::vector<search::hit> sponsored;
   for (const auto& winner :
-       auction::choose_winners(ranking, found.hits.size(), services.options.ad_bid_min)) {
+       auction::choose_winners(ranking, found.hits.size(), *services.options.set->ads_bid_min)) {
     const auto offered = std::ranges::find_if(
         found.bids, [&](const auto& one) { return one.bid.listing == winner.listing; });
     auto view = offered->view;

@@ -207,7 +207,8 @@ task<live_connection::refusal> live_connection::handle_hello(const live_envelope
   const auto& options = loop_.shared.options;
   const auto& rate = options.rates[rate_class_index(rate_class::live)];
   const std::string data = R"({"session":")" + name_ + R"(","heartbeat_ms":)" +
-                           std::to_string(options.heartbeat_ms) + R"(,"limits":{"subscriptions":)" +
+                           std::to_string(options.set->limits_websocket_heartbeat_ms->count()) +
+                           R"(,"limits":{"subscriptions":)" +
                            std::to_string(options.subscriptions_max) + R"(,"messages_per_min":)" +
                            std::to_string(rate.permits) + "}}";
   send_message({.type = "welcome", .ref = message.message_id(), .data = data});
@@ -467,7 +468,7 @@ void live_connection::unsubscribe(const std::string& channel) {
 /// client is probably searching for valid ids.
 void live_connection::count_forbidden_channel(const std::string& channel) {
   const bool repeated = !forbidden_channels_.insert(channel).second;
-  const auto most = static_cast<std::size_t>(loop_.shared.options.live_errors_max);
+  const auto most = static_cast<std::size_t>(*loop_.shared.options.set->limits_websocket_errors);
   if (repeated || forbidden_channels_.size() >= most) close(forbidden, "forbidden");
 }
 
@@ -645,12 +646,14 @@ bool live_connection::enforce_rate_limit(std::string_view text) {
   send_error(id_of_invalid_message(text), {}, rate_limited_problem(limit));
   if (now_us - rate_error_us_ > rate_errors_reset_us) rate_errors_ = 0;
   rate_error_us_ = now_us;
-  if (++rate_errors_ >= loop_.shared.options.live_errors_max) close(rate_limited, "rate_limited");
+  if (++rate_errors_ >= *loop_.shared.options.set->limits_websocket_errors)
+    close(rate_limited, "rate_limited");
   return false;
 }
 
 void live_connection::count_invalid_message() {
-  if (++errors_ >= loop_.shared.options.live_errors_max) close(bad_message, "bad_message");
+  if (++errors_ >= *loop_.shared.options.set->limits_websocket_errors)
+    close(bad_message, "bad_message");
 }
 
 void live_connection::close(std::uint16_t status, std::string_view reason) {

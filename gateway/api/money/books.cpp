@@ -61,9 +61,10 @@ constexpr std::size_t verify_memory_bytes_max = 32 * 1024 * 1024;
 
 std::unique_ptr<verify::checker> make_verify_checker(const gateway_services& services) {
   const auto& options = services.options;
-  const scratch_folder folder{options.scratch_path, options.disk_free_min_bytes};
+  const scratch_folder folder{*options.set->data_dir, options.set->storage_free_min_bytes};
   return verify::make_checker(
-      std::clamp(options.verify_read_bytes, verify_memory_bytes_min, verify_memory_bytes_max),
+      std::clamp<std::size_t>(options.set->verify_read_bytes, verify_memory_bytes_min,
+                              verify_memory_bytes_max),
       [folder, &entropy = services.ports.entropy] { return create_scratch_file(folder, entropy); });
 }
 

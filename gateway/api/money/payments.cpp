@@ -28,7 +28,7 @@ handler_result create_payment(request_context& context, const payment_body& body
   CO_TRY(paid, parse_id<checkout_id>(body.checkout_id));
   checkout::complete complete{
       .payment_method = body.payment_method.value,
-      .reservation_ms = milliseconds{context.services().options.reservation_ms},
+      .reservation_ms = *context.services().options.set->checkout_reservation_ms,
       .needs_payment = true};
   const auto completion = co_await context.call(paid, complete);
   CO_TRY(id, payment_of_completion(completion));

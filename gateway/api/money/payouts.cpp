@@ -61,10 +61,9 @@ RESALEHUB_DESCRIBE(onboarding_body, country)
 handler_result start_onboarding(request_context& context, const onboarding_body& body) {
   CO_TRY_VOID(co_await check_seller(context));
   const auto& options = context.services().options;
-  payout_account::onboard command{
-      .country = {},
-      .schedule = {.interval_ms = milliseconds{options.payout_interval_ms},
-                   .amount_min = options.payout_amount_min}};
+  payout_account::onboard command{.country = {},
+                                  .schedule = {.interval_ms = *options.set->payouts_interval_ms,
+                                               .amount_min = *options.set->payouts_amount_min}};
   if (const auto& country = body.country) command.country = country->value;
   co_return co_await context.relay(payout_account::derive_id(context.user()), command);
 }

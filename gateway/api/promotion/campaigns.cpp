@@ -16,7 +16,8 @@ namespace {
 
 campaign::terms advertising_terms(const request_context& context) {
   const auto& options = context.services().options;
-  return {.bid_min = {options.ad_bid_min, options.main_currency}, .credit = options.ad_credit};
+  return {.bid_min = {*options.set->ads_bid_min, options.main_currency},
+          .credit = *options.set->ads_credit};
 }
 
 task<result<bool>> owns_listings(const request_context& context,

@@ -44,7 +44,7 @@ task<std::optional<problem>> load_moderation_rules(loop_state& loop) {
   if (!response && !copy.matcher) co_return response.problem();
   if (!response || response->version <= copy.version) co_return std::nullopt;
   CO_TRY(book, take_reply<rule_book::protocol::reply_to<rule_book::read>>(*response));
-  book.data.push_back(blocked_words_rule(loop.shared.options.blocked_words));
+  book.data.push_back(blocked_words_rule(*loop.shared.options.set->questions_blocked_words));
   copy.matcher = std::make_shared<const moderation::rule_matcher>(std::move(book.data));
   copy.version = response->version;
   co_return std::nullopt;

@@ -79,7 +79,7 @@ handler_result list_earlier_contents(request_context& context) {
 handler_result claim_case(request_context& context) {
   return context.relay_to_path(
       moderation_case::claim{.by = calling_moderator(context),
-                             .lease_ms = context.services().options.moderation_lease_ms});
+                             .lease_ms = *context.services().options.set->moderation_lease_ms});
 }
 
 handler_result release_case(request_context& context) {

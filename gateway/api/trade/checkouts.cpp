@@ -80,7 +80,7 @@ handler_result start_checkout(request_context& context, const checkout::start_bo
 }
 
 milliseconds reservation_duration(const request_context& context) {
-  return milliseconds{context.services().options.reservation_ms};
+  return *context.services().options.set->checkout_reservation_ms;
 }
 
 template <class Command>

@@ -12,8 +12,8 @@ handler_result make_offer(request_context& context, const offer::make_body& body
   const auto& options = context.services().options;
   const offer::make command{.body = body,
                             .listing = quote ? *quote : listing::quote{},
-                            .durations = {.response_ms = options.offer_response_ms,
-                                          .reservation_ms = options.offer_reservation_ms}};
+                            .durations = {.response_ms = *options.set->offers_response_ms,
+                                          .reservation_ms = *options.set->offers_reservation_ms}};
   const offer_id id{listing.slot, context.ulid_from_idempotency_key("offer")};
   // Send the command even if the listing could not be read: a retry gets its first response.
   auto response = co_await context.send(context.request_to(id, command));

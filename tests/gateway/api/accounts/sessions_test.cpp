@@ -149,7 +149,7 @@ TEST_CASE("the account response is not cacheable and has an ETag") {
 
 TEST_CASE("login and sign-up limits answer 429 with the waiting time") {
   auto options = gateway_fixture::fast_test_options();
-  options.rates = gateway_options_of(resalehub::options{}).rates;
+  options.rates = gateway_options_of(*options.set).rates;
   gateway_fixture api{options};
   const request_parts login{.body = {{"email", "a@example.com"}, {"password", "x"}}};
   for (int i = 0; i < 5; ++i)
