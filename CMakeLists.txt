@@ -66,10 +66,20 @@ add_subdirectory(cluster)
 add_subdirectory(gateway)
 add_subdirectory(app)
 
-# These two libraries have many units, which would each spend seconds on the same header.
+# Precompiles a header for the library `owner` and for the other targets given, whose units would
+# each spend seconds on it. All or none of them must be cold: the result keeps the optimisation.
+function(share_header header owner)
+  target_precompile_headers(${owner} PRIVATE <${header}>)
+  foreach(target IN LISTS ARGN)
+    target_precompile_headers(${target} REUSE_FROM ${owner})
+  endforeach()
+endfunction()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  target_precompile_headers(resalehub_actors PRIVATE <actors/entity/typed_entity.hpp>)
-  target_precompile_headers(resalehub_gateway PRIVATE <gateway/routing/route_templates.hpp>)
+  share_header(actors/entity/typed_entity.hpp
+    resalehub_entity resalehub_runtime resalehub_search resalehub_cluster)
+  share_header(actors/entity/typed_entity.hpp resalehub_actors resalehub_placement)
+  share_header(gateway/routing/route_templates.hpp
+    resalehub_gateway resalehub_drivers resalehub_commands resalehub)
 endif()
 
 # -- tests and benchmarks -----------------------------------------------------------------------------

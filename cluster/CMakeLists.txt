@@ -31,6 +31,7 @@ add_library(resalehub_placement STATIC
   raft/election.cpp
 )
 target_link_libraries(resalehub_placement PUBLIC resalehub_runtime)
+set_target_properties(resalehub_placement PROPERTIES IS_COLD ON)
 
 # A node: Raft groups, partitions, request forwarding, joining.
 add_library(resalehub_cluster STATIC

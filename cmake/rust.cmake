@@ -51,3 +51,5 @@ add_custom_target(resalehub_rust_build DEPENDS ${archive})
 add_library(resalehub_rust INTERFACE)
 add_dependencies(resalehub_rust resalehub_rust_build)
 target_link_libraries(resalehub_rust INTERFACE ${archive} Threads::Threads dl m)
+# Leaves out the many functions of the crates that nothing calls.
+target_link_options(resalehub_rust INTERFACE -Wl,--gc-sections)
