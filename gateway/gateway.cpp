@@ -84,7 +84,7 @@ struct gateway::parts {
                .ports = ports,
                .keys = derive_secrets(secret),
                .tokens = access_token_signer{derive_secrets(secret).signing_seed, options.tokens},
-               .pictures = std::make_shared<picture_decoder>(options.pictures),
+               .pictures = std::make_shared<picture_decoder>(*options.set),
                .passwords = make_argon2_hasher(options.passwords),
                .verify_thread = std::make_shared<worker_pool>(1, SIZE_MAX)},
         public_api(shared, listener::public_api, api_resources(), try_make_web_response),

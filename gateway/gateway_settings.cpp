@@ -3,7 +3,6 @@
 #include <fstream>
 #include <iterator>
 
-#include "actors/catalog/picture.hpp"
 #include "actors/market/category_tree.hpp"
 #include "actors/ports/sandbox_payment.hpp"
 #include "base/check.hpp"
@@ -72,16 +71,13 @@ gateway_options gateway_options_of(const options& set) {
                  .audience = *set.auth_audience,
                  .lifetime_s = set.auth_access_ms->count() / 1000,
                  .key_rotation_s = set.auth_key_rotation_ms->count() / 1000},
-      .refresh_lifetime_s = set.auth_refresh_ms->count() / 1000,
       .secure_cookies = !set.http_certificate->empty(),
       .session_recheck_ms = set.auth_session_recheck_ms->count(),
-      .write_recheck_ms = set.auth_write_recheck_ms->count(),
       .passwords = {.passes = set.auth_argon2_passes,
                     .memory_kib = static_cast<std::uint64_t>(*set.auth_argon2_memory_bytes) / 1024,
                     .threads = set.auth_argon2_threads,
                     .queue_max = set.auth_argon2_queue},
       .sign_in = *sign_in_options_of(set),
-      .request_deadline_ms = set.limits_request_deadline_ms->count(),
       .order_terms = {.commission_bp = *set.orders_commission_bp,
                       .ship_ms = *set.orders_ship_ms,
                       .receive_ms = *set.orders_receive_ms,
@@ -94,16 +90,8 @@ gateway_options gateway_options_of(const options& set) {
       .messages = std::make_shared<const message_renderer>(*message_renderer::from_options(set)),
       .categories = std::make_shared<const category_tree>(*std::move(categories)),
       .main_currency = *main_currency,
-      .pictures = {.store = *enum_from_name<picture::store_kind>(*set.pictures_store),
-                   .upload_ms = *set.pictures_upload_ms,
-                   .unused_ms = *set.pictures_unused_ms,
-                   .upload_bytes_max = *set.pictures_upload_bytes,
-                   .pixels_max = set.pictures_pixels,
-                   .threads = set.pictures_threads,
-                   .uploads_max = set.pictures_queue},
       .rates = rate_rules_from_options(set),
       .psp_webhooks = make_sandbox_webhook_reader(*set.payments_sandbox_webhook_secret),
-      .ticket_lifetime_s = set.limits_websocket_ticket_ms->count() / 1000,
       .origins = *set.http_origins,
       .subscriptions_max = set.limits_websocket_subscriptions,
       .homes = placement::divide_into_homes(*set.cluster_homes)};

@@ -78,7 +78,8 @@ task<result<cached_session>> check_and_cache_session(loop_state& loop, std::stri
 bool is_fresh(const loop_state& loop, const cached_session& session, freshness wanted) {
   const auto& options = loop.shared.options;
   auto age_ms = options.session_recheck_ms;
-  if (wanted == freshness::for_writing) age_ms = std::min(age_ms, options.write_recheck_ms);
+  if (wanted == freshness::for_writing)
+    age_ms = std::min(age_ms, options.set->auth_write_recheck_ms->count());
   return wanted != freshness::exact && is_confirmed_within(loop, session, age_ms);
 }
 

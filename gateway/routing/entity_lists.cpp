@@ -113,7 +113,7 @@ class index_row_reader {
   std::size_t scan_rows_ = 0;
   bool is_at_end_ = false;
   steady_instant stop_at_ =
-      context_.deadline - milliseconds{context_.services().options.request_deadline_ms / 2};
+      context_.deadline - *context_.services().options.set->limits_request_deadline_ms / 2;
 };
 
 }  // namespace

@@ -22,31 +22,14 @@ namespace resalehub {
 class category_tree;
 struct message_renderer;
 
-namespace picture {
-enum class store_kind;
-}
-
-struct picture_options {
-  picture::store_kind store;
-  milliseconds upload_ms;
-  milliseconds unused_ms;
-  std::int64_t upload_bytes_max;
-  std::uint64_t pixels_max;
-  std::size_t threads;
-  std::size_t uploads_max;  ///< limit for uploads that are being received, decoded or stored
-};
-
 struct gateway_options {
   const options* set;  ///< outlives the gateway
   access_token_rules tokens;
-  std::int64_t refresh_lifetime_s;
   bool secure_cookies;  ///< browsers send the cookies over TLS only
   std::int64_t session_recheck_ms;
-  std::int64_t write_recheck_ms;
   password_hashing_options passwords;
   sign_in_options sign_in;
 
-  std::int64_t request_deadline_ms;
   order::terms order_terms;
   order::dispute_terms dispute_terms;
   std::int64_t cursor_lifetime_ms = 24 * 3600 * 1000;
@@ -55,14 +38,11 @@ struct gateway_options {
   std::shared_ptr<const message_renderer> messages;
   std::shared_ptr<const category_tree> categories;
   currency main_currency;  ///< currency for price filters of requests that name no currency
-  picture_options pictures;
 
   rate_rules rates;
   psp::webhook_reader psp_webhooks;
 
-  std::int64_t ticket_lifetime_s;
-  std::vector<std::string>
-      origins;  ///< web sites that may call the API; empty: only the host itself
+  std::vector<std::string> origins;  ///< web sites that may call the API besides the host
   std::size_t subscriptions_max;
   placement::slot_preferences homes = {};
 

@@ -76,7 +76,7 @@ struct gateway_services {
   instant now() const { return ports.clock.now(); }
   /// Returns the time at which a request that arrives now times out.
   steady_instant deadline() const {
-    return ports.clock.steady_now() + milliseconds{options.request_deadline_ms};
+    return ports.clock.steady_now() + *options.set->limits_request_deadline_ms;
   }
 };
 

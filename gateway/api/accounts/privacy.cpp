@@ -15,7 +15,7 @@ struct erasure_body {
 RESALEHUB_DESCRIBE(erasure_body, user_id)
 
 milliseconds quiet_time_of(const gateway_options& options) {
-  return milliseconds{options.write_recheck_ms + options.request_deadline_ms};
+  return *options.set->auth_write_recheck_ms + *options.set->limits_request_deadline_ms;
 }
 
 handler_result accept_deletion(request_context& context, request_for<deletion::request> request) {

@@ -93,7 +93,7 @@ result<http_response> make_session_response(const request_context& context,
     out = json_response(status, cookie_session_view{account, tokens.csrf, lifetime_s});
     set_session_cookies({.secure = shared.options.secure_cookies || context.request.uses_tls,
                          .access_lifetime_s = lifetime_s,
-                         .refresh_lifetime_s = shared.options.refresh_lifetime_s},
+                         .refresh_lifetime_s = shared.options.set->auth_refresh_ms->count() / 1000},
                         tokens, out);
   } else {
     out = json_response(status,
@@ -119,7 +119,7 @@ result<presented_refresh_token> read_request_refresh_token(const request_context
   if (!in_body && !in_cookie) return invalid_refresh_token_problem();
   const auto claims = read_refresh_token(shared.keys.refresh,
                                          in_body ? std::string_view{in_body->value} : *in_cookie);
-  const milliseconds lifetime{shared.options.refresh_lifetime_s * 1000};
+  const auto lifetime = *shared.options.set->auth_refresh_ms;
   if (!claims || shared.now() >= claims->issued_at + lifetime)
     return invalid_refresh_token_problem();
   if (in_body) return presented_refresh_token{token_transport::response_body, *claims};

@@ -67,15 +67,15 @@ result<std::shared_ptr<void>> picture_decoder::admit(const picture_id& id) {
                                  --*counted;
                                  --counts->total;
                                }};
-  if (of_node > limits_.uploads_max || of_person > (limits_.uploads_max + 3) / 4)
-    return too_many_uploads_problem();
+  const std::size_t uploads_max = set_.pictures_queue;
+  if (of_node > uploads_max || of_person > (uploads_max + 3) / 4) return too_many_uploads_problem();
   return permit;
 }
 
 task<result<decoded_picture>> picture_decoder::decode(const picture::source& announced,
                                                       std::string_view bytes) {
   result<decoded_picture> out = too_many_uploads_problem();
-  const auto work = [&] { out = convert_picture(announced, bytes, limits_.pixels_max); };
+  const auto work = [&] { out = convert_picture(announced, bytes, set_.pictures_pixels); };
   co_await threads_.run(work);
   co_return out;
 }

@@ -7,8 +7,8 @@
 #include <memory>
 
 #include "actors/catalog/picture.hpp"
+#include "config/options.hpp"
 #include "gateway/auth/worker_pool.hpp"
-#include "gateway/routing/gateway_options.hpp"
 
 namespace resalehub {
 
@@ -19,8 +19,8 @@ struct decoded_picture {
 
 class picture_decoder {
  public:
-  explicit picture_decoder(const picture_options& limits)
-      : limits_(limits), threads_(limits.threads, limits.uploads_max) {}
+  explicit picture_decoder(const options& set)
+      : set_(set), threads_(set.pictures_threads, set.pictures_queue) {}
 
   /// Counts an upload until the result is destroyed. Fails with `overloaded` if the node has too
   /// many. One person gets a quarter of them, so that a slow sender cannot keep all others out.
@@ -36,7 +36,7 @@ class picture_decoder {
     std::array<std::atomic<std::size_t>, 1024> by_slot;  ///< people rarely share an entry
   };
 
-  const picture_options limits_;
+  const options& set_;
   /// Shared with the admitted uploads, whose connections may outlive the gateway.
   std::shared_ptr<upload_counts> counts_ = std::make_shared<upload_counts>();
   worker_pool threads_;

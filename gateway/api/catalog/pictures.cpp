@@ -39,7 +39,7 @@ RESALEHUB_DESCRIBE(upload_token, id, upload, bytes, expires_at)
 result<picture::source> announced_source(const request_context& context, const upload_body& body) {
   const auto& type = body.content_type.value;
   const auto digest = from_hex(body.sha256.value);
-  const auto bytes_max = context.services().options.pictures.upload_bytes_max;
+  const auto bytes_max = *context.services().options.set->pictures_upload_bytes;
   if (digest.empty())
     return invalid_field("/sha256", code::validation_failed, "must be hexadecimal");
   if (type != "image/jpeg" && type != "image/png" && type != "image/webp")
@@ -60,7 +60,7 @@ result<picture::source> announced_source(const request_context& context, const u
 
 upload_view make_upload_address(const gateway_services& shared, const picture::source& file,
                                 const picture::grant& given) {
-  const auto lifetime = shared.options.pictures.upload_ms;
+  const auto lifetime = *shared.options.set->pictures_upload_ms;
   const upload_token token{.id = file.id,
                            .upload = given.upload,
                            .bytes = file.bytes,
@@ -83,10 +83,12 @@ upload_view make_upload_address(const gateway_services& shared, const picture::s
 
 handler_result start_upload(request_context& context, const upload_body& body) {
   CO_TRY(file, announced_source(context, body));
-  const auto& set = context.services().options.pictures;
+  const auto& set = *context.services().options.set;
   const picture::announce command{
       .source = file,
-      .terms = {.store = set.store, .upload_ms = set.upload_ms, .unused_ms = set.unused_ms}};
+      .terms = {.store = *enum_from_name<picture::store_kind>(*set.pictures_store),
+                .upload_ms = *set.pictures_upload_ms,
+                .unused_ms = *set.pictures_unused_ms}};
   CO_TRY(response, co_await context.send(context.request_to(file.id, command)));
   const auto address = make_upload_address(context.services(), file, response.reply);
   co_return to_http_response(response, to_document(address));

@@ -52,7 +52,7 @@ task<void> recheck_live_sessions(loop_state& loop,
   auto responses = co_await send_in_batches(loop, std::move(requests));
   // A connection may outlive the access token with which its ticket was issued, but not the refresh
   // token of that time: a session that nobody continues has ended then.
-  const milliseconds longest{loop.shared.options.refresh_lifetime_s * 1000};
+  const auto longest = *loop.shared.options.set->auth_refresh_ms;
   const auto now = loop.shared.now();
   for (std::size_t i = 0; i < connections.size(); ++i) {
     const auto state = take_reply<user::protocol::reply_to<user::read_session>>(responses[i]);
@@ -153,7 +153,7 @@ RESALEHUB_DESCRIBE(ticket_view, ticket, expires_in)
 
 handler_result create_ticket(request_context& context) {
   const auto& shared = context.services();
-  const auto lifetime_s = shared.options.ticket_lifetime_s;
+  const auto lifetime_s = shared.options.set->limits_websocket_ticket_ms->count() / 1000;
   const ticket_view out{
       .ticket = issue_ticket(shared.keys.ticket, *context.caller, shared.ports.entropy.next(),
                              shared.now() + milliseconds{lifetime_s * 1000}),

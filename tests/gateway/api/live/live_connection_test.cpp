@@ -309,7 +309,7 @@ TEST_CASE("a live connection outlives its access token, but not the refresh toke
   };
   CHECK(recheck(milliseconds{24 * 3'600'000}) == 0);
   CHECK(chat.api.call("GET", "/v1/me", {.token = chat.bob.token}).code() == "token_expired");
-  CHECK(recheck(milliseconds{options.refresh_lifetime_s * 1'000}) == 4401);
+  CHECK(recheck(*options.set->auth_refresh_ms) == 4401);
   chat.api.tested_gateway->stop();
   chat.api.run_ready_work();
 }
