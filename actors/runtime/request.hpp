@@ -183,4 +183,17 @@ class external_port {
   }
 };
 
+using routed_call = void(entity_router& entities, const std::string& request,
+                         steady_instant deadline, external_port::callback done);
+/// A port whose calls the entities of the cluster answer.
+template <routed_call* Call>
+struct routed_port final : external_port {
+  explicit routed_port(entity_router& router) : entities(router) {}
+  void perform(const std::string&, const std::string& request, steady_instant deadline,
+               callback done) override {
+    Call(entities, request, deadline, std::move(done));
+  }
+  entity_router& entities;
+};
+
 }  // namespace resalehub

@@ -55,15 +55,15 @@ std::vector<feed_barrier> barriers_in_rows(const std::vector<listed_row>& rows) 
   return barriers;
 }
 
-void account_events_port::perform(const std::string&, const std::string& request,
-                                  steady_instant deadline, callback done) {
+void scan_account_events(entity_router& entities, const std::string& request,
+                         steady_instant deadline, external_port::callback done) {
   auto wanted =
       unpack_trusted<account_events_request>(request, "a rule's request for events can be read");
   event_range range{.index = account_events_index(wanted.account),
                     .slot = wanted.account.slot,
                     .after = wanted.after,
                     .limit = wanted.limit};
-  const auto read = [&entities = entities_, range, deadline](scan rows, callback then) {
+  const auto read = [&entities, range, deadline](scan rows, external_port::callback then) {
     rows.deadline = deadline;
     rows.sink = make_port_scan_sink(
         [range](const auto& found) { return packed(events_in_rows(range, found)); },

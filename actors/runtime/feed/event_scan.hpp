@@ -30,14 +30,7 @@ scan make_barrier_scan(keys::partition_number partition, std::uint64_t after);
 std::vector<feed_barrier> barriers_in_rows(const std::vector<listed_row>& rows);
 
 /// Carries out the effect `read_account_events`. The answer skips deleted events.
-class account_events_port final : public external_port {
- public:
-  explicit account_events_port(entity_router& entities) : entities_(entities) {}
-  void perform(const std::string& key, const std::string& request, steady_instant deadline,
-               callback done) override;
-
- private:
-  entity_router& entities_;
-};
+routed_call scan_account_events;
+using account_events_port = routed_port<scan_account_events>;
 
 }  // namespace resalehub

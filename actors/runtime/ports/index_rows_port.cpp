@@ -29,8 +29,8 @@ std::shared_ptr<scan_sink> make_port_scan_sink(rows_encoder encode, external_por
   return std::make_shared<port_scan_sink>(std::move(encode), std::move(done));
 }
 
-void index_rows_port::perform(const std::string&, const std::string& request,
-                              steady_instant deadline, callback done) {
+void scan_index_rows(entity_router& entities, const std::string& request, steady_instant deadline,
+                     external_port::callback done) {
   auto wanted =
       unpack_trusted<index_rows_request>(request, "a rule's request for rows can be read");
   scan rows;
@@ -40,7 +40,7 @@ void index_rows_port::perform(const std::string&, const std::string& request,
   rows.slot = wanted.slot;
   rows.deadline = deadline;
   rows.sink = make_port_scan_sink(pack_index_rows_page, std::move(done));
-  entities_.list(std::move(rows));
+  entities.list(std::move(rows));
 }
 
 }  // namespace resalehub

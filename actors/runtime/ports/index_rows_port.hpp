@@ -10,15 +10,7 @@ using rows_encoder = std::function<std::string(const std::vector<listed_row>&)>;
 /// Returns a sink that completes the call of a port with the encoded rows, or with the problem.
 std::shared_ptr<scan_sink> make_port_scan_sink(rows_encoder encode, external_port::callback done);
 
-/// Carries out the effect `read_index_rows`.
-class index_rows_port final : public external_port {
- public:
-  explicit index_rows_port(entity_router& entities) : entities_(entities) {}
-  void perform(const std::string& key, const std::string& request, steady_instant deadline,
-               callback done) override;
-
- private:
-  entity_router& entities_;
-};
+routed_call scan_index_rows;  ///< carries out the effect `read_index_rows`
+using index_rows_port = routed_port<scan_index_rows>;
 
 }  // namespace resalehub

@@ -294,8 +294,8 @@ class step_runner {
 
 }  // namespace
 
-void erasure_port::perform(const std::string&, const std::string& request, steady_instant deadline,
-                           callback done) {
+void send_erasure_step(entity_router& entities, const std::string& request, steady_instant deadline,
+                       external_port::callback done) {
   auto step = unpack_trusted<erasure::step>(request, "a step of an erasure can be read");
   request_envelope envelope;
   envelope.deadline = deadline;
@@ -318,7 +318,7 @@ void erasure_port::perform(const std::string&, const std::string& request, stead
     envelope.body = request;
   }
   envelope.sink = std::make_shared<port_response_sink>(std::move(done));
-  entities_.send(std::move(envelope));
+  entities.send(std::move(envelope));
 }
 
 erasure_outcome run_erasure_step(const state_store& store, keys::partition_number partition,

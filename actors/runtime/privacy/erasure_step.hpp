@@ -9,15 +9,8 @@
 
 namespace resalehub {
 
-class erasure_port final : public external_port {
- public:
-  explicit erasure_port(entity_router& entities) : entities_(entities) {}
-  void perform(const std::string& key, const std::string& request, steady_instant deadline,
-               callback done) override;
-
- private:
-  entity_router& entities_;
-};
+routed_call send_erasure_step;
+using erasure_port = routed_port<send_erasure_step>;
 
 struct erasure_outcome {
   write_list rows;
