@@ -145,9 +145,14 @@ void read_sequence(json_reader& from, std::uint32_t at, const path& where, T& va
   if (!from.expect_kind(at, where, token_kind::array, "an array")) return;
   std::int64_t index = 0;
   for (auto child = at + 1; child < from.next_sibling(at); child = from.next_sibling(child)) {
-    typename T::value_type one{};
-    read(from, child, path{.parent = &where, .name = {}, .index = index++}, one);
-    value.insert(value.end(), std::move(one));
+    const path place{.parent = &where, .name = {}, .index = index++};
+    if constexpr (is_filled_in_place<T>) {
+      read(from, child, place, value.emplace_back());
+    } else {
+      typename T::value_type one{};
+      read(from, child, place, one);
+      value.insert(value.end(), std::move(one));
+    }
   }
 }
 
@@ -212,6 +217,13 @@ void read(json_reader& from, std::uint32_t at, const path& where, T& value) {
   }
 }
 
+template <class T>
+result<T> read_document(std::string_view text, text_source source) {
+  T value{};
+  TRY_VOID(read_into(text, source, read_at<T>, &value));
+  return value;
+}
+
 }  // namespace resalehub::json_text
 
 namespace resalehub {
@@ -221,22 +233,6 @@ void write_json(std::string& out, const T& value) {
   using json_text::write;  // a type may have a `write` of its own
   write(out, value);
 }
-
-namespace json_text {
-
-template <class T>
-result<T> read_document(std::string_view text, text_source source) {
-  TRY(parsed, parse(text));
-  json_reader from{parsed, source};
-  T value{};
-  read(from, 0, path{}, value);
-  // Another version of the program may have written other members, and null for an empty id.
-  if (source == text_source::this_program) return value;
-  if (auto refused = from.combined_problem()) return std::move(*refused);
-  return value;
-}
-
-}  // namespace json_text
 
 template <class T>
 result<T> from_json(std::string_view text) {

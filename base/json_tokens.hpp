@@ -139,4 +139,8 @@ class json_reader {
   std::vector<field_problem> errors_;
 };
 
+/// Parses the text and calls `read` for its outermost value.
+result<done> read_into(std::string_view text, text_source source,
+                       decltype(json_reader::member::read) read, void* value);
+
 }  // namespace resalehub::json_text

@@ -116,8 +116,10 @@ inline constexpr auto alternative_codecs<std::variant<Ts...>> = [] {
                         .get = [](const void* object) -> const void* {
                           return std::get_if<Ts>(static_cast<const variant*>(object));
                         },
-                        .emplace = [](void* object) -> void* {
-                          return &static_cast<variant*>(object)->template emplace<Ts>();
+                        .emplace = [](void* object) noexcept -> void* {
+                          // variant::emplace would take much longer to compile.
+                          static_cast<variant*>(object)->~variant();
+                          return std::get_if<Ts>(new (object) variant(std::in_place_type<Ts>));
                         }}...};
 }();
 
@@ -196,9 +198,13 @@ bool take_sequence(message_pack_reader& in, T& value) {
   if (!in.read_array_size(count)) return false;
   value.clear();
   for (std::size_t i = 0; i < count; ++i) {
-    typename T::value_type one{};
-    if (!take_value(in, one)) return false;
-    value.insert(value.end(), std::move(one));
+    if constexpr (is_filled_in_place<T>) {
+      if (!take_value(in, value.emplace_back())) return false;
+    } else {
+      typename T::value_type one{};
+      if (!take_value(in, one)) return false;
+      value.insert(value.end(), std::move(one));
+    }
   }
   return true;
 }

@@ -40,4 +40,24 @@ problem invalid_field(std::string pointer, code which, std::string sentence) {
                                                                       std::move(sentence));
 }
 
+problem::problem() = default;
+problem::problem(resalehub::code which, const char* sentence) : code(which), detail(sentence) {}
+problem::problem(resalehub::code which, std::string sentence)
+    : code(which), detail(std::move(sentence)) {}
+problem::problem(const problem&) = default;
+problem::problem(problem&&) noexcept = default;
+problem& problem::operator=(const problem&) = default;
+problem& problem::operator=(problem&&) noexcept = default;
+problem::~problem() = default;
+
+problem&& problem::with(std::string name, meta_value value) && {
+  meta.push_back({std::move(name), std::move(value)});
+  return std::move(*this);
+}
+
+problem&& problem::at(std::string pointer, resalehub::code which, std::string sentence) && {
+  errors.push_back({std::move(pointer), which, std::move(sentence)});
+  return std::move(*this);
+}
+
 }  // namespace resalehub

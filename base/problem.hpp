@@ -64,17 +64,18 @@ struct problem {
   /// flag is not serialised.
   bool replayed = false;
 
-  problem() = default;
-  problem(resalehub::code which, std::string sentence) : code(which), detail(std::move(sentence)) {}
+  // These are not inline, so that thousands of refusals compile to a call each.
+  problem();
+  problem(resalehub::code which, const char* sentence);
+  problem(resalehub::code which, std::string sentence);
+  problem(const problem&);
+  problem(problem&&) noexcept;
+  problem& operator=(const problem&);
+  problem& operator=(problem&&) noexcept;
+  ~problem();
 
-  problem&& with(std::string name, meta_value value) && {
-    meta.push_back({std::move(name), std::move(value)});
-    return std::move(*this);
-  }
-  problem&& at(std::string pointer, resalehub::code which, std::string sentence) && {
-    errors.push_back({std::move(pointer), which, std::move(sentence)});
-    return std::move(*this);
-  }
+  problem&& with(std::string name, meta_value value) &&;
+  problem&& at(std::string pointer, resalehub::code which, std::string sentence) &&;
   int status() const { return code_row_of(code).status; }
   bool retryable() const { return code_row_of(code).retryable; }
   friend bool operator==(const problem&, const problem&) = default;

@@ -3,10 +3,10 @@
 /// value or a problem. Reading the value of a failed result, or the problem of a successful one,
 /// aborts the process.
 
+#include <new>
 #include <optional>
 #include <type_traits>
 #include <utility>
-#include <variant>
 
 #include "base/check.hpp"
 #include "base/problem.hpp"
@@ -17,42 +17,53 @@ struct done {  ///< for functions that return no value: result<done>
   friend bool operator==(done, done) { return true; }
 };
 
+/// It holds a union, because a std::variant for each of hundreds of types is slow to compile.
 template <class T>
 class [[nodiscard]] result {
  public:
   using value_type = T;
 
-  result(T value) : content_(std::in_place_index<0>, std::move(value)) {}
-  result(resalehub::problem why) : content_(std::in_place_index<1>, std::move(why)) {}
-
-  bool ok() const { return content_.index() == 0; }
-  explicit operator bool() const { return ok(); }
-
-  T& value() & { return check(ok(), "a failed result has no value"), std::get<0>(content_); }
-  const T& value() const& {
-    return check(ok(), "a failed result has no value"), std::get<0>(content_);
+  result(T value) : value_(std::move(value)), is_ok_(true) {}
+  result(resalehub::problem&& why) : problem_(std::move(why)) {}
+  result(const resalehub::problem& why) : problem_(why) {}
+  result(result&& other) noexcept : is_ok_(other.is_ok_) {
+    if (is_ok_) new (&value_) T(std::move(other.value_));
+    else new (&problem_) resalehub::problem(std::move(other.problem_));
   }
-  T&& value() && {
-    return check(ok(), "a failed result has no value"), std::get<0>(std::move(content_));
+  result(const result& other) requires std::is_copy_constructible_v<T> : is_ok_(other.is_ok_) {
+    if (is_ok_) new (&value_) T(other.value_);
+    else new (&problem_) resalehub::problem(other.problem_);
   }
+  result& operator=(result other) noexcept {
+    this->~result();
+    return *new (this) result(std::move(other));
+  }
+  ~result() { is_ok_ ? value_.~T() : problem_.~problem(); }
+
+  bool ok() const { return is_ok_; }
+  explicit operator bool() const { return is_ok_; }
+
+  T& value() & { return check(is_ok_, "a failed result has no value"), value_; }
+  const T& value() const& { return check(is_ok_, "a failed result has no value"), value_; }
+  T&& value() && { return std::move(value()); }
   T& operator*() & { return value(); }
   const T& operator*() const& { return value(); }
-  T&& operator*() && { return std::move(*this).value(); }
+  T&& operator*() && { return std::move(value()); }
   T* operator->() { return &value(); }
   const T* operator->() const { return &value(); }
 
-  resalehub::problem& problem() & {
-    return check(!ok(), "a successful result has no problem"), std::get<1>(content_);
-  }
+  resalehub::problem& problem() & { return check(!is_ok_, "a success has no problem"), problem_; }
   const resalehub::problem& problem() const& {
-    return check(!ok(), "a successful result has no problem"), std::get<1>(content_);
+    return check(!is_ok_, "a success has no problem"), problem_;
   }
-  resalehub::problem&& problem() && {
-    return check(!ok(), "a successful result has no problem"), std::get<1>(std::move(content_));
-  }
+  resalehub::problem&& problem() && { return std::move(problem()); }
 
  private:
-  std::variant<T, resalehub::problem> content_;
+  union {
+    T value_;
+    resalehub::problem problem_;
+  };
+  bool is_ok_ = false;
 };
 
 template <class T>

@@ -34,6 +34,9 @@ struct container_tag<std::map<K, V>> : map_tag {};
 
 template <class T>
 inline constexpr bool is_sequence = std::is_base_of_v<sequence_tag, container_tag<T>>;
+/// Filling a new element in place compiles much faster than moving one in. Sets cannot do it.
+template <class T>
+concept is_filled_in_place = std::is_reference_v<decltype(std::declval<T&>().emplace_back())>;
 template <class T>
 inline constexpr bool is_map = std::is_base_of_v<map_tag, container_tag<T>>;
 template <class T>

@@ -85,7 +85,7 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
   if (s.failures.size() == failures_per_day_max)
     TRY_VOID(refuse_until(s.failures.front() + std::chrono::days{1},
                           {code::otp_locked, "too many wrong codes were entered"}, ctx));
-  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
+  return visit_one([&](const auto& one) { return handle(s, one, ctx); }, c);
 }
 
 RESALEHUB_APPLY_BY_EVENT()

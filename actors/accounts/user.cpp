@@ -315,7 +315,7 @@ RESALEHUB_SENDERS(
     sent<receive_answer>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  return std::visit(
+  return visit_one(
       [&]<class Command>(const Command& one) -> decision_result {
         constexpr bool of_registration =
             std::is_same_v<Command, sign_up> || std::is_same_v<Command, receive_answer>;

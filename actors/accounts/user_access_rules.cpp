@@ -57,7 +57,7 @@ decision<event> grant_key(const key_saved& e) {
 }
 
 bool is_change_of_access(const event& e) {
-  return std::visit(
+  return visit_one(
       []<class Event>(const Event&) {
         return requires { Event::changes_access; };
       },

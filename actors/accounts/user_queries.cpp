@@ -72,7 +72,7 @@ result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   if (s.phase == phase::anonymized && ctx.caller == ctx.self && std::holds_alternative<read>(q))
     return session_ended_problem();
   if (s.phase != phase::active) return entity_not_found();
-  return std::visit([&](const auto& one) { return answer_query(s, one, ctx); }, q);
+  return visit_one([&](const auto& one) { return answer_query(s, one, ctx); }, q);
 }
 
 }  // namespace resalehub::user

@@ -157,7 +157,7 @@ void apply_sign_in(state& s, const password_reset& e) {
 }  // namespace
 
 result<decision<event>> handle(const state& s, const sign_in_command& c, const context& ctx) {
-  return std::visit(
+  return visit_one(
       [&](const auto& one) -> result<decision<event>> {
         if constexpr (requires { one.session; }) {
           if (ctx.caller != s.id) return entity_not_found();
@@ -169,7 +169,7 @@ result<decision<event>> handle(const state& s, const sign_in_command& c, const c
 }
 
 void apply_event(state& s, const sign_in_event& e) {
-  std::visit([&](const auto& one) { apply_sign_in(s, one); }, e);
+  visit_one([&](const auto& one) { apply_sign_in(s, one); }, e);
 }
 
 decision<event> finish_claim(const state& s, const receive_answer& c, const context& ctx) {

@@ -117,7 +117,7 @@ RESALEHUB_SENDERS(sent<start>{sent_by::person}, sent<receive_answer, erase_perso
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   if (is_one_of<start>(c) && s.phase != phase::absent && ctx.caller != s.details.seller_id)
     return entity_not_found();
-  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
+  return visit_one([&](const auto& one) { return handle(s, one, ctx); }, c);
 }
 
 // -- apply ----------------------------------------------------------------------------------------

@@ -391,7 +391,7 @@ RESALEHUB_SENDERS(
     sent<erase_person>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  auto made = std::visit(
+  auto made = visit_one(
       [&]<class Command>(const Command& one) -> decision_result {
         if constexpr (!std::is_same_v<Command, create> && !std::is_same_v<Command, restock> &&
                       !std::is_same_v<Command, import_line>) {
@@ -494,7 +494,7 @@ result<reply_value> answer_query(const state& s, const read_quote&, const contex
 }  // namespace
 
 result<reply_value> ask(const state& s, const query& q, const context& ctx) {
-  return std::visit([&](const auto& one) { return answer_query(s, one, ctx); }, q);
+  return visit_one([&](const auto& one) { return answer_query(s, one, ctx); }, q);
 }
 
 // -- kind -----------------------------------------------------------------------------------------

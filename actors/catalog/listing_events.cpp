@@ -139,7 +139,7 @@ void apply_event(state& s, const reservation_converted& e) {
 
 void apply(state& s, const event& e) {
   const auto before = sale_terms_of(s);
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
+  visit_one([&](const auto& one) { apply_event(s, one); }, e);
   if (ends_offers(e)) s.offers.clear();
   ++s.version;
   note_occasions(s, before);

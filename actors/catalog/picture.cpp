@@ -198,7 +198,7 @@ RESALEHUB_SENDERS(sent<announce>{sent_by::person},
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   if (s.phase == phase::absent && !std::holds_alternative<announce>(c)) return entity_not_found();
-  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
+  return visit_one([&](const auto& one) { return handle(s, one, ctx); }, c);
 }
 
 // -- apply ----------------------------------------------------------------------------------------

@@ -344,7 +344,7 @@ RESALEHUB_SENDERS(
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   if (s.is_closed || ctx.caller != expected_sender(c, ctx)) return entity_not_found();
   draft d{.s = s, .ctx = ctx};
-  TRY_VOID(std::visit([&](const auto& one) { return handle(d, one); }, c));
+  TRY_VOID(visit_one([&](const auto& one) { return handle(d, one); }, c));
   return std::move(d.made);
 }
 

@@ -183,7 +183,7 @@ RESALEHUB_SENDERS(sent<submit, reply_>{sent_by::person},
                   sent<expire>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  auto made = std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
+  auto made = visit_one([&](const auto& one) { return handle(s, one, ctx); }, c);
   if (!made) return made;
   auto after = s;
   for (const auto& e : made->events) review::apply(after, e);

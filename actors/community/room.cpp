@@ -320,7 +320,7 @@ RESALEHUB_SENDERS(sent<open, post, mark_read, change_message, mute, archive>{sen
                   sent<report, erase_person>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  return std::visit(
+  return visit_one(
       [&]<class Command>(const Command& one) -> decision_result {
         if (!may_send_room_command<Command>(s, ctx)) return entity_not_found();
         return handle(s, one, ctx);

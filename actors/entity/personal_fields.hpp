@@ -6,6 +6,7 @@
 #include "base/check.hpp"
 #include "base/json.hpp"
 #include "base/message_pack.hpp"
+#include "base/variant.hpp"
 
 namespace resalehub {
 
@@ -82,7 +83,10 @@ struct personal_field_walk {
       visit(value.first, owner, name);
       visit(value.second, owner, name);
     } else if constexpr (is_variant<T>::value) {
-      visit_held(value, owner, name);
+      const auto visit_held = [&]<class Held>(Held& held) {
+        if constexpr (contains_personal<Held>()) this->visit(held, owner, name);
+      };
+      visit_one(visit_held, value);
     } else if constexpr (is_partial<T>) {
       visit(value.values, owner, name);
     } else {
@@ -91,17 +95,6 @@ struct personal_field_walk {
         if constexpr (contains_personal<Type>()) this->visit(member.of(&value), owner, member.name);
       });
     }
-  }
-
-  template <class... Alternatives>
-  void visit_held(std::variant<Alternatives...>& value, user_id owner,
-                  std::string_view name) const {
-    (visit_if_held<Alternatives>(value, owner, name), ...);
-  }
-  template <class Alternative, class Variant>
-  void visit_if_held(Variant& value, user_id owner, std::string_view name) const {
-    if constexpr (contains_personal<Alternative>())
-      if (auto* held = std::get_if<Alternative>(&value)) visit(*held, owner, name);
   }
 };
 

@@ -243,9 +243,12 @@ class typed_entity<State, Command, std::variant<Events...>, Query> final : publi
     if (events.empty()) return;
     typed_entity_detail::owner_change owners{.before = data_owners(state_)};
     apply_events(events, ctx, out);
-    for (const auto& event : events) {
-      (add_owner_if_held<Events>(event, owners.of_events), ...);
-    }
+    const auto add_owner = [&](const auto& held) {
+      if constexpr (requires { data_owner(state_, held); })
+        if (const user_id owner = data_owner(state_, held); !owner.is_none())
+          owners.of_events.push_back(owner);
+    };
+    for (const auto& event : events) visit_one(add_owner, event);
     owners.after = data_owners(state_);
     owners.add_holder_rows(ctx.self, out);
   }
@@ -269,16 +272,6 @@ class typed_entity<State, Command, std::variant<Events...>, Query> final : publi
                                              collect_index_rows(std::as_const(state_)), out);
   }
 
-  // The next two functions avoid std::visit, which compiles much code for every type of event.
-  template <class E>
-  void add_owner_if_held(const Event& event, std::vector<user_id>& owners) const {
-    if constexpr (requires(const E& held) { data_owner(state_, held); }) {
-      const auto* held = std::get_if<E>(&event);
-      if (held == nullptr) return;
-      const user_id owner = data_owner(state_, *held);
-      if (!owner.is_none()) owners.push_back(owner);
-    }
-  }
   template <class E>
   static void add_if_audited(const Event& event, packed_decision& out) {
     if constexpr (requires { E::audit_action; }) {
@@ -322,12 +315,12 @@ std::unique_ptr<loaded_entity> make_entity() {
 /// for each command, and `apply_event(state, event)` for each event.
 #define RESALEHUB_DECIDE_BY_HANDLE()                                                     \
   result<decision<event>> decide(const state& s, const command& c, const context& ctx) { \
-    return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);          \
+    return visit_one([&](const auto& one) { return handle(s, one, ctx); }, c);           \
   }
-#define RESALEHUB_APPLY_BY_EVENT()                                \
-  void apply(state& s, const event& e) {                          \
-    std::visit([&](const auto& one) { apply_event(s, one); }, e); \
-    ++s.version;                                                  \
+#define RESALEHUB_APPLY_BY_EVENT()                               \
+  void apply(state& s, const event& e) {                         \
+    visit_one([&](const auto& one) { apply_event(s, one); }, e); \
+    ++s.version;                                                 \
   }
 
 /// Defines `senders_of` from rows such as `sent<open, close>{sent_by::person}`.

@@ -481,7 +481,7 @@ RESALEHUB_SENDERS(
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   draft d{{.s = s, .ctx = ctx}};
   if (!user_id::has_same_kind(ctx.caller)) d.made.reply = empty_reply();
-  TRY_VOID(std::visit([&](const auto& one) { return handle(d, one); }, c));
+  TRY_VOID(visit_one([&](const auto& one) { return handle(d, one); }, c));
   continue_delivering(d);
   return std::move(d.made);
 }

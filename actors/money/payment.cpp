@@ -153,7 +153,7 @@ RESALEHUB_SENDERS(sent<confirm, show>{sent_by::person},
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   if (!may_send(s, c, ctx.caller)) return entity_not_found();
   flow d{s, ctx};
-  return std::visit([&](const auto& one) { return handle(s, one, ctx, d); }, c);
+  return visit_one([&](const auto& one) { return handle(s, one, ctx, d); }, c);
 }
 
 // -- apply ----------------------------------------------------------------------------------------

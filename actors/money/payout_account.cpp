@@ -93,7 +93,7 @@ void record_report(state& s, decision<event>& d, const payout_port::account_repo
   const auto verdict = report.is_rejected  ? event{rejected{}}
                        : report.is_enabled ? event{activated{}}
                                            : event{restricted{}};
-  const bool changes_phase = std::visit(
+  const bool changes_phase = visit_one(
       [&](const auto& one) { return table.next(s.phase, one, role::system).ok(); }, verdict);
   if (report.requirements != s.requirements)
     record(s, d, requirements_changed{report.requirements, changes_phase});

@@ -54,7 +54,7 @@ void apply_event(state& s, const counted& e) {
 }  // namespace
 
 void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
+  visit_one([&](const auto& one) { apply_event(s, one); }, e);
   ++s.version;
   if (!std::holds_alternative<counted>(e)) s.version_for_clients = s.version;
 }
@@ -266,7 +266,7 @@ RESALEHUB_SENDERS(sent<create, edit, start, pause, resume, end>{sent_by::person}
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   if (!may_send(s, c, ctx)) return entity_not_found();
-  return std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
+  return visit_one([&](const auto& one) { return handle(s, one, ctx); }, c);
 }
 
 // -- ask, show, index -----------------------------------------------------------------------------

@@ -390,7 +390,7 @@ RESALEHUB_SENDERS(
     sent<hand_over>{sent_by::entity<cart_id>}, sent<abandon, receive_answer>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  auto made = std::visit(
+  auto made = visit_one(
       [&]<class Command>(const Command& one) -> decision_result {
         if (!may_send_cart_command<Command>(s, ctx)) return entity_not_found();
         return handle(s, one, ctx);

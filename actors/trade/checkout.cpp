@@ -324,7 +324,7 @@ RESALEHUB_SENDERS(sent<start, update, reserve, extend, complete, cancel>{sent_by
                   sent<expire_reservation, retry_step, receive_answer>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  return std::visit(
+  return visit_one(
       [&]<class Command>(const Command& one) -> decision_result {
         if constexpr (!std::is_same_v<Command, start>) {
           if (s.phase == phase::absent) return entity_not_found();

@@ -338,7 +338,7 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
       return *std::move(why);
     }
   }
-  if (auto why = std::visit([&](const auto& one) { return handle(d, one); }, c))
+  if (auto why = visit_one([&](const auto& one) { return handle(d, one); }, c))
     return *std::move(why);
   if (!d.made.events.empty() && d.s.phase != phase::absent) {
     close_if_final(d);

@@ -259,7 +259,7 @@ RESALEHUB_SENDERS(sent<make, counter, accept, reject, withdraw>{sent_by::person}
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   if (!may_send(c, role_of(s, ctx.caller))) return entity_not_found();
-  auto d = std::visit([&](const auto& one) { return handle(s, one, ctx); }, c);
+  auto d = visit_one([&](const auto& one) { return handle(s, one, ctx); }, c);
   if (d && !user_id::has_same_kind(ctx.caller)) d->reply = empty_reply();
   if (!d || d->events.empty()) return d;
   const auto* first = std::get_if<made>(&d->events.front());

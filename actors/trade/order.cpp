@@ -611,7 +611,7 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
       return problem{code::order_in_dispute, "no refund is possible until the case is decided"};
     return *std::move(why);
   }
-  if (auto why = std::visit([&](const auto& one) { return handle(d, one); }, c))
+  if (auto why = visit_one([&](const auto& one) { return handle(d, one); }, c))
     return *std::move(why);
   if (d.made.events.empty()) return std::move(d.made);
   if (is_fully_refunded(d.s) && table.next(d.s.phase, fully_refunded{}, role::system)) {

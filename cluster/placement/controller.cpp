@@ -358,7 +358,7 @@ senders senders_of(const state&, const command& c) {
 }
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
-  return std::visit(
+  return visit_one(
       [&](const auto& one) {
         if constexpr (requires { on(s, one, ctx.parts); }) return on(s, one, ctx.parts);
         else return on(s, one);
@@ -429,7 +429,7 @@ view view_of(const state& s) {
 }  // namespace
 
 void apply(state& s, const event& e) {
-  std::visit([&](const auto& one) { apply_event(s, one); }, e);
+  visit_one([&](const auto& one) { apply_event(s, one); }, e);
   ++s.version;
 }
 
