@@ -1,6 +1,7 @@
 #include "base/problem.hpp"
 
 #include <catch2/catch.hpp>
+#include <memory>
 #include <set>
 
 #include "base/result.hpp"
@@ -45,4 +46,27 @@ TEST_CASE("a result holds either a value or a problem") {
   CHECK_FALSE(half(3));
   CHECK(half(3).problem().detail == "odd");
   CHECK(half(4).value() == 2);
+}
+
+TEST_CASE("a result owns its value or its problem through copies, moves and assignments") {
+  const auto owned = std::make_shared<int>(7);
+  const problem refusal{code::not_found, "a sentence that is too long for a short string"};
+  {
+    result<std::shared_ptr<int>> first = owned;
+    auto second = first;
+    CHECK(owned.use_count() == 3);
+    auto third = std::move(second);
+    CHECK(owned.use_count() == 3);
+    first = refusal;
+    CHECK(owned.use_count() == 2);
+    second = first;
+    CHECK(second.problem() == refusal);
+    first = std::move(third);
+    CHECK(*first == owned);
+    first = std::as_const(first);
+    CHECK(*first == owned);
+    CHECK(owned.use_count() == 2);
+  }
+  CHECK(owned.use_count() == 1);
+  static_assert(!std::is_copy_constructible_v<result<std::unique_ptr<int>>>);
 }
