@@ -67,7 +67,8 @@ add_subdirectory(gateway)
 add_subdirectory(app)
 
 # Precompiles a header for the library `owner` and for the other targets given, whose units would
-# each spend seconds on it. All or none of them must be cold: the result keeps the optimisation.
+# each spend seconds on it. The targets must agree in IS_COLD, because a precompiled header must
+# have the optimisation options of its users.
 function(share_header header owner)
   target_precompile_headers(${owner} PRIVATE <${header}>)
   foreach(target IN LISTS ARGN)

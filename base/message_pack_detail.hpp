@@ -117,7 +117,7 @@ inline constexpr auto alternative_codecs<std::variant<Ts...>> = [] {
                           return std::get_if<Ts>(static_cast<const variant*>(object));
                         },
                         .emplace = [](void* object) noexcept -> void* {
-                          // variant::emplace would take much longer to compile.
+                          // Constructs in place, because variant::emplace is slower to compile.
                           static_cast<variant*>(object)->~variant();
                           return std::get_if<Ts>(new (object) variant(std::in_place_type<Ts>));
                         }}...};

@@ -64,7 +64,7 @@ struct problem {
   /// flag is not serialised.
   bool replayed = false;
 
-  // These are not inline, so that thousands of refusals compile to a call each.
+  // The members below are not inline, so that code that returns a problem compiles faster.
   problem();
   problem(resalehub::code which, const char* sentence);
   problem(resalehub::code which, std::string sentence);

@@ -17,7 +17,7 @@ struct done {  ///< for functions that return no value: result<done>
   friend bool operator==(done, done) { return true; }
 };
 
-/// It holds a union, because a std::variant for each of hundreds of types is slow to compile.
+/// A result holds a union, because a std::variant for each value type is slow to compile.
 template <class T>
 class [[nodiscard]] result {
  public:

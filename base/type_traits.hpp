@@ -34,7 +34,7 @@ struct container_tag<std::map<K, V>> : map_tag {};
 
 template <class T>
 inline constexpr bool is_sequence = std::is_base_of_v<sequence_tag, container_tag<T>>;
-/// Filling a new element in place compiles much faster than moving one in. Sets cannot do it.
+/// True if a decoder can append an empty element and then fill it, as in a vector but not a set.
 template <class T>
 concept is_filled_in_place = std::is_reference_v<decltype(std::declval<T&>().emplace_back())>;
 template <class T>

@@ -11,7 +11,7 @@ bool is_one_of(const Variant& value) {
   return (std::holds_alternative<Alternatives>(value) || ...);
 }
 
-/// Like std::visit for one variant, but much faster to compile.
+/// Like std::visit for one variant, but faster to compile.
 template <class Visitor, class Variant>
 auto visit_one(const Visitor& visitor, Variant& value) {
   return boost::mp11::mp_with_index<std::variant_size_v<Variant>>(

@@ -11,7 +11,7 @@
 namespace resalehub {
 
 struct person {
-  static constexpr bool is_looked_up = true;
+  static constexpr bool is_looked_up = true;  ///< see `loaded_entity::inspect_view`
   user_id id;
   std::string display_name{};  ///< empty until the gateway has filled it in
 };

@@ -57,7 +57,7 @@ inline std::optional<rating> rating_of(const review_counts::by_stars& counts) {
 
 /// A `person` for whom the gateway also fills in the rating as a seller.
 struct rated_seller {
-  static constexpr bool is_looked_up = true;
+  static constexpr bool is_looked_up = true;  ///< see `loaded_entity::inspect_view`
   user_id id;
   std::string display_name{};
   std::optional<resalehub::rating> rating{};

@@ -185,7 +185,7 @@ class external_port {
 
 using routed_call = void(entity_router& entities, const std::string& request,
                          steady_instant deadline, external_port::callback done);
-/// A port whose calls the entities of the cluster answer.
+/// A port that carries out each call with `Call`, which sends requests or scans to entities.
 template <routed_call* Call>
 struct routed_port final : external_port {
   explicit routed_port(entity_router& router) : entities(router) {}

@@ -1,6 +1,6 @@
 #pragma once
-/// Settings of the gateway: the node's options in `set`, and what gateway_options_of() derives from
-/// them or tests need to change.
+/// Settings of the gateway. Handlers read plain options from `set`. The other members are derived
+/// by gateway_options_of(), or are values that tests replace.
 
 #include <cstdint>
 #include <memory>
@@ -23,7 +23,7 @@ class category_tree;
 struct message_renderer;
 
 struct gateway_options {
-  const options* set;  ///< outlives the gateway
+  const options* set;  ///< the node's options; they must outlive the gateway
   access_token_rules tokens;
   bool secure_cookies;  ///< browsers send the cookies over TLS only
   std::int64_t session_recheck_ms;

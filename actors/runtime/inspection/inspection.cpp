@@ -93,7 +93,7 @@ slot_receivers find_receivers(const inspection_target& target,
 
 std::string inspect_loaded(const loaded_entity& entity, std::string_view body) {
   inspection_request wanted;
-  if (!unpack(body, wanted)) wanted = {};  // `inspect` refuses the request
+  if (!unpack(body, wanted)) wanted = {};  // `inspect` later refuses the damaged request
   return packed(partial_inspection{entity.inspect_view(wanted.looked_up), entity.snapshot()});
 }
 

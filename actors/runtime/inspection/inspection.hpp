@@ -40,7 +40,7 @@ struct inspection_request {
   std::vector<decision_reference> effects_of = {};
   /// The newest data format that the sender reads, for the encoding of `inspected`.
   std::uint32_t format = oldest_data_format;
-  std::vector<std::string> looked_up = {};  ///< for `loaded_entity::inspect_view`
+  std::vector<std::string> looked_up = {};  ///< packed people with their names, for the view
 };
 RESALEHUB_DESCRIBE(inspection_request, after, events_max, as_of, effects_of, format, looked_up)
 
