@@ -19,8 +19,13 @@ add_library(resalehub_flags INTERFACE)
 target_include_directories(resalehub_flags INTERFACE ${CMAKE_SOURCE_DIR})
 set(is_test $<OR:$<STREQUAL:$<TARGET_PROPERTY:NAME>,resalehub_test_main>,$<IN_LIST:resalehub_test_main,$<TARGET_PROPERTY:LINK_LIBRARIES>>>)
 set(is_cold $<BOOL:$<TARGET_PROPERTY:IS_COLD>>)
-set(optimisation -O$<IF:${is_test},0,$<IF:${is_cold},1,2>>
-  "$<$<AND:${is_cold},$<CXX_COMPILER_ID:GNU>>:-fno-tree-pta$<SEMICOLON>-fno-tree-dominator-opts>")
+set(optimisation -O$<IF:${is_test},0,$<IF:${is_cold},1,2>>)
+# These passes of g++ are slow, and do little for code that mostly moves strings and messages.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  list(APPEND optimisation -fno-tree-pta -fno-tree-dominator-opts -fno-tree-pre -fno-tree-vrp
+    -fno-tree-vectorize -fno-gcse -fno-thread-jumps -fno-ipa-icf -fno-schedule-insns2
+    -fno-expensive-optimizations -fno-inline-functions)
+endif()
 if(RESALEHUB_DEBUG)
   set(optimisation -O0 -g)
 elseif(RESALEHUB_SANITIZE)
