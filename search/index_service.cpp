@@ -213,8 +213,8 @@ result<results> index_service::try_search(const local_search& part) {
                                }) &&
            owns_slots_of(part);
   };
-  const problem not_leading{code::shard_unavailable,
-                            "the leader or the slots of a partition have changed"};
+  problem not_leading{code::shard_unavailable,
+                      "the leader or the slots of a partition have changed"};
   if (part.deadline <= ports_.clock.steady_now())
     return problem{code::deadline_exceeded, "the search was not served in time"};
   if (!is_readable()) return not_leading;

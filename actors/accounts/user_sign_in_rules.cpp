@@ -193,7 +193,7 @@ decision<event> finish_claim(const state& s, const receive_answer& c, const cont
 }
 
 result<decision<event>> admit_session(const state& s, const open_session& c, const context& ctx) {
-  const problem refusal{code::unauthenticated, "these credentials are no longer valid"};
+  problem refusal{code::unauthenticated, "these credentials are no longer valid"};
   if (c.evidence.epoch != s.sign_in.epoch) return refusal;
   decision<event> d;
   if (const auto& use = c.evidence.passkey) {

@@ -216,7 +216,7 @@ decision_result handle(const state& s, const mark_read& c, const context& ctx) {
 decision_result handle(const state& s, const change_message& c, const context& ctx) {
   if (reading_position_of(s, ctx.caller).standing.is_restricted) return account_suspended_problem();
   const auto found = std::ranges::find(s.changeable, c.id, &message::id);
-  const problem too_late{code::invalid_transition, "this message can no longer be changed"};
+  problem too_late{code::invalid_transition, "this message can no longer be changed"};
   if (found == s.changeable.end()) return too_late;
   if (ctx.caller != found->sender_id)
     return problem{code::forbidden, "only its sender can change a message"};

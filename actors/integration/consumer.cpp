@@ -133,7 +133,7 @@ decision_result handle(const state& s, const acknowledge& c, const context& ctx)
   const auto is_named = [&](const progress& at) { return at.lease == c.lease && c.lease != 0; };
   if (std::none_of(s.partitions.begin(), s.partitions.end(), is_named))
     return problem{code::lease_lost, "the events of this lease were leased again or replayed"};
-  const problem not_leased{code::validation_failed, "a failed event does not belong to the lease"};
+  problem not_leased{code::validation_failed, "a failed event does not belong to the lease"};
   std::map<std::uint16_t, failure> first_failures;
   for (const auto& one : c.failures.value_or(std::vector<failure>{})) {
     if (one.partition >= s.partitions.size()) return not_leased;

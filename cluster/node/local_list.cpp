@@ -29,8 +29,8 @@ std::optional<std::uint64_t> read_slots_version(const state_store& store,
 result<std::vector<listed_row>> merge_partition_rows(
     const state_store& store, index_rule_lookup rules, const remote_scan& request,
     const std::vector<std::atomic<bool>>& readable) {
-  const problem not_leading{code::shard_unavailable,
-                            "this node does not lead a partition of the list any more"};
+  problem not_leading{code::shard_unavailable,
+                      "this node does not lead a partition of the list any more"};
   std::vector<listed_row> page;
   auto before = [&](const listed_row& a, const listed_row& b) {
     const auto left = std::tie(a.key, a.partition);

@@ -45,7 +45,7 @@ result<std::vector<listed_row>> query_stored_entity(
   const auto* kind = node.ports.kinds(query.to.kind);
   if (kind == nullptr || request.partitions.size() != 1) return entity_not_found();
   const auto partition = request.partitions.front();
-  const problem unreadable{code::shard_unavailable, "this replica is being replaced"};
+  problem unreadable{code::shard_unavailable, "this replica is being replaced"};
   if (partition >= readable.size() || !readable[partition]) return unreadable;
   auto stored = read_entity(*node.ports.state, partition, query.to);
   if (!readable[partition]) return unreadable;

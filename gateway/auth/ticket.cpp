@@ -21,7 +21,7 @@ std::string issue_ticket(const secret_key& key, const session_claims& claims, st
 }
 
 result<ticket_content> read_ticket(const secret_key& key, std::string_view ticket, instant now) {
-  const problem refused{code::unauthenticated, "The ticket is not valid."};
+  problem refused{code::unauthenticated, "The ticket is not valid."};
   std::string message;
   if (ticket.size() > ticket_size_max || !verify_signed_text(key, ticket, message) ||
       message.size() < numbers_size)

@@ -20,7 +20,7 @@ std::string issue_cursor(const secret_key& key, std::string_view scope, std::str
 
 result<std::string> read_cursor(const secret_key& key, std::string_view scope,
                                 std::string_view text, instant now) {
-  const problem refused{
+  problem refused{
       code::invalid_cursor,
       "This cursor does not belong to this list with these filters. Start without a cursor."};
   std::string message;

@@ -105,10 +105,10 @@ result<trusted_proxies> trusted_proxies::parse(const std::vector<std::string>& e
   trusted_proxies out;
   out.headers_ = headers;
   for (const auto& entry : entries) {
-    const problem invalid{code::validation_failed,
-                          "http.trusted_proxies: " + entry +
-                              " is not an address or a network; write it like 10.0.0.7 or "
-                              "10.0.0.0/8"};
+    problem invalid{code::validation_failed,
+                    "http.trusted_proxies: " + entry +
+                        " is not an address or a network; write it like 10.0.0.7 or "
+                        "10.0.0.0/8"};
     const auto slash = std::min(entry.find('/'), entry.size());
     boost::system::error_code error;
     const auto address = ip::make_address(entry.substr(0, slash), error);
