@@ -40,17 +40,18 @@ bool may_begin_alike(std::string_view word, std::string_view term, std::size_t l
 }  // namespace
 
 attributes attributes_of(const card& listing, instant created_at) {
-  const auto at = listing.location ? listing.location->coordinates : std::nullopt;
+  const bool has_coordinates = listing.location && listing.location->coordinates;
+  const auto at = has_coordinates ? *listing.location->coordinates : coordinates{0, 0};
   return {.published_at = listing.published_at,
           .created_at = created_at,
           .amount = listing.price.amount,
-          .latitude_e6 = at ? static_cast<std::int32_t>(at->latitude_e6.value) : 0,
-          .longitude_e6 = at ? static_cast<std::int32_t>(at->longitude_e6.value) : 0,
+          .latitude_e6 = static_cast<std::int32_t>(at.latitude_e6.value),
+          .longitude_e6 = static_cast<std::int32_t>(at.longitude_e6.value),
           .condition = listing.condition,
           .id = listing.id,
           .seller = listing.seller_id,
           .currency = listing.price.currency,
-          .has_coordinates = at.has_value()};
+          .has_coordinates = has_coordinates};
 }
 
 matcher::matcher(request wanted) : request_(std::move(wanted)) {
