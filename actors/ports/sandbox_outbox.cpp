@@ -42,10 +42,10 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
   const messaging::receipt accepted{.outcome = messaging::outcome::accepted};
   decision<event> d{.reply = {.content = reply_value{accepted}}};
   if (std::ranges::find(s.messages, message.id, &stored::id) != s.messages.end()) return d;
-  d.events = {stored{.id = message.id,
-                     .channel = message.channel,
-                     .at = message.at,
-                     .recipient = message.recipient}};
+  d.events.emplace_back(stored{.id = message.id,
+                               .channel = message.channel,
+                               .at = message.at,
+                               .recipient = message.recipient});
   d.effects.push_back(store_row{.index = messages_index(message.channel),
                                 .key = row_key::newest_first(message.at, message.id),
                                 .value = packed(message)});
