@@ -60,6 +60,7 @@ def test_operator_adds_and_drains_nodes_and_sees_one_die(browse):
 
 def test_operator_splits_and_merges_a_partition(browse):
     with Cluster(nodes=1, partitions=1) as cluster:
+        cluster.wait_until_fully_replicated(replicas=1)
         page = browse()
         page.on("dialog", lambda question: question.accept())
         page.goto(f"http://{cluster[0].admin}/console")

@@ -11,7 +11,7 @@ from harness.backups import SECRET, Backups
 from harness.client import Client
 from harness.fake_stripe import API_KEY, FakeStripe
 from harness.node import Node, run_program
-from harness.operating import member_options, run_with_options
+from harness.operating import member_options, run_with_options, wait_until_replicated
 from harness.payouts import balance, earn, onboard
 from harness.s3 import Bucket
 from harness.story import Market
@@ -66,6 +66,7 @@ def test_an_empty_node_does_not_delete_the_backups_of_the_lost_one(start_node, t
 def test_a_node_with_a_market_id_neither_creates_nor_joins_another_market(start_node):
     first, other = start_node(member_options(1)), start_node(member_options(1))
     pinned = {"market.id": market_id(first)}
+    wait_until_replicated([other])
 
     empty = Node()
     assert "holds no market" in refused_start(empty, pinned)
