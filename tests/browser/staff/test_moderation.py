@@ -89,9 +89,15 @@ def test_held_messages_are_released_by_one_key_each(market, browse, figure):
     shows(bea, texts[0])
     expect(sam.get_by_role("log").get_by_text("Hidden by moderation")).to_have_count(len(texts))
 
-    desk = open_case(browse, moderator, texts[0])
+    # Cases that were opened in the same millisecond wait in the order of their ids.
+    def waiting():
+        return [case["evidence"]["text"] for case in moderator.api.get_all("/v1/admin/cases")]
+
+    wait_until(lambda: sorted(waiting()) == texts, "each message has a case")
+    first, *others = waiting()
+    desk = open_case(browse, moderator, first)
     started = time.monotonic()
-    for text in texts[1:]:
+    for text in others:
         desk.keyboard.press("a")
         desk.wait_for_function("text => document.querySelector(':focus')?.innerText.includes(text)",
                                arg=text)
