@@ -23,11 +23,12 @@ def test_verify_checks_a_market_that_exceeds_its_memory(start_node):
 
     node.stop()
     node.restart({"verify.read_bytes": 1})
-    files = sorted(os.listdir(node.data))
+    files = set(os.listdir(node.data))
     status, out, error = run_program("verify", "--admin", node.admin, "--json")
     assert status == 0, out + error
     assert json.loads(out) == in_memory
-    assert sorted(os.listdir(node.data)) == files
+    # After its start, the node replaces the file `peers` by way of `peers.unfinished`.
+    assert set(os.listdir(node.data)) ^ files <= {"peers", "peers.unfinished"}
 
     # The refusal also shows that the check needs temporary files.
     node.stop()
