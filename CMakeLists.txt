@@ -25,6 +25,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   list(APPEND optimisation -fno-tree-pta -fno-tree-dominator-opts -fno-tree-pre -fno-tree-vrp
     -fno-tree-vectorize -fno-gcse -fno-thread-jumps -fno-ipa-icf -fno-schedule-insns2
     -fno-expensive-optimizations -fno-inline-functions)
+  # g++ collects its own garbage later: about 5 % faster for 250 MB more memory, with the same output.
+  target_compile_options(resalehub_flags INTERFACE --param=ggc-min-heapsize=524288)
 endif()
 if(RESALEHUB_DEBUG)
   set(optimisation -O0 -g)
