@@ -63,10 +63,7 @@ void write_signed(std::string& out, std::int64_t value) { write_number(out, valu
 void write_unsigned(std::string& out, std::uint64_t value) { write_number(out, value); }
 
 void write(std::string& out, const entity_id& value) {
-  if (value.is_none()) {
-    out += "null";
-    return;
-  }
+  if (value.is_none()) return void(out += "null");
   out += '"';
   append_text(out, value);
   out += '"';
@@ -113,15 +110,15 @@ void write_members(std::string& out, const void* object, std::span<const member_
   char before = '{';
   for (std::size_t n = 0; n < members.size(); ++n) {
     if ((present >> n & 1) == 0) continue;
-    out += std::exchange(before, ',');
-    out += '"';
-    out += members[n].place.name;
-    out += '"';
-    out += ':';
+    const auto name = members[n].place.name;
+    out.append(name.size() + 4, '"');  // one append is much faster than four
+    const auto start = out.end() - std::ssize(name) - 4;
+    *start = std::exchange(before, ',');
+    name.copy(&start[2], name.size());
+    out.back() = ':';
     members[n].write(out, members[n].place.in(object));
   }
-  if (before == '{') out += '{';
-  out += '}';
+  out += before == '{' ? "{}" : "}";
 }
 
 }  // namespace resalehub::json_text
