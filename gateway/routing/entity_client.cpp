@@ -9,7 +9,7 @@ namespace {
 using awaitable_token = boost::asio::use_awaitable_t<loop_executor>;
 
 /// A smaller batch wakes the actors' thread more often, and a larger one leaves it idle for longer.
-constexpr std::size_t batch_size = 8;
+constexpr std::size_t batch_size = 16;
 
 }  // namespace
 

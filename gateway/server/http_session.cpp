@@ -5,6 +5,7 @@
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
 #include <boost/asio/error.hpp>
+#include <boost/asio/post.hpp>
 #include <boost/asio/use_awaitable.hpp>
 #include <exception>
 #include <utility>
@@ -53,10 +54,13 @@ task<void> http_session::run(std::shared_ptr<http_session>) {
   loop_->add_session(*this);
   if (loop_->stopping()) open_ = false;
   if (open_ && socket_.is_tls()) co_await perform_tls_handshake();
-  while (open_) {
+  for (auto served = requests_; open_;) {
     enter_phase(phase::idle, loop_->limits().idle_ms);
-    auto [error] = co_await socket_.async_wait(tcp_socket::wait_read, as_error);
-    if (error || expired_ || !open_) break;
+    // Waiting costs system calls, and a busy client's next request arrives while others are served.
+    if (std::exchange(served, requests_) != requests_)
+      co_await asio::post(loop_->executor(), as_error);
+    else if (std::get<0>(co_await socket_.async_wait(tcp_socket::wait_read, as_error))) break;
+    if (expired_ || !open_) break;
     co_await serve_requests();
   }
   if (lingers_) co_await wait_for_client_close();
