@@ -55,15 +55,19 @@ add_library(resalehub_runtime STATIC
 )
 target_link_libraries(resalehub_runtime PUBLIC resalehub_entity resalehub_storage caf_core)
 
-# The program contains config/categories.json, so that it works without other files.
-set(categories ${PROJECT_SOURCE_DIR}/config/categories.json)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${categories})
-file(READ ${categories} BUILT_IN_CATEGORIES)
-file(CONFIGURE OUTPUT built_in_categories.cpp @ONLY CONTENT [[
+# The program contains config/presets/, so that it works without other files.
+foreach(name general clothes bicycles cameras)
+  set(path ${PROJECT_SOURCE_DIR}/config/presets/${name}.json)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${path})
+  file(READ ${path} content)
+  string(APPEND PRESET_FILES "  {\"${name}\", R\"json(${content})json\"},\n")
+endforeach()
+file(CONFIGURE OUTPUT preset_files.cpp @ONLY CONTENT [[
+#include <array>
 #include <string_view>
-namespace resalehub {
-extern const std::string_view built_in_categories;
-const std::string_view built_in_categories = R"json(@BUILT_IN_CATEGORIES@)json";
+namespace resalehub::market {
+extern const std::array<std::array<std::string_view, 2>, 4> preset_files{{
+@PRESET_FILES@}};
 }
 ]])
 
@@ -82,7 +86,9 @@ add_library(resalehub_actors STATIC
   accounts/user_sign_in_rules.cpp
   catalog/import_job.cpp
   catalog/listing.cpp
+  catalog/listing_ads.cpp
   catalog/listing_batch.cpp
+  catalog/listing_check.cpp
   catalog/listing_events.cpp
   catalog/listing_import.cpp
   catalog/listing_review.cpp
@@ -102,11 +108,19 @@ add_library(resalehub_actors STATIC
   community/room.cpp
   community/room_events.cpp
   community/room_list.cpp
-  market/category_tree.cpp
+  market/active_settings.cpp
+  market/fee_formula.cpp
+  market/fees.cpp
+  market/field_check.cpp
+  market/fields.cpp
   market/legal_pages.cpp
+  market/market.cpp
+  market/palette.cpp
+  market/presets.cpp
+  market/settings_check.cpp
   staff/moderation_case.cpp
   staff/support_ticket.cpp
-  ${CMAKE_CURRENT_BINARY_DIR}/built_in_categories.cpp
+  ${CMAKE_CURRENT_BINARY_DIR}/preset_files.cpp
   entity_kinds.cpp
   event_view.cpp
   integration/consumer.cpp
@@ -134,11 +148,13 @@ add_library(resalehub_actors STATIC
   trade/coupon.cpp
   trade/coupon_counter.cpp
   trade/dispute.cpp
+  trade/fee_preview.cpp
   trade/offer.cpp
   trade/order.cpp
   trade/order_amounts.cpp
   trade/pricing.cpp
   trade/sale_line.cpp
+  trade/sale_terms.cpp
   verify/comparisons.cpp
   verify/external_sort.cpp
   verify/invariants.cpp

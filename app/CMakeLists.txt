@@ -10,6 +10,7 @@ add_library(resalehub_commands STATIC
   ctl_top.cpp
   demo_command.cpp
   local_cluster.cpp
+  market_file.cpp
 )
 target_compile_definitions(resalehub_commands PRIVATE RESALEHUB_VERSION="${PROJECT_VERSION}")
 target_link_libraries(resalehub_commands
@@ -30,6 +31,7 @@ add_executable(resalehub
   doctor_command.cpp
   external_services.cpp
   main.cpp
+  owner_invitation.cpp
   picture_bucket_owner.cpp
   serve.cpp
   start_checks.cpp

@@ -12,7 +12,8 @@ struct problem_response {
   std::optional<std::string> type, title, detail, instance, code, request_id, effect;
   std::optional<std::int64_t> status, retry_after_ms;
   std::optional<bool> retryable;
-  std::optional<raw_json> meta, errors;
+  std::optional<raw_json> meta;
+  std::optional<std::vector<field_problem>> errors;
 };
 RESALEHUB_DESCRIBE(problem_response, type, title, detail, instance, code, request_id, effect,
                    status, retry_after_ms, retryable, meta, errors)
@@ -32,7 +33,8 @@ problem problem_from_response(const client_response& response) {
   if (const auto known = code_from_name(body->code.value_or(""))) out.code = *known;
   if (body->detail) out.detail = *body->detail;
   else if (body->title) out.detail = *body->title;
-  if (body->errors) out.detail += " " + body->errors->text;
+  for (const auto& one : body->errors.value_or(std::vector<field_problem>{}))
+    out.detail += "\n  " + one.pointer + ": " + one.detail;
   return out;
 }
 
@@ -43,7 +45,7 @@ std::string admin_url_path_of_node(const std::string& node) { return "/admin/nod
 result<std::string> admin_client::send(const admin_request& request) {
   std::vector<std::string> fields{"Accept: application/json"};
   if (!options_.token.empty()) fields.push_back("Authorization: Bearer " + options_.token);
-  if (!request.body.empty()) fields.push_back("Content-Type: application/json");
+  if (!request.body.empty()) fields.push_back("Content-Type: " + request.content_type);
 
   const auto& tls = options_.tls;
   const std::string scheme = tls.empty() ? "http://" : "https://";
@@ -103,6 +105,26 @@ result<parsed_json<std::vector<partition_summary>>> admin_client::partitions() {
 
 result<parsed_json<entity_location>> admin_client::locate_entity(const std::string& id) {
   return fetch<entity_location>({"GET", "/admin/where/" + id, ""});
+}
+
+result<parsed_json<market::market_settings>> admin_client::read_market() {
+  return fetch<market::market_settings>({"GET", "/admin/market", ""});
+}
+
+result<std::string> admin_client::check_market(const std::string& document) {
+  return send({"POST", "/admin/market/preview", document});
+}
+
+result<std::string> admin_client::save_market(const std::string& document) {
+  return send({"PUT", "/admin/market", document});
+}
+
+result<std::string> admin_client::read_market_picture(const std::string& hash) {
+  return send({"GET", "/admin/market/pictures/" + hash, ""});
+}
+
+result<std::string> admin_client::add_market_picture(const std::string& bytes) {
+  return send({"POST", "/admin/market/pictures", bytes, "application/octet-stream"});
 }
 
 result<parsed_json<encrypted_backup_part>> admin_client::start_backup(

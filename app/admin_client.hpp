@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "actors/market/settings.hpp"
 #include "actors/runtime/feed/audit_log.hpp"
 #include "actors/runtime/inspection/causal_trace.hpp"
 #include "actors/runtime/inspection/inspection.hpp"
@@ -52,6 +53,13 @@ class admin_client {
   /// Replaces the roles of an account, and returns the account as JSON.
   result<std::string> set_roles(const std::string& email, const std::vector<std::string>& roles);
 
+  result<parsed_json<market::market_settings>> read_market();
+  /// These two take the settings as JSON.
+  result<std::string> check_market(const std::string& document);
+  result<std::string> save_market(const std::string& document);
+  result<std::string> read_market_picture(const std::string& hash);
+  result<std::string> add_market_picture(const std::string& bytes);
+
   result<parsed_json<causal_trace>> trace_entity(const std::string& id);
   /// Returns the entity after its event `as_of`; with 0, as it is now.
   result<inspected> inspect_entity(const std::string& id, std::uint64_t as_of);
@@ -86,7 +94,8 @@ class admin_client {
   struct admin_request {
     std::string method;
     std::string path;
-    std::string body;  ///< JSON; empty if the request has no body
+    std::string body;  ///< empty if the request has no body
+    std::string content_type = "application/json";
   };
 
   result<std::string> send(const admin_request& request);

@@ -349,6 +349,22 @@ void add_audit_log_command(CLI::App& app, const options& defaults, command_line&
   add_admin_flags(*command, defaults, into.ctl);
 }
 
+void add_market_file_commands(CLI::App& market, const options& defaults, command_line& into) {
+  const auto add = [&](const char* name, const char* help, ctl_action action) {
+    auto* command = market.add_subcommand(name, help);
+    command->callback([&into, action] {
+      into.chosen = subcommand::ctl;
+      into.ctl.action = action;
+    });
+    add_admin_flags(*command, defaults, into.ctl);
+    return command;
+  };
+  add("export", "Print the settings of a running market as JSON.", ctl_action::export_market);
+  add("apply", "Check a file of `export`, and save it as the settings.", ctl_action::apply_market)
+      ->add_option("FILE", into.ctl.name, "The file, or - for standard input.")
+      ->required();
+}
+
 void add_ctl_command(CLI::App& app, const options& defaults, command_line& into) {
   auto& set = into.ctl;
   auto* ctl = app.add_subcommand("ctl", "Show and change a running cluster.");
@@ -367,6 +383,7 @@ std::optional<int> parse_command_line(int count, const char* const* words, comma
   app.require_subcommand(1);
   const options defaults;
   add_serve_config_and_cluster_commands(app, defaults, into);
+  add_market_file_commands(*app.get_subcommand("market"), defaults, into);
   add_backup_commands(app, defaults, into);
   add_up_command(app, into);
   add_cert_commands(app, into);

@@ -11,6 +11,7 @@
 #include "app/ctl_regions.hpp"
 #include "app/ctl_top.hpp"
 #include "app/local_cluster.hpp"
+#include "app/market_file.hpp"
 #include "base/json.hpp"
 
 namespace resalehub {
@@ -174,6 +175,8 @@ int ctl_command::run() {
     case ctl_action::verify: return verify_market();
     case ctl_action::verify_audit_log: return verify_audit_log();
     case ctl_action::roles: return set_roles();
+    case ctl_action::export_market: return export_market(cluster_);
+    case ctl_action::apply_market: return apply_market(cluster_, options_.name);
   }
   return exit_usage_error;
 }

@@ -31,6 +31,8 @@ enum class ctl_action {
   top,
   verify_index,
   roles,
+  export_market,
+  apply_market,
   verify_audit_log,
   verify
 };
@@ -43,7 +45,7 @@ struct ctl_options {
   std::string folder;           ///< folder used by `resalehub up`; if set, replaces admin_address
   std::string token;            ///< the option admin.token; if empty, no token is sent
   tls_files tls;                ///< for admin listeners that demand a client certificate
-  std::string name;             ///< a node's name, an entity's id or an e-mail address
+  std::string name;             ///< a node's name, an entity's id, an e-mail address or a path
   std::vector<std::string> roles;
   std::string checkpoint;  ///< file with the JSON of an earlier `audit-log verify`
   std::uint32_t partition = 0;

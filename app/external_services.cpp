@@ -55,6 +55,7 @@ void external_services::start(entity_router& entities, const cluster_admin& clus
     }
     auto& client = channel == messaging::channel::push ? add_client_for_customers() : add_client();
     attach(name_of(channel), make_messaging_driver({.set = options_,
+                                                    .settings = settings_,
                                                     .clock = clock_,
                                                     .entropy = entropy_,
                                                     .client = client,
@@ -95,8 +96,9 @@ class external_services::port_forwarder final : public external_port {
   std::atomic<bool> is_attached_{false};
 };
 
-external_services::external_services(const options& set, clock_port& clock, entropy_port& entropy)
-    : options_(set), clock_(clock), entropy_(entropy) {
+external_services::external_services(const options& set, clock_port& clock, entropy_port& entropy,
+                                     const settings_source& settings)
+    : options_(set), clock_(clock), entropy_(entropy), settings_(settings) {
   for (const auto name : external_port_names) ports_[name] = std::make_unique<port_forwarder>();
 }
 

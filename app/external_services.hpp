@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "actors/entity/settings_source.hpp"
 #include "actors/ports/bucket.hpp"
 #include "actors/runtime/request.hpp"
 #include "cluster/node/cluster_admin.hpp"
@@ -22,7 +23,8 @@ namespace resalehub {
 
 class external_services {
  public:
-  external_services(const options& set, clock_port& clock, entropy_port& entropy);
+  external_services(const options& set, clock_port& clock, entropy_port& entropy,
+                    const settings_source& settings);
   ~external_services();
 
   /// Returns all ports by name, for the node.
@@ -51,6 +53,7 @@ class external_services {
   const options& options_;
   clock_port& clock_;
   entropy_port& entropy_;
+  const settings_source& settings_;
   std::optional<stripe::account_settings> stripe_;
   std::vector<std::unique_ptr<async_client>> clients_;
   std::unique_ptr<object_bucket> bucket_;

@@ -12,9 +12,12 @@
 #include <vector>
 
 #include "actors/entity_kinds.hpp"
+#include "actors/market/settings_copy.hpp"
 #include "app/backup/backup_schedule.hpp"
+#include "app/backup/backup_store.hpp"
 #include "app/console.hpp"
 #include "app/external_services.hpp"
+#include "app/owner_invitation.hpp"
 #include "app/picture_bucket_owner.hpp"
 #include "app/start_checks.hpp"
 #include "app/system_ports.hpp"
@@ -23,6 +26,7 @@
 #include "cluster/node/node.hpp"
 #include "cluster/node/node_settings.hpp"
 #include "cluster/node/ticker.hpp"
+#include "gateway/api/market/setup_link.hpp"
 #include "gateway/api/operations/node_monitor.hpp"
 #include "gateway/gateway.hpp"
 #include "gateway/gateway_settings.hpp"
@@ -77,6 +81,7 @@ class server {
       : options_(set), signals_(signals), removal_(removal) {}
   /// Stops the node first: it must not push to a gateway that has been destroyed.
   ~server() {
+    invitation_.reset();
     backups_.stop();
     bucket_claim_ticker_.reset();
     if (exporter_) exporter_->stop();  // it reads the metrics of the other components
@@ -90,6 +95,7 @@ class server {
   /// Opens the log file and reads all certificates again.
   void reload();
   std::string listener_urls() const;
+  void invite_owner();
 
  private:
   result<done> start_node();
@@ -99,6 +105,8 @@ class server {
   result<done> open_public_listener();
   result<done> open_admin_listener();
   void close_listeners();
+  bool has_backup() const;
+  std::string public_url(const std::string& host) const;
 
   const options& options_;
   stop_signals& signals_;
@@ -108,7 +116,9 @@ class server {
   real_clock clock_;
   real_entropy entropy_;
   push_forwarder pushes_;
-  external_services services_{options_, clock_, entropy_};
+  market::settings_copy settings_{*default_settings_of(options_),
+                                  !payment_mode_of(options_).is_none()};
+  external_services services_{options_, clock_, entropy_, settings_};
   node_monitor monitor_;
   std::unique_ptr<otlp_exporter> exporter_;  ///< null: otlp.url is not set
   /// Must outlive the node: destroying a waiting request posts its coroutine to its event loop. So
@@ -121,6 +131,7 @@ class server {
   backup_schedule backups_{options_, entropy_};
   std::optional<picture_bucket_claim> bucket_claim_;
   std::optional<ticker> bucket_claim_ticker_;
+  std::optional<owner_invitation> invitation_;
   std::uint16_t public_port_ = 0;
   std::uint16_t admin_port_ = 0;
 };
@@ -150,6 +161,7 @@ result<done> server::start() {
 }
 
 void server::stop() {
+  invitation_.reset();
   backups_.stop();
   bucket_claim_ticker_.reset();
   monitor_.mark_not_ready();      // makes load balancers send requests to other nodes
@@ -184,6 +196,7 @@ result<done> server::start_node() {
            .entropy = &entropy_,
            .storage_keys = storage_keys,
            .pushes = &pushes_,
+           .settings = &settings_,
            .kinds = find_entity_kind,
            .index_rules = find_index_rule,
            .external_ports = services_.ports(),
@@ -225,13 +238,15 @@ void server::start_gateway(const secret_key& key) {
                             .clock = node_->clock(),
                             .entropy = entropy_,
                             .node = monitor_,
+                            .settings = settings_,
                             .bucket = services_.bucket(),
                             .cluster = &node_->admin(),
                             .partitions = node_->map(),
                             .broadcast = &node_->broadcast(),
                             .fetch = services_.make_sign_in_client(),
                             .start_node = [this] { return ask_up_for_node(*options_.node_up_pid); },
-                            .tracer = exporter_.get()};
+                            .tracer = exporter_.get(),
+                            .has_backup = [this] { return has_backup(); }};
   auto settings = gateway_options_of(options_);
   if (auto reader = services_.provider_webhooks()) settings.psp_webhooks = *std::move(reader);
   gateway_ = std::make_unique<gateway>(std::move(settings), ports, key, executors);
@@ -277,9 +292,30 @@ void server::close_listeners() {
   admin_stopped.get_future().wait();
 }
 
+bool server::has_backup() const {
+  auto store = backup_store::open(options_, clock_, {}, [](milliseconds) { return std::nullopt; });
+  return store && store->read(backup_store::catalog_name).ok();
+}
+
+std::string server::public_url(const std::string& host) const {
+  return (options_.http_certificate->empty() ? "http://" : "https://") +
+         host_and_port(host, public_port_);
+}
+
+void server::invite_owner() {
+  const auto secret = load_cluster_secret();
+  if (!public_server_ || !secret) return;
+  const auto& address = *options_.http_address;
+  auto site = *options_.messaging_site_url;
+  if (site.empty())
+    site = public_url(address == "0.0.0.0" || address == "::" ? "localhost" : address);
+  if (site.ends_with('/')) site.pop_back();
+  invitation_.emplace(node_->entities(), node_->clock(),
+                      site + make_setup_path(derive_secrets(*secret), clock_.now()));
+}
+
 std::string server::listener_urls() const {
-  const std::string scheme = options_.http_certificate->empty() ? "http://" : "https://";
-  const auto url = scheme + host_and_port(*options_.http_address, public_port_);
+  const auto url = public_url(*options_.http_address);
   const std::string admin_scheme = options_.admin_certificate->empty() ? "http://" : "https://";
   return (public_server_ ? url : "only other nodes") + " (admin: " + admin_scheme +
          host_and_port(*options_.admin_address, admin_port_) + ")";
@@ -321,6 +357,7 @@ int serve(const options& set, stop_signals& signals) {
   if (const auto started = running->start(); !started)
     return signals.interrupted() ? 0 : print_start_failure(started.problem());
   print("resalehub serves " + running->listener_urls());
+  running->invite_owner();
 
   auto signal = signals.wait();
   for (; signal == SIGHUP; signal = signals.wait()) running->reload();

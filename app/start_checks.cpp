@@ -129,7 +129,7 @@ class start_checker {
 
   void check_services() {
     require(check_otlp_options(options_));
-    require(check_catalog_options(options_));
+    require(default_settings_of(options_));
     require(sign_in_options_of(options_));
     require(check_messaging_options(options_));
     has_valid_provider_ = require(stripe::load_settings(options_));
@@ -195,7 +195,8 @@ result<done> record_payment_mode(const options& set, entropy_port& entropy) {
               {{"detail",
                 "This market has payments of the sandbox and of a provider. Check that no earning "
                 "from the sandbox is paid out."}});
-  else if (wanted.is_sandbox() ? found.has_provider : found.has_sandbox)
+  else if ((found.has_provider && (wanted.is_sandbox() || wanted.is_none())) ||
+           (found.has_sandbox && !wanted.is_sandbox()))
     return problem{code::forbidden,
                    other_payment_mode_text(found.has_sandbox ? "the sandbox" : "a provider",
                                            found.has_provider, wanted)};

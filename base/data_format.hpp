@@ -23,6 +23,9 @@ constexpr bool has_incremental_backups(std::uint32_t format) { return format >= 
 constexpr bool has_retention(std::uint32_t format) { return format >= 7; }
 /// Values for clients are stored and sent as MessagePack, not as JSON (format_codec.hpp).
 constexpr bool has_typed_replies(std::uint32_t format) { return format >= 7; }
+/// The market may save its settings, and listings, orders and searches may have what follows from
+/// them: fields, classified ads and fee rules.
+constexpr bool has_market_settings(std::uint32_t format) { return format >= 7; }
 
 /// Returns a problem if the cluster's format is older than `needed`.
 inline std::optional<problem> require_format(std::uint32_t cluster_format, std::uint32_t needed) {

@@ -31,6 +31,10 @@ concept described_struct = requires(T** tag) {
 template <class T>
 concept encodable_struct = described_struct<T> ||(std::is_class_v<T>&& std::is_empty_v<T>);
 
+/// A struct of a document that people write by hand. JSON may leave out any of its members.
+template <class T>
+concept struct_with_defaults = T::has_defaults;
+
 /// A struct that was described with RESALEHUB_DESCRIBE_GROUP.
 template <class T>
 concept field_group = requires(T** tag) {

@@ -122,13 +122,14 @@ void read_at(json_reader& from, std::uint32_t at, const path& where, void* value
 
 template <class... Types>
 constexpr std::array<json_reader::member, sizeof...(Types)> make_member_readers(
-    [[maybe_unused]] const member_list<Types...>& members) {
+    [[maybe_unused]] const member_list<Types...>& members, [[maybe_unused]] bool has_defaults) {
   static_assert(sizeof...(Types) <= 64, "json_reader keeps one bit for each member");
   [[maybe_unused]] std::size_t n = 0;
-  return {json_reader::member{members.places[n++], !is_optional<Types>, read_at<Types>}...};
+  return {json_reader::member{members.places[n++], !has_defaults && !is_optional<Types>,
+                              read_at<Types>}...};
 }
 template <class T>
-inline constexpr auto member_readers = make_member_readers(members_of<T>);
+inline constexpr auto member_readers = make_member_readers(members_of<T>, struct_with_defaults<T>);
 
 template <class T>
 void read_integer(json_reader& from, std::uint32_t at, const path& where, T& value) {

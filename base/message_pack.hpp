@@ -6,6 +6,10 @@
 ///
 /// A variant is a map with one entry, {alternative's type name: its members}; an enum is its name;
 /// an id is 22 bytes (entity_id) or 18 (id of one kind); an empty optional is nil.
+///
+/// `verify` compares index rows by their bytes, so a new member must not change the rows that an
+/// earlier version has written. A struct lists such members in `packed_only_if_set`: they are left
+/// out while they are empty or false. This has no effect on a group or an alternative of a variant.
 
 #include <string>
 #include <string_view>

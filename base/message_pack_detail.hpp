@@ -82,6 +82,22 @@ void put_partial(std::string& out, const void* object, std::uint64_t present,
 bool take_partial(message_pack_reader& in, void* object, std::uint64_t& present,
                   std::span<const member_codec> members);
 
+/// Returns the `present` for a struct with `packed_only_if_set`.
+template <class T>
+std::uint64_t members_to_pack(const T& value) {
+  std::uint64_t present = 0;
+  std::size_t n = 0;
+  members_of<T>.for_each([&](auto member) {
+    using type = typename decltype(member)::type;
+    bool is_packed = true;
+    if constexpr (is_optional<type> || std::is_same_v<type, bool>)
+      for (const auto name : T::packed_only_if_set)
+        if (name == member.name) is_packed = static_cast<bool>(member.of(&value));
+    present |= std::uint64_t{is_packed} << n++;
+  });
+  return present;
+}
+
 // -- variants -------------------------------------------------------------------------------------
 
 struct alternative_codec {
@@ -173,6 +189,8 @@ void put_value(std::string& out, const T& value) {
     put_alternative(out, &value, alternative_codecs<T>[value.index()]);
   } else if constexpr (is_partial<T>) {
     put_partial(out, &value.values, value.present, member_codecs<typename T::full_struct>);
+  } else if constexpr (requires { T::packed_only_if_set; }) {
+    put_partial(out, &value, members_to_pack(value), member_codecs<T>);
   } else if constexpr (encodable_struct<T>) {
     put_members(out, &value, member_codecs<T>);
   } else {

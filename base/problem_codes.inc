@@ -102,6 +102,8 @@ RESALEHUB_CODE(length_required, 411, false, "The request has no body length",
     "Send a Content-Length header, or use Transfer-Encoding: chunked.")
 RESALEHUB_CODE(version_conflict, 412, false, "It was changed in the meantime",
     "Read the current version, apply your change to it, and send its ETag as If-Match.")
+RESALEHUB_CODE(version_required, 428, false, "The change does not say which version it is based on",
+    "Read the current version, and send its ETag as If-Match.")
 RESALEHUB_CODE(payload_too_large, 413, false, "The body is too large",
     "Send a smaller body.")
 RESALEHUB_CODE(uri_too_long, 414, false, "The address of the request is too long",

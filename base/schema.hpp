@@ -88,13 +88,14 @@ class schema_registry {
   };
   template <class... Types>
   static constexpr std::array<member, sizeof...(Types)> make_members(
-      [[maybe_unused]] const member_list<Types...>& members) {
+      [[maybe_unused]] const member_list<Types...>& members, [[maybe_unused]] bool has_defaults) {
     [[maybe_unused]] std::size_t n = 0;
-    return {member{members.places[n++].name, &schema_registry::of<Types>, is_optional<Types>}...};
+    return {member{members.places[n++].name, &schema_registry::of<Types>,
+                   has_defaults || is_optional<Types>}...};
   }
   template <class T>
   json_schema struct_schema(std::string_view qualified_name, bool is_partial, schema_use use) {
-    static constexpr auto members = make_members(members_of<T>);
+    static constexpr auto members = make_members(members_of<T>, struct_with_defaults<T>);
     return add_component(qualified_name, members, is_partial, use);
   }
   /// Adds the component of a struct if it is missing, and returns a reference to it.

@@ -14,6 +14,7 @@ void measure_hot(const settings& all, report& into);
 void measure_channel(const settings& all, report& into);
 void measure_consumer(const settings& all, report& into);
 void measure_search_queries(const settings& all, report& into);
+void measure_search_fields(const settings& all, report& into);
 void measure_search_rebuild(const settings& all, report& into);
 void measure_memory(const settings& all, report& into);
 

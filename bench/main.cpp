@@ -40,6 +40,8 @@ constexpr benchmark benchmarks[] = {
     {"search.queries",
      "searches per second, compared with the index alone; time until a change is found",
      measure_search_queries},
+    {"search.fields", "searches per second with five fields, compared with searches without fields",
+     measure_search_fields},
     {"search.rebuild", "memory and time for the search index of a million listings",
      measure_search_rebuild},
     {"cluster.commands",

@@ -1,17 +1,23 @@
 // The benchmarks `search.*`. `queries` compares searches over HTTP with the same index called
-// directly, and measures how soon a change is found. `rebuild` starts a node with many listings.
+// directly, and measures how soon a change is found. `fields` compares searches with and without
+// fields. `rebuild` starts a node with many listings.
 
 #include <rocksdb/db.h>
 #include <rocksdb/utilities/options_util.h>
 
+#include <ctime>
 #include <future>
 #include <thread>
 
+#include "actors/market/presets.hpp"
 #include "base/format_codec.hpp"
 #include "base/json.hpp"
 #include "bench/benchmarks.hpp"
 #include "bench/readers.hpp"
+#include "search/client.hpp"
 #include "search/listing_index.hpp"
+#include "search/offered_filters.hpp"
+#include "tests/support/field_samples.hpp"
 #include "tests/support/search_samples.hpp"
 
 namespace resalehub::bench {
@@ -153,6 +159,92 @@ void measure_visibility(const settings& all, const server& node, const catalog& 
                 {"changes_per_s", static_cast<double>(latency.count()) / seconds_since(begin)}}});
 }
 
+/// Returns settings in which all sample listings have the fields of field_samples as filters.
+settings_pointer settings_with_sample_fields() {
+  using samples = testing::field_samples;
+  const auto filter = [](const char* id, market::field_kind kind, std::size_t options) {
+    market::category_field made{.id = id, .kind = kind, .filter = true};
+    for (std::size_t n = 0; n < options; ++n)
+      made.options.push_back(
+          {.id = samples::option_id(n), .names = {{"en", id + std::to_string(n)}}});
+    return made;
+  };
+  auto document = market::default_settings();
+  document.categories = {
+      {.id = testing::search_samples::categories.front(),
+       .fields = {filter("brand", market::field_kind::choice, samples::brands),
+                  filter("colour", market::field_kind::choices, samples::colours),
+                  filter("frame-height", market::field_kind::number, 0),
+                  filter("lights", market::field_kind::yes_no, 0),
+                  filter("size", market::field_kind::choice, samples::sizes)}}};
+  return std::make_shared<const market::active_settings>(std::move(document), 1);
+}
+
+/// Does the work of a node for a search, from the index to the JSON, but without HTTP and threads.
+/// These cost the same with and without fields, and would only bring the ratio closer to 1.
+class searched_node {
+ public:
+  explicit searched_node(settings_pointer settings) : settings_(std::move(settings)) {
+    index_.use_settings(settings_);
+  }
+
+  void put(const search::document& listing) {
+    index_.put(0, listing);
+    rows_[listing.card.id] = packed(listing);
+  }
+
+  /// Returns the processor time in seconds, which other processes change least.
+  double time_searches(std::span<const search::criteria> searches) {
+    const auto begin = std::clock();
+    for (const auto& criteria : searches) respond(criteria);
+    return static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
+  }
+
+ private:
+  std::string respond(const search::criteria& criteria) {
+    const search::request wanted{.criteria = criteria,
+                                 .reads_views = true,
+                                 .counted_fields = search::fields_to_count(criteria, *settings_)};
+    const auto read = [&](auto, const listing_id& id) {
+      return unpack_trusted<search::document>(rows_.at(id));
+    };
+    std::vector<listed_row> rows(1);
+    rows.front().value = packed(index_.search(wanted, {0}, read));
+    auto found = search::merge_results(std::move(rows), wanted.limit).value();
+    search::remove_unknown_values(found.facets.fields, criteria, *settings_);
+    auto json = to_json(found.facets);
+    for (const auto& hit : found.hits) write_json(json, hit.view);
+    return json;
+  }
+
+  settings_pointer settings_;
+  search::listing_index index_;
+  std::unordered_map<listing_id, std::string> rows_;
+};
+
+struct compared_searches {
+  std::vector<search::criteria> plain;
+  std::vector<search::criteria> with_fields;
+};
+
+/// Alternates between the nodes in short turns, so that both meet the same disturbances.
+figure compare_searches(const settings& all, std::string name, searched_node& plain,
+                        searched_node& with_fields, const compared_searches& searches) {
+  constexpr std::size_t turn = 100;
+  double count = 0, plain_seconds = 0, field_seconds = 0;
+  while (plain_seconds + field_seconds < all.seconds * all.rounds)
+    for (std::size_t at = 0; at < searches.plain.size(); at += turn) {
+      const auto size = std::min(turn, searches.plain.size() - at);
+      plain_seconds += plain.time_searches(std::span{searches.plain}.subspan(at, size));
+      field_seconds += with_fields.time_searches(std::span{searches.with_fields}.subspan(at, size));
+      count += static_cast<double>(size);
+    }
+  return {.name = std::move(name),
+          .value = count / field_seconds,
+          .unit = "queries/s",
+          .ceiling = count / plain_seconds};
+}
+
 }  // namespace
 
 void measure_search_queries(const settings& all, report& into) {
@@ -197,6 +289,38 @@ void measure_search_queries(const settings& all, report& into) {
   into.add(std::move(found));
   into.note("The ceiling also counts facets and renders 20 hits with snippets, from memory.");
   measure_visibility(all, node, made, into);
+}
+
+void measure_search_fields(const settings& all, report& into) {
+  testing::search_samples samples{1, vocabulary};
+  testing::field_samples fields{1};
+  searched_node plain{
+      std::make_shared<const market::active_settings>(market::default_settings(), 0)};
+  searched_node with_fields{settings_with_sample_fields()};
+  compared_searches filtered, only_counted, browsed;
+  for (std::size_t number = 0; number < std::min(all.listings, queried_listings_max); ++number) {
+    auto listing = samples.next_document(number);
+    plain.put(listing);
+    listing.card.fields = fields.next_values();
+    with_fields.put(listing);
+    if (number >= 1000) continue;
+    const auto words = samples.next_query(listing.card.title);
+    const auto filters = fields.next_filters(*listing.card.fields, 1 + fields.below(2));
+    filtered.plain.push_back({.q = words});
+    filtered.with_fields.push_back({.q = words, .fields = filters});
+    browsed.plain.push_back({});
+    browsed.with_fields.push_back({.fields = filters});
+  }
+  only_counted.plain = only_counted.with_fields = filtered.plain;
+  auto main_figure = compare_searches(all, "search.fields", plain, with_fields, filtered);
+  main_figure.floor = 0.8;
+  into.add(std::move(main_figure));
+  into.add(compare_searches(all, "search.fields_counted", plain, with_fields, only_counted));
+  into.add(compare_searches(all, "search.fields_no_words", plain, with_fields, browsed));
+  into.note(
+      "All searches count five fields. Those of search.fields have words and one or two field "
+      "filters, the next ones only the words, the last ones only the filters. The ceiling has the "
+      "same listings and words, without fields.");
 }
 
 void measure_search_rebuild(const settings& all, report& into) {

@@ -52,6 +52,7 @@ add_library(resalehub_cluster STATIC
   node/peer_router_actor.cpp
   node/replica_age.cpp
   node/request_forwarder.cpp
+  node/settings_follower.cpp
   node/slot_receiver.cpp
   node/slot_sender.cpp
   node/stale_reads.cpp

@@ -668,8 +668,9 @@ struct options {
       all,
       "payments.provider",
       "sandbox",
-      {"sandbox", "stripe"},
-      "Provider of payments and payouts. Use the same on all nodes, from the first purchase on."};
+      {"sandbox", "stripe", "none"},
+      "Provider of payments and payouts. Use the same on all nodes, from the first purchase on. "
+      "With none, all listings are classified ads."};
   option<std::string> stripe_api_secret{all, "stripe.api_secret", "",
                                         "Secret or restricted API key of Stripe."};
   option<std::string> stripe_publishable_key{
@@ -721,8 +722,8 @@ struct options {
       "orders.commission_bp",
       1000,
       {0, 10'000},
-      "The marketplace's share of the price of the items, in hundredths of a percent. Like the "
-      "deadlines, it is fixed for each order at the sale."};
+      "The marketplace's share of the price of the items, in hundredths of a percent, until the "
+      "market saves its settings. Like the deadlines, it is fixed for each order at the sale."};
   option<milliseconds> orders_ship_ms{
       all,
       "orders.ship_ms",
@@ -806,11 +807,12 @@ struct options {
 
   option<std::string> catalog_categories{
       all, "catalog.categories", "",
-      "JSON file with the tree of categories, in the format of config/categories.json. Empty: the "
-      "categories of that file, which are built in. Use the same file on all nodes."};
-  option<std::string> catalog_currency{
-      all, "catalog.currency", "EUR",
-      "Currency of the prices by which listings are filtered and sorted if a request names none."};
+      "JSON file with the categories that apply until the market saves its settings, in the format "
+      "of config/presets/general.json. Empty: those of that file. Use the same file on all nodes."};
+  option<std::string> catalog_currency{all, "catalog.currency", "EUR",
+                                       "Main currency until the market saves its settings. "
+                                       "Listings are filtered and sorted by prices "
+                                       "in it if a request names none."};
 
   // -- connections between nodes ------------------------------------------------------------------
   option<std::string> links_address{
@@ -941,8 +943,8 @@ struct options {
       "address of the public listener."};
   option<std::string> messaging_texts{
       all, "messaging.texts", "",
-      "Folder with files like those in config/messages/, which replace or add texts and "
-      "languages. Use the same files on all nodes."};
+      "Folder with files that replace or add texts and languages of messages "
+      "(docs/market/notifications.md). Use the same files on all nodes."};
   option<milliseconds> messaging_timeout_ms{
       all,
       "messaging.timeout_ms",

@@ -1,6 +1,6 @@
-"""Fills a node with people, listings, questions, conversations, offers, a coupon and orders.
+"""Fills a node with settings, people, listings, questions, conversations, offers and orders.
 
-    demo.py URL [ADMIN_URL]        a running node; staff accounts need its admin listener
+    demo.py URL [ADMIN_URL]        a running node; the owner and the staff need its admin listener
     demo.py PROGRAM [OPTION...]    starts `PROGRAM serve OPTION...`, fills it, and runs until it ends
 
 The texts are in the folder demo/. All requests have fixed idempotency keys, so a run continues where
@@ -49,8 +49,8 @@ RULES = [
      "applies_to": ["listing", "message"], "values": ["gift card", "wire the money"]},
 ]
 COUPON = {"code": "SPRING10", "percent_off": 10}
-STAFF = [("admin", "Ada", "administrator"), ("moderator", "Milo", "moderator"),
-         ("support", "Sunny", "support")]
+OWNER = ("admin", "Ada", "administrator")
+STAFF = [("moderator", "Milo", "moderator"), ("support", "Sunny", "support")]
 # The newest listings of these categories show their category's drawing and two details of it.
 PICTURED = ("bikes.city", "electronics.cameras", "garden.plants")
 VIEWS = ((255, 30, 945, 630), (520, 160, 865, 460), (350, 240, 695, 540))
@@ -59,6 +59,10 @@ DONE = (200, 201, 409)  # 409: an interrupted run has taken this step
 OPTIONS = {"log.requests": "false", "limits.signup_per_min": 1000, "limits.login_per_min": 1000,
            "limits.rooms_per_h": 1000, "limits.messages_per_min": 1000,
            "limits.requests_per_s": 10_000}
+
+
+def read_toml(name):
+    return tomllib.loads((HERE / "demo" / name).read_text(encoding="utf-8"))
 
 
 def read_listings():
@@ -111,14 +115,14 @@ class Shop:
         self.listings = {}  # by title
         self.threads = threading.local()  # each thread has a connection of its own
 
-    def send(self, person, method, path, body=None, key=None, statuses=(200, 201)):
+    def send(self, person, method, path, body=None, key=None, statuses=(200, 201), **more):
         """Sends a request of this person. If a rate limit refuses it, repeats it later."""
         if not hasattr(self.threads, "client"):
             self.threads.client = Client(self.address)
         client = self.threads.client
         client.token = self.tokens.get(person)
         while True:
-            response = client.call(method, path, body, key=key and quote(f"demo: {key}"))
+            response = client.call(method, path, body, key=key and quote(f"demo: {key}"), **more)
             if response.status != 429:
                 return response.expect(*statuses)
             time.sleep(int(response.field("Retry-After")))
@@ -158,6 +162,21 @@ class Shop:
         operator.put(path, {"roles": [role]}).expect(200)
         return True
 
+    def has_owner(self):
+        return "admin" in self.tokens
+
+    def set_up_market(self):
+        """Saves the demo's settings, unless somebody has saved settings before."""
+        current = Client(self.address).get("/v1/market")
+        if current.etag != '"v0"':
+            return
+        settings = current.expect(200) | read_toml("market.toml")
+        file = (DRAWINGS / "bikes.png").read_bytes()
+        banner = self.post("admin", "/v1/admin/market/pictures", file,
+                           headers={"Content-Type": "image/png"})
+        settings["front_page"][0]["picture"] = banner["hash"]
+        self.send("admin", "PUT", "/v1/admin/market", settings, if_match=current.etag)
+
     def request_refund(self, buyer):
         orders = self.send(buyer, "GET", "/v1/orders")["data"]
         order = next(one for one in orders if one["status"] == "shipped")
@@ -182,6 +201,8 @@ class Shop:
             "description": row["description"].replace("\\n", "\n"),
             "price": money(row["price"]), "quantity": int(row["quantity"]),
             "shipping_options": shipping_options(row), "location": location_of(row)}
+        if row["fields"]:  # the content of a TOML table
+            body |= tomllib.loads(f"fields = {{{row['fields']}}}")
         if row["place"] == 0 and row["category"] in PICTURED:
             body["images"] = [self.upload(row["seller"], row["category"], view) for view in VIEWS]
         listing = self.post(row["seller"], "/v1/listings", body, key=row["title"])
@@ -234,8 +255,7 @@ class Shop:
                 self.post(person, "/v1/ads/events", {"token": token, "type": "click"})
 
     def publish_legal_pages(self):
-        pages = tomllib.loads((HERE / "demo" / "legal.toml").read_text(encoding="utf-8"))
-        for page, text in pages.items():
+        for page, text in read_toml("legal.toml").items():
             self.post("admin", "/v1/admin/legal",
                       {"page": page, "text": text, "requires_consent": page == "terms"}, key=page)
         for person in filter(self.tokens.get, self.tokens):
@@ -292,9 +312,10 @@ class Shop:
 
 
 def fill(address, admin=None):
+    """Returns whether this run has given the market an owner."""
     shop = Shop(address)
     if not shop.sign_in("visitor", statuses=(200, 401)):
-        people = tomllib.loads((HERE / "demo" / "people.toml").read_text(encoding="utf-8"))
+        people = read_toml("people.toml")
         listings = read_listings()
         with concurrent.futures.ThreadPoolExecutor(CONNECTIONS) as threads:
 
@@ -303,6 +324,8 @@ def fill(address, admin=None):
                 list(threads.map(lambda row: function(**row), rows))
 
             list(threads.map(shop.sign_up, *zip(*people["people"].items())))
+            if admin and shop.hire(admin, *OWNER):
+                shop.set_up_market()
             list(threads.map(shop.add_address, *zip(*people["addresses"].items())))
             list(threads.map(lambda name: shop.post(name, "/v1/me/seller", {}),
                              {row["seller"] for row in listings}))
@@ -319,7 +342,9 @@ def fill(address, admin=None):
         for conversation in people["conversations"]:
             shop.talk(**conversation)
         shop.advertise("Blue city bike, 7 gears")
-        if admin and all(shop.hire(admin, *person) for person in STAFF):
+        if shop.has_owner():
+            for person in STAFF:
+                shop.hire(admin, *person)
             shop.publish_legal_pages()
             for name in "bao", "chidi", "greta", "jonas", "katrin", "mei":
                 shop.verify_email(admin, name)
@@ -330,10 +355,12 @@ def fill(address, admin=None):
 The shop is full: http://{address}
   mara@demo.example   buys: has a cart, orders and unread messages
   aino@demo.example   sells: has listings, sales, a balance, and offers and questions to answer
-  admin@demo.example  runs the market, with moderator@ and support@ (if the admin listener is open)
+  admin@demo.example  is the owner: changes look, fields and fees at http://{address}/owner
+                      (like moderator@ and support@, only if the admin listener is open)
   password            {PASSWORD}
   coupon              {COUPON["code"]}, for Aino's items in a cart
 """, flush=True)
+    return shop.has_owner()
 
 
 def start(program, options):
@@ -356,14 +383,16 @@ def start_and_fill(program, options):
         signal.signal(number, lambda *_: process.terminate())
     signal.signal(signal.SIGHUP, lambda *_: process.send_signal(signal.SIGHUP))
     try:
-        fill(*addresses)
+        has_owner = fill(*addresses)
     except Exception as error:
         if process.poll() is None:
             process.terminate()
         process.wait()
         sys.exit(f"the demo failed: {error}")
     for line in process.stdout:
-        print(line, end="", flush=True)
+        # The node has printed the link for a first owner meanwhile, which no longer works.
+        if not (has_owner and "/setup#" in line):
+            print(line, end="", flush=True)
     return process.wait()
 
 

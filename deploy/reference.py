@@ -108,19 +108,23 @@ def operations_of(document: Json) -> Iterator[tuple[str, Json]]:
             yield f"`{method.upper()} {path}`", operation
 
 
-def bounds_of(document: Json, schema: Json, path: str) -> Iterator[str]:
-    """Yields each field of the schema that has an upper bound."""
+def bounds_of(document: Json, schema: Json, path: str,
+              outer: tuple[str, ...] = ()) -> Iterator[str]:
+    """Yields each field that has an upper bound, and that of a recursive schema only once."""
     if "$ref" in schema:
+        if schema["$ref"] in outer:
+            return
+        outer += (schema["$ref"],)
         schema = document["components"]["schemas"][schema["$ref"].rpartition("/")[2]]
     for lowest, highest, unit in BOUNDS:
         if highest in schema:
             yield f"`{path}` {schema.get(lowest, 0):,} to {schema[highest]:,}{unit}"
     for alternative in schema.get("anyOf", []) + schema.get("oneOf", []):
-        yield from bounds_of(document, alternative, path)
+        yield from bounds_of(document, alternative, path, outer)
     if "items" in schema:
-        yield from bounds_of(document, schema["items"], f"{path}[]")
+        yield from bounds_of(document, schema["items"], f"{path}[]", outer)
     for name, field in schema.get("properties", {}).items():
-        yield from bounds_of(document, field, f"{path}.{name}".lstrip("."))
+        yield from bounds_of(document, field, f"{path}.{name}".lstrip("."), outer)
 
 
 def limits_page(source: Source) -> str:

@@ -27,18 +27,23 @@ target_link_libraries(resalehub_server PUBLIC resalehub_beast resalehub_config r
 
 include(${CMAKE_SOURCE_DIR}/cmake/web.cmake)
 
-# The program contains config/messages/, so that it works without other files.
-foreach(name en.json de.json layout.html)
-  set(path ${PROJECT_SOURCE_DIR}/config/messages/${name})
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${path})
-  file(READ ${path} ${name})
+# The program contains the texts of messages, so that it works without other files.
+file(GLOB message_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/config/texts/*/messages.json)
+set(layout_file ${PROJECT_SOURCE_DIR}/config/messages/layout.html)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${message_files} ${layout_file})
+file(READ ${layout_file} mail_layout)
+foreach(path ${message_files})
+  string(REGEX REPLACE ".*/([^/]+)/messages.json" "\\1" language ${path})
+  file(READ ${path} json)
+  string(APPEND message_entries "{\"${language}\", R\"file(${json})file\"},\n")
 endforeach()
 file(CONFIGURE OUTPUT built_in_messages.cpp @ONLY CONTENT [[
+#include <map>
+#include <string>
 #include <string_view>
 namespace resalehub {
-extern const std::string_view built_in_english = R"file(@en.json@)file";
-extern const std::string_view built_in_german = R"file(@de.json@)file";
-extern const std::string_view built_in_mail_layout = R"file(@layout.html@)file";
+std::map<std::string, std::string_view> built_in_message_files() { return {@message_entries@}; }
+extern const std::string_view built_in_mail_layout = R"file(@mail_layout@)file";
 }
 ]])
 
@@ -103,11 +108,13 @@ add_library(resalehub_gateway STATIC
   api/accounts/sign_up.cpp
   api/accounts/users.cpp
   api/catalog/csv.cpp
+  api/catalog/field_cells.cpp
   api/catalog/imports.cpp
   api/catalog/listing_files.cpp
   api/catalog/listing_quotes.cpp
   api/catalog/listing_search.cpp
   api/catalog/listings.cpp
+  api/catalog/market_pictures.cpp
   api/catalog/media.cpp
   api/catalog/picture_decoder.cpp
   api/catalog/pictures.cpp
@@ -130,7 +137,12 @@ add_library(resalehub_gateway STATIC
   api/integration/event_stream.cpp
   api/integration/events.cpp
   api/integration/webhook_endpoints.cpp
+  api/market/going_live.cpp
+  api/market/fees.cpp
   api/market/legal_pages.cpp
+  api/market/public_settings.cpp
+  api/market/settings_revisions.cpp
+  api/market/storefront.cpp
   api/money/books.cpp
   api/money/payments.cpp
   api/money/payouts.cpp
@@ -143,8 +155,13 @@ add_library(resalehub_gateway STATIC
   api/operations/monitoring.cpp
   api/operations/node_monitor.cpp
   api/promotion/campaigns.cpp
+  api/shared/message_catalog.cpp
+  api/shared/message_checks.cpp
+  api/shared/message_files.cpp
+  api/shared/message_format.cpp
   api/shared/message_renderer.cpp
   api/shared/message_texts.cpp
+  api/shared/message_values.cpp
   api/shared/picture_files.cpp
   api/shared/screening.cpp
   api/staff/approvals.cpp
@@ -161,6 +178,7 @@ add_library(resalehub_gateway STATIC
   api/trade/orders.cpp
   gateway.cpp
   gateway_settings.cpp
+  pages/market_look.cpp
   pages/pages.cpp
   routes.cpp
   ${CMAKE_CURRENT_BINARY_DIR}/built_in_messages.cpp
@@ -168,7 +186,7 @@ add_library(resalehub_gateway STATIC
 set_target_properties(resalehub_gateway PROPERTIES IS_COLD ON)
 target_link_libraries(resalehub_gateway
   PUBLIC resalehub_routing
-  PRIVATE resalehub_live resalehub_web_files resalehub_rust archive zxcvbn z)
+  PRIVATE resalehub_live resalehub_web_files resalehub_rust archive icui18n icuuc zxcvbn z)
 
 # The WebSocket connections. They run for every pushed message, so they are fully optimised.
 add_library(resalehub_live STATIC

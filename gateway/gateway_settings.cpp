@@ -3,9 +3,8 @@
 #include <fstream>
 #include <iterator>
 
-#include "actors/market/category_tree.hpp"
+#include "actors/market/presets.hpp"
 #include "actors/ports/sandbox_payment.hpp"
-#include "base/check.hpp"
 #include "base/json.hpp"
 #include "gateway/api/shared/message_renderer.hpp"
 #include "gateway/auth/psp_signature.hpp"
@@ -30,12 +29,11 @@ rate_rules rate_rules_from_options(const options& set) {
   return rates;
 }
 
-result<category_tree> load_categories(const std::string& path) {
-  if (path.empty()) return category_tree::built_in();
+result<std::vector<market::category>> load_categories(const std::string& path) {
   std::ifstream file{path, std::ios::binary};
   if (!file) return problem{code::not_found, "catalog.categories: " + path + " cannot be read"};
   const std::string json{std::istreambuf_iterator<char>{file}, {}};
-  auto tree = category_tree::from_json_text(json);
+  auto tree = market::read_category_file(json);
   if (!tree) return problem{code::validation_failed, path + ": " + tree.problem().detail};
   return tree;
 }
@@ -54,17 +52,22 @@ psp::webhook_reader make_sandbox_webhook_reader(const std::string& secret) {
 
 }  // namespace
 
-result<done> check_catalog_options(const options& set) {
-  TRY_VOID(load_categories(*set.catalog_categories));
-  if (currency::from_text(*set.catalog_currency)) return done{};
-  return problem{code::validation_failed,
-                 "catalog.currency: " + *set.catalog_currency + " is not a currency of ISO 4217"};
+result<market::market_settings> default_settings_of(const options& set) {
+  auto settings = market::default_settings();
+  if (!set.catalog_categories->empty()) {
+    TRY(categories, load_categories(*set.catalog_categories));
+    settings.categories = std::move(categories);
+  }
+  const auto main_currency = currency::from_text(*set.catalog_currency);
+  if (!main_currency)
+    return problem{code::validation_failed,
+                   "catalog.currency: " + *set.catalog_currency + " is not a currency of ISO 4217"};
+  settings.currency = *main_currency;
+  if (*set.orders_commission_bp > 0) settings.fees = {{.percent_bp = *set.orders_commission_bp}};
+  return settings;
 }
 
 gateway_options gateway_options_of(const options& set) {
-  auto categories = load_categories(*set.catalog_categories);
-  const auto main_currency = currency::from_text(*set.catalog_currency);
-  check(categories.ok() && main_currency, "the options of the catalog were checked");
   return {
       .set = &set,
       .tokens = {.issuer = *set.auth_issuer,
@@ -88,8 +91,6 @@ gateway_options gateway_options_of(const options& set) {
                         .appeal_ms = *set.disputes_appeal_ms,
                         .limit_ms = *set.disputes_limit_ms},
       .messages = std::make_shared<const message_renderer>(*message_renderer::from_options(set)),
-      .categories = std::make_shared<const category_tree>(*std::move(categories)),
-      .main_currency = *main_currency,
       .rates = rate_rules_from_options(set),
       .psp_webhooks = make_sandbox_webhook_reader(*set.payments_sandbox_webhook_secret),
       .origins = *set.http_origins,

@@ -9,11 +9,15 @@ namespace resalehub {
 #include "actors/entity_kinds.inc"
 #undef ENTITY_KIND
 api_resource session_routes();
+api_resource public_settings_routes();
+api_resource market_picture_routes();
+api_resource going_live_routes();
 api_resource search_routes();
 api_resource api_key_routes();
 api_resource staff_routes();
 api_resource audit_log_routes();
 api_resource book_routes();
+api_resource fee_routes();
 api_resource live_channel_routes();
 api_resource documentation_routes();
 api_resource monitoring_routes();
@@ -49,8 +53,9 @@ const std::vector<api_resource>& api_resources() {
 #define ENTITY_KIND(kind, routes_function) routes_function,
 #include "actors/entity_kinds.inc"
 #undef ENTITY_KIND
-          search_routes, live_channel_routes, documentation_routes, monitoring_routes,
-          cluster_admin_routes, backup_routes, book_routes, sandbox_payment_routes})
+          public_settings_routes, market_picture_routes, going_live_routes, search_routes,
+          live_channel_routes, documentation_routes, monitoring_routes, cluster_admin_routes,
+          backup_routes, book_routes, fee_routes, sandbox_payment_routes})
       if (auto one = function(); !one.routes.empty()) out.push_back(std::move(one));
     for (auto& group : out) complete_routes(group);
     return out;

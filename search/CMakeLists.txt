@@ -1,9 +1,14 @@
 add_library(resalehub_search STATIC
   client.cpp
   dictionary.cpp
+  field_filter.cpp
+  field_index.cpp
+  field_query.cpp
+  field_vocabulary.cpp
   index_service.cpp
   listing_index.cpp
   matcher.cpp
+  offered_filters.cpp
   postings.cpp
   words.cpp
 )

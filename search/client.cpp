@@ -1,6 +1,7 @@
 #include "search/client.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/format_codec.hpp"
 
@@ -8,8 +9,21 @@ namespace resalehub::search {
 namespace {
 
 void merge_counts(counts& sum, counts& part) {
+  if (sum.empty()) return sum.swap(part);
   sum.merge(part);  // leaves the names that both have in `part`
   for (const auto& [name, count] : part) sum[name] += count;
+}
+
+void merge_counts(counts_by_field& sum, counts_by_field& part) {
+  for (auto& [field, values] : part) merge_counts(sum[field], values);
+}
+
+/// A node that has cut its numbers short sends one too many, so the counts that remain are exact.
+void move_numbers_into_facets(results& all) {
+  for (auto& [field, numbers] : std::exchange(all.field_numbers, {})) {
+    if (numbers.size() > counted_numbers_max) all.facets.fields.erase(field);
+    else merge_counts(all.facets.fields[field], numbers);
+  }
 }
 
 void read_views_of_format_6(auto& hits) {
@@ -60,8 +74,11 @@ result<results> merge_results(const result<std::vector<listed_row>>& rows, std::
     all.index_seq += part.index_seq;
     merge_counts(all.facets.category, part.facets.category);
     merge_counts(all.facets.condition, part.facets.condition);
+    merge_counts(all.facets.fields, part.facets.fields);
+    merge_counts(all.field_numbers, part.field_numbers);
     merge_counts(all.completions, part.completions);
   }
+  move_numbers_into_facets(all);
   std::ranges::sort(all.hits, {}, &hit::key);
   all.hits.resize(std::min(limit, all.hits.size()));
   return all;

@@ -38,19 +38,32 @@ dictionary::word_postings& dictionary::find_or_add(std::string_view word,
 void dictionary::add(std::uint32_t entry, const document& listing) {
   for (const auto word : split_words(listing.card.title))
     find_or_add(word, listing.language).titles.append(entry);
-  for (const auto word : split_words(listing.description))
-    find_or_add(word, listing.language).descriptions.append(entry);
+  add_text(entry, listing.description, listing.language);
+}
+
+void dictionary::add_text(std::uint32_t entry, std::string_view content,
+                          std::optional<listing::language> language) {
+  for (const auto word : split_words(content))
+    find_or_add(word, language).descriptions.append(entry);
+}
+
+bool dictionary::has_words(std::uint32_t entry, std::string_view content,
+                           std::optional<listing::language> language,
+                           postings word_postings::*place) {
+  return std::ranges::all_of(split_words(content), [&](std::string_view word) {
+    const auto found = words_.find(word_key(word, language));
+    return found != words_.end() && (renumbered(found->second).*place).contains(entry);
+  });
 }
 
 bool dictionary::has_all_words(std::uint32_t entry, const document& listing) {
-  const auto has_text = [&](std::string_view text, postings word_postings::*field) {
-    return std::ranges::all_of(split_words(text), [&](std::string_view word) {
-      const auto found = words_.find(word_key(word, listing.language));
-      return found != words_.end() && (renumbered(found->second).*field).contains(entry);
-    });
-  };
-  return has_text(listing.card.title, &word_postings::titles) &&
-         has_text(listing.description, &word_postings::descriptions);
+  return has_words(entry, listing.card.title, listing.language, &word_postings::titles) &&
+         has_text(entry, listing.description, listing.language);
+}
+
+bool dictionary::has_text(std::uint32_t entry, std::string_view content,
+                          std::optional<listing::language> language) {
+  return has_words(entry, content, language, &word_postings::descriptions);
 }
 
 void dictionary::start_renumbering(std::vector<std::uint32_t> new_numbers) {
@@ -68,6 +81,13 @@ void dictionary::continue_renumbering(std::size_t words_max) {
     if (lists.titles.empty() && lists.descriptions.empty()) drop(*word);
     else queue_.push_back(word);
   }
+}
+
+void dictionary::renumber_at_once(const std::vector<std::uint32_t>& new_numbers) {
+  if (words_.empty()) return;
+  start_renumbering(new_numbers);
+  continue_renumbering(words_to_renumber_);
+  new_numbers_ = std::vector<std::uint32_t>{};
 }
 
 dictionary::word_postings& dictionary::renumbered(word_postings& word) {

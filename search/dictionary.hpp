@@ -31,11 +31,18 @@ class dictionary {
 
   /// `entry` must be greater than all numbers that were added before.
   void add(std::uint32_t entry, const document& listing);
+  /// Adds words that count like those of a description. `entry` may be the last number again.
+  void add_text(std::uint32_t entry, std::string_view content,
+                std::optional<listing::language> language);
   bool has_all_words(std::uint32_t entry, const document& listing);
+  bool has_text(std::uint32_t entry, std::string_view content,
+                std::optional<listing::language> language);
   /// From now on, the entry n has the number `new_numbers[n]`, or is dropped if that is `no_entry`.
   void start_renumbering(std::vector<std::uint32_t> new_numbers);
   /// Renumbers the next `words_max` words, and drops those that have no postings left.
   void continue_renumbering(std::size_t words_max);
+  /// For a small dictionary, which then need not keep the numbers.
+  void renumber_at_once(const std::vector<std::uint32_t>& new_numbers);
 
   /// Finds a word of a query by its terms. The postings with the highest points come first, and an
   /// entry may be in several of them.
@@ -55,6 +62,8 @@ class dictionary {
     bool is_folded_word;  ///< false for a stem or another spelling
   };
   word_postings& find_or_add(std::string_view word, std::optional<listing::language> language);
+  bool has_words(std::uint32_t entry, std::string_view content,
+                 std::optional<listing::language> language, postings word_postings::*place);
   word_postings& renumbered(word_postings& word);
   void drop(const word_map::value_type& word);
 

@@ -237,6 +237,7 @@ result<results> index_service::try_search(const local_search& part) {
   if (lag > 0)
     return problem{code::projection_lagging, "The search index has not caught up yet."}.with(
         "lag", static_cast<std::int64_t>(lag));
+  if (ports_.settings != nullptr) index_.use_settings(ports_.settings->current());
   auto found = index_.search(
       part.wanted, part.partitions,
       [this](auto partition, const listing_id& id) {

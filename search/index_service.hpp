@@ -25,6 +25,7 @@ struct index_ports {
   const std::vector<std::atomic<bool>>& readable;
   metric_list& metrics;
   const shared_partition_map& map;
+  const settings_source* settings = nullptr;  ///< null: words are not looked for in fields
 };
 
 /// The part of a search that one node answers.

@@ -1,13 +1,16 @@
 #include "search/listing_index.hpp"
 
 #include <algorithm>
+#include <forward_list>
 #include <numeric>
 #include <queue>
 #include <span>
 
 #include "actors/entity/row_key.hpp"
+#include "actors/market/active_settings.hpp"
 #include "actors/promotion/auction.hpp"
 #include "base/json.hpp"
+#include "search/field_query.hpp"
 
 namespace resalehub::search {
 namespace {
@@ -48,6 +51,7 @@ void listing_index::put(keys::partition_number partition, const document& listin
   const auto number = static_cast<std::uint32_t>(entries_.size());
   numbers_.emplace(key, number);
   words_.add(number, listing);
+  fields_.append(listing);
   category->entries.append(number);
   sellers_[listing.card.seller_id].append(number);
   attributes_.push_back(attributes_of(listing.card, listing.created_at));
@@ -89,6 +93,7 @@ void listing_index::drop_dead_entries() {
   for (auto& category : categories_) category.entries.renumber(new_numbers);
   for (auto& [seller, entries] : sellers_) entries.renumber(new_numbers);
   std::erase_if(sellers_, [](const auto& seller) { return seller.second.empty(); });
+  fields_.renumber(new_numbers);
   words_.start_renumbering(std::move(new_numbers));
 }
 
@@ -123,7 +128,7 @@ bool listing_index::contains(keys::partition_number partition, const document& l
   return !one.is_dead &&
          attributes_[found->second] == attributes_of(listing.card, listing.created_at) &&
          categories_[one.category].id == listing.card.category &&
-         words_.has_all_words(found->second, listing);
+         words_.has_all_words(found->second, listing) && fields_.contains(found->second, listing);
 }
 
 std::vector<listing_id> listing_index::ids_in(keys::partition_number partition) const {
@@ -142,15 +147,20 @@ class listing_index::query_run {
  public:
   query_run(listing_index& index, const request& wanted, const partition_list& partitions,
             const std::vector<slot_range>& slots)
-      : index_(index), wanted_(wanted), matcher_(wanted), counts_(index.categories_.size()) {
+      : index_(index),
+        wanted_(wanted),
+        matcher_(wanted),
+        fields_(
+            index.fields_, matcher_.field_filters(),
+            wanted.with_counts ? std::span{wanted.counted_fields} : std::span<const std::string>{}),
+        counts_(index.categories_.size()) {
     if (!partitions.empty()) wanted_slots_.resize(std::ranges::max(partitions) + 1);
     for (std::size_t i = 0; i < partitions.size(); ++i)
       wanted_slots_[partitions[i]] =
           slots.empty() ? slot_range{.first = 0, .end = slots_max} : slots[i];
     for (const auto& one : index.categories_)
       is_wanted_category_.push_back(matcher_.accepts_category(one.id));
-    for (const auto& terms : matcher_.words())
-      words_.push_back(index.words_.find(terms, wanted.words));
+    for (const auto& terms : matcher_.words()) words_.push_back(find_word(terms));
     if (const auto id = row_key::id_at_end<listing_id>(wanted.after))
       after_ = {*row_key::leading_number(wanted.after), *id};
   }
@@ -201,6 +211,32 @@ class listing_index::query_run {
   };
   using position = std::pair<std::uint64_t, listing_id>;  ///< rank and id
   using counts_by_condition = std::array<std::uint32_t, enum_names<listing::condition>.size()>;
+
+  alternatives find_word(const std::vector<std::string>& terms) {
+    auto lists = index_.words_.find(terms, wanted_.words);
+    const auto in_fields = index_.field_words_.find(terms, wanted_.words, index_.fields_);
+    if (in_fields.empty()) return lists;
+    for (const auto& list : in_fields)
+      lists.push_back(
+          {.entries = &within_category(*list.entries, list.category), .points = list.points});
+    std::ranges::sort(lists, std::greater{}, &dictionary::occurrences::points);
+    return lists;
+  }
+
+  /// Returns the entries in the category. Others may stay if the search filters them out anyway.
+  const postings& within_category(const postings& entries, std::string_view category) {
+    const auto& searched = wanted_.criteria.category;
+    if (searched && market::is_within_category(searched->value, category)) return entries;
+    auto& is_within = categories_within_[category];
+    if (is_within.empty())
+      for (const auto& one : index_.categories_)
+        is_within.push_back(market::is_within_category(one.id, category));
+    auto& kept = narrowed_postings_.emplace_front();
+    entries.for_each([&](std::uint32_t number) {
+      if (is_within[index_.entries_[number].category]) kept.append(number);
+    });
+    return kept;
+  }
 
   /// Returns the postings of the wanted seller, or else of the wanted categories.
   std::optional<alternatives> filter_postings() const {
@@ -293,7 +329,12 @@ class listing_index::query_run {
            page_rank_max_;
   }
 
-  [[gnu::always_inline]] bool passes_filters(std::uint32_t number) const {
+  bool passes_filters(std::uint32_t number) {
+    return passes_fixed_filters(number) && fields_.accepts(number);
+  }
+
+  /// Checks all filters but those of the fields.
+  [[gnu::always_inline]] bool passes_fixed_filters(std::uint32_t number) const {
     const auto& one = index_.entries_[number];
     return !one.is_dead && one.partition < wanted_slots_.size() &&
            wanted_slots_[one.partition].contains(one.slot) && is_wanted_category_[one.category] &&
@@ -302,11 +343,16 @@ class listing_index::query_run {
 
   void collect_matches(std::span<const candidate> candidates) {
     constexpr std::size_t prefetch_distance = 32;
+    const bool has_fields = fields_.is_needed();
     for (std::size_t i = 0; i < candidates.size(); ++i) {
-      if (i + prefetch_distance < candidates.size())
-        __builtin_prefetch(&index_.entries_[candidates[i + prefetch_distance].number]);
+      if (i + prefetch_distance < candidates.size()) {
+        const auto ahead = candidates[i + prefetch_distance].number;
+        __builtin_prefetch(&index_.entries_[ahead]);
+        if (has_fields) fields_.prefetch(ahead);
+      }
       const auto& found = candidates[i];
-      if (!passes_filters(found.number)) continue;
+      if (!passes_fixed_filters(found.number)) continue;
+      if (has_fields && !fields_.count(found.number)) continue;
       const auto& one = index_.entries_[found.number];
       ++counts_[one.category][one.condition];
       if (!is_after_page(found.number / block_entries, found.score)) offer_for_page(found);
@@ -325,8 +371,7 @@ class listing_index::query_run {
   }
 
   /// Returns the best bids for matching listings.
-  std::vector<auction::bid> rank_bids(
-      const std::optional<std::vector<candidate>>& candidates) const {
+  std::vector<auction::bid> rank_bids(const std::optional<std::vector<candidate>>& candidates) {
     std::vector<auction::bid> ranking;
     const auto offer = [&](std::uint32_t number) {
       const auto& one = index_.entries_[number];
@@ -363,10 +408,11 @@ class listing_index::query_run {
     hit made{.key = row_key::ascending(rank) + row_key::of_id(id), .id = id};
     if (!wanted_.with_json) return made;
     // The stored listing may be newer than its entry.
-    const auto listing = read(partition_of_hit(id), id);
+    auto listing = read(partition_of_hit(id), id);
     if (!listing || !matcher_.passes_filters(listing->card)) return made;
-    if (wanted_.reads_views) made.view = matcher_.make_view(*listing);
-    else made.json = to_json(matcher_.make_view(*listing));
+    auto view = matcher_.make_view(*std::move(listing));
+    if (wanted_.reads_views) made.view = std::move(view);
+    else made.json = to_json(view);
     return made;
   }
 
@@ -384,20 +430,29 @@ class listing_index::query_run {
     }
     for (std::size_t i = 0; i < all.size(); ++i)
       if (all[i] > 0) found.facets.condition.emplace(enum_names<listing::condition>[i], all[i]);
+    fields_.add_counts(found);
   }
 
   listing_index& index_;
   const request& wanted_;
   const matcher matcher_;
   const bool filters_attributes_ = matcher_.filters_attributes();
+  field_query fields_;
   std::vector<slot_range> wanted_slots_;  ///< by partition
   std::vector<std::uint8_t> is_wanted_category_;
   std::vector<alternatives> words_;
+  /// For a category that defines a field: which of the index's categories inherit the field.
+  std::map<std::string_view, std::vector<bool>> categories_within_;
+  std::forward_list<postings> narrowed_postings_;  ///< `words_` points to them
   std::optional<position> after_;
   std::priority_queue<position> best_;        ///< the worst one is on top
   std::uint64_t page_rank_max_ = UINT64_MAX;  ///< the rank of that one, once the page is full
   std::vector<counts_by_condition> counts_;   ///< by category
 };
+
+void listing_index::use_settings(settings_pointer settings) {
+  if (settings != field_words_.settings()) field_words_ = field_vocabulary{std::move(settings)};
+}
 
 results listing_index::search(const request& wanted, const partition_list& partitions,
                               const document_reader& read, const std::vector<slot_range>& slots) {

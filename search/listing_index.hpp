@@ -13,6 +13,8 @@
 
 #include "actors/runtime/partition_map.hpp"
 #include "search/dictionary.hpp"
+#include "search/field_index.hpp"
+#include "search/field_vocabulary.hpp"
 #include "search/matcher.hpp"
 #include "storage/keys.hpp"
 
@@ -35,12 +37,15 @@ class listing_index {
   void erase_bid(keys::partition_number partition, const campaign_id& campaign,
                  const listing_id& listing);
 
+  /// The settings tell in which fields the following searches look for their words. It costs
+  /// nothing to pass the same settings again.
+  void use_settings(settings_pointer settings);
   /// Searches the listings of these partitions. Calls `read` for each hit that needs JSON.
   /// `slots` may limit each of the partitions to a range.
   results search(const request& wanted, const partition_list& partitions,
                  const document_reader& read, const std::vector<slot_range>& slots = {});
 
-  /// Returns true if the index has this listing with its attributes and all its words.
+  /// Returns true if the index has this listing with its attributes, its fields and all its words.
   bool contains(keys::partition_number partition, const document& listing);
   std::vector<listing_id> ids_in(keys::partition_number partition) const;
   std::size_t size() const { return numbers_.size(); }
@@ -53,8 +58,8 @@ class listing_index {
       return std::hash<listing_id>{}(key.second);
     }
   };
-  /// The fields that a search reads to count a match. They are apart from the attributes, so that
-  /// they fit into the processor's cache.
+  /// What a search reads to count a match. It is apart from the attributes, so that it fits into
+  /// the processor's cache.
   struct entry {
     std::uint16_t category;  ///< position in `categories_`
     keys::partition_number partition;
@@ -80,6 +85,8 @@ class listing_index {
   std::vector<instant> latest_in_block_;
   boost::unordered_flat_map<listing_key, std::uint32_t, listing_key_hash> numbers_;
   dictionary words_;
+  field_index fields_;
+  field_vocabulary field_words_;
   std::vector<category_entries> categories_;
   std::map<user_id, postings> sellers_;
   /// The bids for each listing, the highest first. No list is empty.

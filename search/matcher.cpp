@@ -4,6 +4,7 @@
 #include <cmath>
 #include <numbers>
 
+#include "actors/market/active_settings.hpp"
 #include "base/utf8.hpp"
 #include "search/words.hpp"
 
@@ -37,7 +38,44 @@ bool may_begin_alike(std::string_view word, std::string_view term, std::size_t l
   return true;
 }
 
+void add_texts_of_field(const document& listing, const market::category_field& field,
+                        const market::active_settings& settings,
+                        std::vector<searched_text>& texts) {
+  const auto& values = fields_of(listing.card);
+  const auto stored = values.find(field.id.value);
+  if (stored == values.end()) return;
+  if (field.kind == market::field_kind::text)
+    if (auto string = field_string_of(stored->second))
+      texts.push_back({.content = *std::move(string), .language = listing.language});
+  const auto chosen = facet_values_of(stored->second);
+  for (const auto& option : field.options)
+    if (std::ranges::count(chosen, facet_value{option.id.value}) > 0)
+      std::ranges::move(names_of(option, settings), std::back_inserter(texts));
+}
+
+/// A listing whose category was deleted still has the fields of the parents.
+std::vector<searched_text> texts_of_fields(const document& listing,
+                                           const market::active_settings& settings) {
+  std::vector<searched_text> texts;
+  for (const auto& [id, category] : settings.categories())
+    if (market::is_within_category(listing.card.category, id))
+      for (const auto& field : category.own->fields)
+        add_texts_of_field(listing, field, settings, texts);
+  return texts;
+}
+
 }  // namespace
+
+std::vector<searched_text> names_of(const market::field_option& option,
+                                    const market::active_settings& settings) {
+  std::vector<searched_text> names;
+  for (const auto& language : settings.document().languages) {
+    const std::string_view tag = language.code.value;
+    names.push_back({.content = std::string{settings.translate(option.names, tag)},
+                     .language = enum_from_name<listing::language>(tag.substr(0, tag.find('-')))});
+  }
+  return names;
+}
 
 attributes attributes_of(const card& listing, instant created_at) {
   const bool has_coordinates = listing.location && listing.location->coordinates;
@@ -58,6 +96,11 @@ matcher::matcher(request wanted) : request_(std::move(wanted)) {
   if (const auto& q = request_.criteria.q)
     for (const auto word : split_words(q->value, query_words_max))
       words_.push_back(terms_of(word, std::nullopt));
+  if (const auto& filters = request_.criteria.fields)
+    for (const auto& written : *filters) {
+      auto filter = parse_field_filter(written.value);
+      field_filters_.push_back(filter ? *std::move(filter) : field_filter{});  // accepts nothing
+    }
 }
 
 bool matcher::accepts_category(std::string_view category) const {
@@ -89,7 +132,10 @@ bool matcher::accepts(const attributes& listing) const {
 }
 
 bool matcher::passes_filters(const card& listing) const {
-  return accepts_category(listing.category) && accepts(attributes_of(listing, {}));
+  return accepts_category(listing.category) && accepts(attributes_of(listing, {})) &&
+         std::ranges::all_of(field_filters_, [&](const field_filter& filter) {
+           return filter.accepts(fields_of(listing));
+         });
 }
 
 int matcher::points_for(const std::vector<std::string>& wanted, std::string_view word,
@@ -109,8 +155,11 @@ int matcher::points_for(const std::vector<std::string>& wanted, std::string_view
                                                                              : 0;
 }
 
-std::optional<int> matcher::score(const document& listing) const {
+std::optional<int> matcher::score(const document& listing,
+                                  const market::active_settings* settings) const {
   if (!passes_filters(listing.card)) return std::nullopt;
+  std::vector<searched_text> field_texts;
+  if (settings != nullptr && !words_.empty()) field_texts = texts_of_fields(listing, *settings);
   int sum = 0;
   for (const auto& wanted : words_) {
     int best = 0;
@@ -118,6 +167,9 @@ std::optional<int> matcher::score(const document& listing) const {
       best = std::max(best, title_factor * points_for(wanted, word, listing.language));
     for (const auto word : split_words(listing.description))
       best = std::max(best, points_for(wanted, word, listing.language));
+    for (const auto& one : field_texts)
+      for (const auto word : split_words(one.content))
+        best = std::max(best, points_for(wanted, word, one.language));
     if (best == 0 && request_.words != word_mode::optional) return std::nullopt;
     sum += best;
   }
@@ -174,14 +226,18 @@ std::vector<snippet_part> matcher::make_snippet(std::string_view text,
   return parts;
 }
 
-hit_view matcher::make_view(const document& listing) const {
-  hit_view view{.card = listing.card,
-                .seller = {.id = listing.card.seller_id},
-                .snippet = make_snippet(listing.description, listing.language),
+hit_view matcher::make_view(document listing) const {
+  auto snippet = make_snippet(listing.description, listing.language);
+  if (snippet.empty()) snippet = make_snippet(listing.card.title, listing.language);
+  hit_view view{.card = std::move(listing.card),
+                .seller = {},
+                .snippet = std::move(snippet),
                 .distance_m = {}};
-  if (view.snippet.empty()) view.snippet = make_snippet(listing.card.title, listing.language);
+  view.seller.id = view.card.seller_id;
+  // A gateway of format 6 does not call `show_by_settings`. Its market has no buyer's fees.
+  view.buyer_price = view.card.price;
   if (const auto& near = request_.criteria.near)
-    view.distance_m = distance_m(*near, attributes_of(listing.card, {}));
+    view.distance_m = distance_m(*near, attributes_of(view.card, {}));
   return view;
 }
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "actors/catalog/search.hpp"
+#include "search/field_filter.hpp"
 
 namespace resalehub::search {
 
@@ -35,21 +36,33 @@ struct attributes {
 };
 attributes attributes_of(const card& listing, instant created_at);
 
+/// A text from the fields of a listing. Its words count like those of the description.
+struct searched_text {
+  std::string content;
+  std::optional<listing::language> language;
+};
+/// Returns the names under which the languages of the market show an option.
+std::vector<searched_text> names_of(const market::field_option& option,
+                                    const market::active_settings& settings);
+
 class matcher {
  public:
   explicit matcher(request wanted);
 
   /// Returns terms_of() of each word of the query.
   const std::vector<std::vector<std::string>>& words() const { return words_; }
+  const std::vector<field_filter>& field_filters() const { return field_filters_; }
   bool accepts_category(std::string_view category) const;
-  /// Returns true if the request has a filter other than its words and category.
+  /// Returns true if the request has a filter other than its words, category and fields.
   bool filters_attributes() const;
   bool accepts(const attributes& listing) const;
   /// Checks all filters, but not the words.
   bool passes_filters(const card& listing) const;
 
   /// Returns the points of a listing for all words, or nothing if it does not match the request.
-  std::optional<int> score(const document& listing) const;
+  /// Without settings, the words are not looked for in its fields.
+  std::optional<int> score(const document& listing,
+                           const market::active_settings* settings = nullptr) const;
   /// Hits are sorted by this number, then by their id.
   std::uint64_t rank(const attributes& listing, int score) const;
   /// Returns the rank of a listing, or nothing if the order depends on other attributes.
@@ -59,7 +72,7 @@ class matcher {
     if (request_.sort != sort_order::relevance) return std::nullopt;
     return ~((static_cast<std::uint64_t>(score) << 48) + time);
   }
-  hit_view make_view(const document& listing) const;
+  hit_view make_view(document listing) const;
 
  private:
   int points_for(const std::vector<std::string>& wanted, std::string_view word,
@@ -69,6 +82,7 @@ class matcher {
 
   request request_;
   std::vector<std::vector<std::string>> words_;
+  std::vector<field_filter> field_filters_;
 };
 
 }  // namespace resalehub::search

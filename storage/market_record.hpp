@@ -12,13 +12,15 @@ namespace resalehub {
 
 struct payment_mode {
   std::string provider;  ///< the option payments.provider
-  std::string mode;      ///< "sandbox", "test" or "live"
+  std::string mode;      ///< "sandbox", "test", "live", or "none" without a provider
 
   /// Returns false for data that a version before format 7 has stored.
   bool is_recorded() const { return !provider.empty(); }
   bool is_sandbox() const { return mode == "sandbox"; }
   bool is_live() const { return mode == "live"; }
+  bool is_none() const { return mode == "none"; }
   std::string text() const {
+    if (is_none()) return "no provider";
     return is_sandbox() ? "the sandbox" : provider + " in " + mode + " mode";
   }
 };

@@ -37,6 +37,8 @@ JOB_SECONDS_MAX_SANITIZED = 3600
 SIMULATED_SEEDS = 200  # on two cores: two to four minutes; `./test sim --seeds N` runs more
 SIMULATED_SEEDS_SANITIZED = 100  # a run takes ten times as long
 SPLIT_SEEDS = 12  # with splits and merges; `./test sim --splits --seeds 1000` is the full check
+FEE_SEEDS = 30  # with changing fee rules; the full check has 2,000 seeds
+FIELD_SEEDS = 12  # with field filters in searches
 DEADLINE_SEEDS = 30  # with wrong clocks; the full check has 1,000 seeds
 # Variants of base/bugs.inc that fail within a few seeds.
 # docs/internals/simulation.md has all of them.
@@ -267,6 +269,12 @@ def simulation_jobs(folder, sanitizer, name, output):
     command = [str(program), "--workloads", "deadlines", "--seeds", str(DEADLINE_SEEDS),
                "--jobs", str(os.cpu_count() or 1)]
     yield Job("simulated wrong clocks", command, output / "deadlines.none", parse_simulation)
+    command = [str(program), "--workloads", "fields", "--seeds", str(FIELD_SEEDS),
+               "--jobs", str(os.cpu_count() or 1)]
+    yield Job("simulated field filters", command, output / "fields.none", parse_simulation)
+    command = [str(program), "--workloads", "fees", "--seeds", str(FEE_SEEDS),
+               "--jobs", str(os.cpu_count() or 1)]
+    yield Job("simulated fees", command, output / "fees.none", parse_simulation)
 
 
 def broken_jobs(folder, sanitizer, name, output):

@@ -18,12 +18,22 @@ user_id id_for_signup(std::string_view idempotency_key, std::string_view email) 
   return {derive_slot(idempotency_key, email), derive_ulid("signup", idempotency_key, email)};
 }
 
+/// Parcels to other countries arrive without a postal code: these have none, or few people use it.
+constexpr std::string_view countries_with_postal_code =
+    "AD AR AT AU AX BE BG BR BY CA CH CN CY CZ DE DK EE ES FI FO FR GB GF GG GL GP GR HR HU ID IL "
+    "IM IN IS IT JE JP KR LI LT LU LV MC MD ME MK MQ MT MX MY NL NO NZ PH PL PR PT RE RO RS RU SE "
+    "SG SI SK SM TH TR TW UA US VA YT ZA";
+
 std::optional<problem> check_address(const address& checked, const std::string& pointer) {
   const auto& country = checked.country.value;
-  if (std::all_of(country.begin(), country.end(), [](char l) { return l >= 'A' && l <= 'Z'; }))
-    return std::nullopt;
-  return invalid_field(pointer + "/country", code::validation_failed,
-                       "must be the two capital letters of a country, such as DE");
+  if (!std::all_of(country.begin(), country.end(), [](char l) { return l >= 'A' && l <= 'Z'; }))
+    return invalid_field(pointer + "/country", code::validation_failed,
+                         "must be the two capital letters of a country, such as DE");
+  if (checked.postal_code.value.empty() &&
+      countries_with_postal_code.find(country) != std::string_view::npos)
+    return invalid_field(pointer + "/postal_code", code::validation_failed,
+                         "is needed in this country");
+  return std::nullopt;
 }
 
 namespace {
@@ -205,10 +215,12 @@ decision_result handle(const state& s, const edit& c, const context& ctx) {
   edited e{c.body};
   if (e.changes.display_name == s.profile.display_name) e.changes.display_name.reset();
   if (e.changes.locale == s.profile.locale) e.changes.locale.reset();
-  if (!e.changes.display_name && !e.changes.locale) return decision<event>{};
+  if (e.changes.time_zone == s.profile.time_zone) e.changes.time_zone.reset();
+  const bool changes_contact = e.changes.locale || e.changes.time_zone;
+  if (!e.changes.display_name && !changes_contact) return decision<event>{};
   decision<event> d{.events = {e}};
   if (e.changes.display_name) submit_name(s, e.changes.display_name->value, c.name_screening, d);
-  if (e.changes.locale) d.effects.push_back(report_contact(s, d.events));
+  if (changes_contact) d.effects.push_back(report_contact(s, d.events));
   return d;
 }
 
@@ -382,6 +394,7 @@ void apply_event(state& s, const session_revoked& e) { s.sessions.erase(e.sessio
 void apply_event(state& s, const edited& e) {
   if (e.changes.display_name) s.profile.display_name = *e.changes.display_name;
   if (e.changes.locale) s.profile.locale = e.changes.locale;
+  if (e.changes.time_zone) s.profile.time_zone = e.changes.time_zone;
 }
 void apply_event(state& s, const password_changed& e) {
   ++s.sign_in.epoch;

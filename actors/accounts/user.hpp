@@ -36,28 +36,33 @@ user_id id_for_signup(std::string_view idempotency_key, std::string_view email);
 
 /// A language tag (BCP 47) such as "de" or "en-GB".
 using language_tag = text<2, 35, text_form::printable_ascii>;
+/// A name from the IANA database, such as "Europe/Paris". The gateway checks that it exists.
+using time_zone_name = text<1, 64, text_form::printable_ascii>;
 
 /// The data that a person enters about themselves. Add new fields of the account here.
 struct profile {
   personal<text<1, 254, text_form::secret>> email;  ///< normalised by email_claim::normalize_email
   personal<text<1, 80>> display_name;
   std::optional<language_tag> locale = {};
+  std::optional<personal<time_zone_name>> time_zone = {};
 };
-RESALEHUB_DESCRIBE_GROUP(profile, email, display_name, locale)
+RESALEHUB_DESCRIBE_GROUP(profile, email, display_name, locale, time_zone)
 
 /// A postal address to which orders can be sent.
 struct address {
   personal<text<1, 80>> name;
   personal<text<1, 120>> line1;
   std::optional<personal<text<1, 120>>> line2 = {};
-  personal<text<1, 16>> postal_code;
+  personal<text<0, 16>> postal_code;  ///< may be empty in a country that needs none
   personal<text<1, 80>> city;
   text<2, 2> country;  ///< ISO 3166-1 alpha-2, such as "DE"
   std::optional<personal<text<3, 32>>> phone = {};
+  std::optional<personal<text<1, 80>>> region = {};  ///< the state, province or prefecture
 };
-RESALEHUB_DESCRIBE_GROUP(address, name, line1, line2, postal_code, city, country, phone)
+RESALEHUB_DESCRIBE_GROUP(address, name, line1, line2, postal_code, city, country, phone, region)
 
-/// Refuses an address whose country is malformed. `pointer` is its place in the request body.
+/// Refuses an address with a malformed country, or without the postal code that its country needs.
+/// `pointer` is its place in the request body.
 std::optional<problem> check_address(const address& checked, const std::string& pointer);
 
 /// The program with which a person signs in, as the gateway sees it.
@@ -91,13 +96,14 @@ struct password_body {
 struct edit_body {
   std::optional<personal<text<1, 80>>> display_name = {};
   std::optional<language_tag> locale = {};
+  std::optional<personal<time_zone_name>> time_zone = {};
 };
 struct address_body {
   user::address address;
 };
 RESALEHUB_DESCRIBE(refresh_body, refresh_token)
 RESALEHUB_DESCRIBE(password_body, current_password, new_password)
-RESALEHUB_DESCRIBE(edit_body, display_name, locale)
+RESALEHUB_DESCRIBE(edit_body, display_name, locale, time_zone)
 RESALEHUB_DESCRIBE(address_body, address)
 
 // -- state ----------------------------------------------------------------------------------------

@@ -219,7 +219,8 @@ send report_contact(state s, const std::vector<event>& events) {
       messaging::update_contact{.email = s.profile.email.value,
                                 .locale = s.profile.locale.value_or("").value,
                                 .user_version = version,
-                                .phone = value_of(s, identifier::phone)});
+                                .phone = value_of(s, identifier::phone),
+                                .time_zone = s.profile.time_zone.value_or("").value});
 }
 
 problem session_ended_problem() {

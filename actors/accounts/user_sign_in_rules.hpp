@@ -12,7 +12,7 @@ void apply_event(state& s, const sign_in_event& e);
 decision<event> finish_claim(const state& s, const receive_answer& c, const context& ctx);
 /// Returns the events that open the next session, or refuses outdated or replayed evidence.
 result<decision<event>> admit_session(const state& s, const open_session& c, const context& ctx);
-/// Returns the effect that gives the inbox the addresses and the language after `events`.
+/// Returns the effect that gives the inbox the addresses, language and time zone after `events`.
 send report_contact(state s, const std::vector<event>& events);
 problem session_ended_problem();
 

@@ -3,7 +3,9 @@
 #include <algorithm>
 
 #include "actors/accounts/picture_use.hpp"
+#include "actors/catalog/listing_ads.hpp"
 #include "actors/catalog/listing_batch.hpp"
+#include "actors/catalog/listing_check.hpp"
 #include "actors/catalog/listing_events.hpp"
 #include "actors/catalog/listing_import.hpp"
 #include "actors/catalog/listing_review.hpp"
@@ -12,6 +14,7 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/market/fees.hpp"
 #include "base/json.hpp"
 
 namespace resalehub::listing {
@@ -95,44 +98,11 @@ bool is_private(phase of) {
 
 // -- decide: commands of the seller ---------------------------------------------------------------
 
-/// Adds the event that a listing has sold out or is on sale again, if the phase `after` does not
-/// fit the remaining stock.
-void add_sold_out_or_restocked_event(phase after, std::int64_t stock, std::vector<event>& events) {
-  if (after == phase::published && stock == 0) events.push_back(stock_ran_out{});
-  if (after == phase::sold_out && stock > 0) events.push_back(restocked{});
-}
-
 shipping_options shipping_options_of(const details& of) {
   return of.shipping_options.value_or(shipping_options{});
 }
 
-/// Express shipping needs standard shipping, so that any listings of a seller can be sent or picked
-/// up together.
-std::optional<problem> check_shipping_options(const details& of) {
-  const auto invalid = [](const char* why) {
-    return invalid_field("/shipping_options", code::validation_failed, why);
-  };
-  std::set<shipping_method> methods;
-  for (const auto& option : shipping_options_of(of)) {
-    if (!methods.insert(option.method).second) return invalid("must have each method only once");
-    if (option.price.value.currency != of.price.value.currency)
-      return invalid("must have the currency of the price");
-  }
-  if (methods.contains(shipping_method::express) && !methods.contains(shipping_method::standard))
-    return invalid("must have standard shipping if they have express shipping");
-  return std::nullopt;
-}
-
 picture::id_list images_of(const details& of) { return of.images.value_or(picture::id_list{}); }
-
-std::optional<problem> check_details(const details& of) {
-  const auto images = images_of(of);
-  if (images.size() > images_max)
-    return invalid_field("/images", code::out_of_range, "must have at most 12 pictures");
-  if (std::set(images.begin(), images.end()).size() != images.size())
-    return invalid_field("/images", code::validation_failed, "must have each picture only once");
-  return check_shipping_options(of);
-}
 
 void report_picture_uses(const state& s, const event& e, std::vector<effect>& effects) {
   if (const auto* made = std::get_if<created>(&e))
@@ -150,11 +120,11 @@ decision_result handle(const state& s, const create& c, const context& ctx) {
   if (c.seller.user_id != ctx.caller) return entity_not_found();
   if (!c.seller.is_seller)
     return problem{code::seller_not_ready, "open your seller account before you list something"};
-  TRY_VOID(check_details(c.body.details));
+  TRY(checked, check_details(c.body.details, nullptr, ctx));
   return decision<event>{.events = {created{.id = listing_id{ctx.self},
                                             .seller = c.seller.user_id,
                                             .creation_request = ctx.request,
-                                            .details = c.body.details,
+                                            .details = std::move(checked),
                                             .quantity = c.body.quantity.value,
                                             .at = ctx.now}},
                          .reply = {.created = true}};
@@ -163,10 +133,11 @@ decision_result handle(const state& s, const create& c, const context& ctx) {
 decision_result handle(const state& s, const edit& c, const context& ctx) {
   TRY_VOID(table.next(s.phase, c, role::seller));
   edited e{.changes = c.body, .at = ctx.now};
+  auto wanted = s.details;
+  e.changes.apply_to(wanted);
+  TRY(after, check_details(std::move(wanted), &s.details, ctx));
+  e.changes.set(&details::fields, std::move(after.fields));
   e.changes.remove_unchanged(s.details);
-  auto after = s.details;
-  e.changes.apply_to(after);
-  TRY_VOID(check_details(after));
   if (!is_private(s.phase)) return review_edit(s, c, std::move(e));
   if (e.changes.is_empty()) return decision<event>{};
   return decision<event>{.events = {std::move(e)}};
@@ -191,6 +162,7 @@ decision_result handle(const state& s, const publish& c, const context& ctx) {
   if (!d || d->events.empty()) return d;
   if (c.screened_text && *c.screened_text != moderated_text(s.details))
     return version_conflict(s.version_for_clients);
+  TRY_VOID(check_publication(s.details, ctx));
   review_publication(s, c.screening, ctx.now, *d);
   if (s.phase == phase::draft)
     d->effects.push_back(send_to<std::variant<vacation::add_listing>>(vacation::derive_id(s.seller),
@@ -277,6 +249,8 @@ decision_result handle(const state& s, const hold& c, const context& ctx) {
   if (replaces && earlier->second.round >= c.round) return reply_with_availability(s.available());
   if (is_private(s.phase)) return entity_not_found();
   if (c.buyer == s.seller) return problem{code::forbidden, "sellers cannot buy their own listings"};
+  if (is_ad(s.details, ctx))
+    return problem{code::invalid_transition, "this is a classified ad: contact its seller"};
   if (s.phase == phase::sold_out) return not_enough_stock(0);
   if (auto to = table.next(s.phase, c, role::saga); !to)
     return problem{code::invalid_transition, "this listing is not for sale now"}.with(
@@ -381,14 +355,15 @@ bool changes_view(const event& e) {
 }  // namespace
 
 RESALEHUB_SENDERS(
-    sent<create, edit, publish, pause, resume, close, remove, adjust_stock>{sent_by::person},
+    sent<create, edit, publish, pause, resume, close, remove, adjust_stock, mark, renew>{
+        sent_by::person},
     sent<hold, release, convert>{sent_by::entity<checkout_id, offer_id>},
     sent<add_offer>{sent_by::entity<offer_id>}, sent<restock>{sent_by::entity<order_id>},
     sent<import_line>{sent_by::entity<job_id>},
     sent<vacation::notice>{sent_by::entity<listing_batch::listing_batch_id>},
     sent<set_watched>{sent_by::entity<watchers_id>},
     sent<moderation::verdict>{sent_by::entity<moderation::case_id>},
-    sent<erase_person>{sent_by::self})
+    sent<expire, erase_person>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   auto made = visit_one(
@@ -402,6 +377,7 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
       },
       c);
   if (std::holds_alternative<import_line>(c)) return made;  // its steps have added these effects
+  if (made) keep_ad_consistent(s, ctx, *made);
   if (made && std::any_of(made->events.begin(), made->events.end(), ends_offers))
     for (const auto& offer : s.offers) made->effects.push_back(supersede_offer(offer.id));
   if (made)
@@ -439,19 +415,38 @@ view view_of(const state& s, const entity_id& viewer) {
       .allowed_actions =
           is_seller ? table.allowed_actions(s.phase, role::seller) : std::vector<std::string>{},
       .case_id = is_seller ? hiding_case(s) : std::nullopt,
+      .buyer_price = s.details.price.value,
+      .classified = s.ad != classified_ad{} ? std::optional{s.ad} : std::nullopt,
   };
 }
 
-static live_view live_view_of(const state& s) {
+void show_by_settings(view& shown, const market::active_settings& settings) {
+  const auto& category = shown.details.category.value;
+  shown.buyer_price = market::buyer_price(settings, category, shown.details.price.value);
+  shown.way_to_sell = settings.way_to_sell_in(category);
+  if (shown.way_to_sell == market::way_to_sell::buy) return shown.classified.reset();
+  if (!shown.classified) shown.classified.emplace();
+  if (shown.allowed_actions.empty()) return;  // the viewer is not the seller
+  for (auto& name : ad_actions(shown.status)) shown.allowed_actions.push_back(std::move(name));
+}
+
+static live_view live_view_of(const state& s, const context& ctx) {
+  const auto& price = s.details.price.value;
   return {.id = s.id,
-          .price = s.details.price.value,
+          .price = price,
           .quantity = s.quantity,
           .available = s.available(),
           .status = s.phase,
-          .version = s.version_for_clients};
+          .version = s.version_for_clients,
+          .buyer_price = ctx.settings
+                             ? market::buyer_price(*ctx.settings, s.details.category.value, price)
+                             : price,
+          .classified = is_ad(s.details, ctx) ? std::optional{s.ad} : std::nullopt};
 }
 
-std::string push_body_json(const state& s) { return to_json(live_view_of(s)); }
+std::string push_body_json(const state& s, const context& ctx) {
+  return to_json(live_view_of(s, ctx));
+}
 
 namespace {
 
@@ -471,7 +466,7 @@ result<reply_value> answer_query(const state& s, const read&, const context& ctx
 }
 result<reply_value> answer_query(const state& s, const read_live_view&, const context& ctx) {
   if (!may_see(s, ctx.caller)) return entity_not_found();
-  return reply_value{live_view_of(s)};
+  return reply_value{live_view_of(s, ctx)};
 }
 result<reply_value> answer_query(const state& s, const moderation::read_reported&, const context&) {
   if (!may_see(s, {})) return entity_not_found();
@@ -487,7 +482,8 @@ result<reply_value> answer_query(const state& s, const read_quote&, const contex
                 .sale_status = sale_status_of(s.phase),
                 .version = s.version,
                 .shipping_options = shipping_options_of(s.details),
-                .allows_offers = s.details.allow_offers.value_or(true)};
+                .allows_offers = s.details.allow_offers.value_or(true) && !is_ad(s.details, ctx),
+                .category = s.details.category.value};
   return reply_value{q};
 }
 
@@ -502,13 +498,20 @@ result<reply_value> ask(const state& s, const query& q, const context& ctx) {
 std::vector<user_id> data_owners(const state& s) { return {s.seller}; }
 bool has_open_money(const state& s) { return s.held > 0; }
 
+static transition_descriptions all_transitions() {
+  auto all = table.describe();
+  for (const auto& row : ad_transitions()) all.push_back(row);
+  return all;
+}
+
 static const retention_rule retention{.time = &retention_times::checkouts,
                                       .events = event_names<stock_reserved, reservation_released>(),
                                       .first_decisions_min = decisions_worth_a_snapshot};
-RESALEHUB_ENTITY_KIND("listing", .transitions = table.describe(),
+RESALEHUB_ENTITY_KIND("listing", .transitions = all_transitions(),
                       .event_types = public_event_types(),
                       .personal_data = personal_data_use::exported_view, .retention = &retention,
                       .indexes = {{"search", row_slot::id_ends_key},
-                                  {"seller", row_slot::id_ends_key}})
+                                  {"seller", row_slot::id_ends_key}},
+                      .reads_settings = true)
 
 }  // namespace resalehub::listing

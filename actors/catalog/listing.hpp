@@ -16,13 +16,16 @@
 
 #include "actors/accounts/person.hpp"
 #include "actors/accounts/user.hpp"
+#include "actors/catalog/classified.hpp"
 #include "actors/catalog/listing_news.hpp"
 #include "actors/catalog/location.hpp"
 #include "actors/catalog/shipping.hpp"
 #include "actors/catalog/vacation.hpp"
 #include "actors/entity/entity.hpp"
 #include "actors/entity/ids.hpp"
+#include "actors/market/field_values.hpp"
 #include "actors/market/moderation.hpp"
+#include "actors/market/settings.hpp"
 #include "base/bounded.hpp"
 #include "base/partial.hpp"
 
@@ -41,11 +44,11 @@ BOOST_DEFINE_ENUM_CLASS(language, en, de, fr, es)
 BOOST_DEFINE_ENUM_CLASS(phase, absent, draft, published, paused, sold_out, closed, removed,
                         pending_review, changes_requested, rejected)
 
-/// The fields that the seller can edit. Add new fields of a listing here.
+/// What the seller can edit. The settings of the market add `fields` for each category.
 struct details {
   personal<text<1, 140, text_form::title>> title;
   personal<text<0, 20000, text_form::paragraph>> description;
-  text<1, 64, text_form::printable_ascii> category;  ///< an id of the category_tree
+  text<1, 64, text_form::printable_ascii> category;  ///< an id from the settings
   listing::condition condition;
   resalehub::price price;
   std::optional<resalehub::shipping_options> shipping_options = {};
@@ -53,9 +56,10 @@ struct details {
   std::optional<listing::language> language = {};  ///< of the texts; empty: any of them
   std::optional<item_location> location = {};
   std::optional<std::vector<picture_id>> images = {};  ///< the first one is the cover
+  std::optional<personal<market::field_values>> fields = {};
 };
 RESALEHUB_DESCRIBE_GROUP(details, title, description, category, condition, price, shipping_options,
-                         allow_offers, language, location, images)
+                         allow_offers, language, location, images, fields)
 
 /// Returns the free texts of a listing, to which the moderation rules apply.
 std::string moderated_text(const details& of);
@@ -127,6 +131,8 @@ struct state {
   listing::occasions occasions;
   bool is_seller_away = false;
   review_state review;
+  /// The settings decide whether the listing is an ad, so this may be left from an earlier time.
+  classified_ad ad;
   listing::phase phase = phase::absent;
   instant created_at;
   instant updated_at;
@@ -142,7 +148,7 @@ struct state {
 RESALEHUB_DESCRIBE(state, id, seller, creation_request, details, quantity, sold, held, holds, phase,
                    created_at, updated_at, published_at, version, version_for_clients, offers,
                    vacation_notice, is_paused_for_vacation, is_seller_restricted, watching,
-                   occasions, is_seller_away, review)
+                   occasions, is_seller_away, review, ad)
 
 // -- commands of the seller: the reply is the view ------------------------------------------------
 
@@ -185,8 +191,8 @@ RESALEHUB_DESCRIBE(import_line, seller, mode, fields, quantity, screening)
 /// Sent by a checkout to reserve stock. The reply is an `availability`. Refused with
 /// insufficient_stock (meta: available; your_checkout_id, if another checkout of the same buyer has
 /// reserved what is missing), price_changed (meta: old, new), invalid_transition, not_found, or
-/// forbidden if the buyer is the seller. The prices of an offer are agreed, so they are not
-/// checked.
+/// forbidden if the buyer is the seller. A classified ad refuses with invalid_transition. The
+/// prices of an offer are agreed, so they are not checked.
 struct hold {
   std::uint32_t round;
   user_id buyer;
@@ -325,11 +331,12 @@ struct held_edit_ended {};  ///< it was approved, withdrawn, or replaced by a cl
 struct hidden_pictures_set {
   std::vector<picture_id> pictures;
 };
-using event = std::variant<created, edited, published, paused, resumed, closed, removed,
-                           stock_adjusted, stock_ran_out, restocked, sale_undone, stock_reserved,
-                           reservation_released, reservation_converted, offer_added, vacation_noted,
-                           watching_noted, submitted, approved, changes_requested, rejected,
-                           edit_held, held_edit_ended, hidden_pictures_set>;
+using event =
+    std::variant<created, edited, published, paused, resumed, closed, removed, stock_adjusted,
+                 stock_ran_out, restocked, sale_undone, stock_reserved, reservation_released,
+                 reservation_converted, offer_added, vacation_noted, watching_noted, submitted,
+                 approved, changes_requested, rejected, edit_held, held_edit_ended,
+                 hidden_pictures_set, ad_marked, ad_renewed, ad_expired, ad_ended>;
 RESALEHUB_DESCRIBE(created, id, seller, creation_request, details, quantity, at)
 RESALEHUB_DESCRIBE(edited, changes, at)
 RESALEHUB_DESCRIBE(published, at)
@@ -395,9 +402,17 @@ struct view {
   std::vector<std::string> allowed_actions;
   /// For the seller: the case that keeps the listing or an edit of it hidden.
   std::optional<moderation::case_id> case_id = {};
+  money buyer_price = {};  ///< with the buyer's fee
+  market::way_to_sell way_to_sell = market::way_to_sell::buy;
+  std::optional<classified_ad> classified = {};
 };
 RESALEHUB_DESCRIBE(view, id, seller_id, seller, details, quantity, available, status, version,
-                   created_at, updated_at, published_at, allowed_actions, case_id)
+                   created_at, updated_at, published_at, allowed_actions, case_id, buyer_price,
+                   way_to_sell, classified)
+
+/// Sets what follows from the present settings: the buyer's price, the way to sell, and whether the
+/// view has the part and the actions of an ad. The gateway calls it for each view that it sends.
+void show_by_settings(view& shown, const market::active_settings& settings);
 
 /// The part of the `view` that is sent on the listing's live channel.
 struct live_view {
@@ -407,8 +422,11 @@ struct live_view {
   std::int64_t available;
   phase status;
   std::uint64_t version;
+  std::optional<money> buyer_price = {};  ///< empty only from a node of data format 6
+  std::optional<classified_ad> classified = {};
 };
-RESALEHUB_DESCRIBE(live_view, id, price, quantity, available, status, version)
+RESALEHUB_DESCRIBE(live_view, id, price, quantity, available, status, version, buyer_price,
+                   classified)
 
 BOOST_DEFINE_ENUM_CLASS(sale_status, off_sale, on_sale, sold_out)
 
@@ -424,9 +442,10 @@ struct quote {
   std::uint64_t version;
   resalehub::shipping_options shipping_options = {};
   bool allows_offers = true;
+  std::string category = {};
 };
 RESALEHUB_DESCRIBE(quote, listing_id, seller_id, title, unit_price, available, sale_status, version,
-                   shipping_options, allows_offers)
+                   shipping_options, allows_offers, category)
 
 struct availability {
   std::int64_t available;
@@ -456,15 +475,15 @@ struct filter_fields {
 };
 RESALEHUB_DESCRIBE(filter_fields, category, condition, price, status)
 
-RESALEHUB_PROTOCOL(
-    listing_id, view,
-    command_list<
-        client_reply<view, create, edit, publish, pause, resume, close, remove, adjust_stock>,
-        internal_reply<availability, hold, release, convert, restock>,
-        internal_reply<bool, import_line>,
-        no_reply<add_offer, vacation::notice, set_watched, moderation::verdict, erase_person>>,
-    query_list<client_reply<view, read>, client_reply<live_view, read_live_view>,
-               internal_reply<quote, read_quote>,
-               internal_reply<moderation::submission, moderation::read_reported>>)
+RESALEHUB_PROTOCOL(listing_id, view,
+                   command_list<client_reply<view, create, edit, publish, pause, resume, close,
+                                             remove, adjust_stock, mark, renew>,
+                                internal_reply<availability, hold, release, convert, restock>,
+                                internal_reply<bool, import_line>,
+                                no_reply<add_offer, vacation::notice, set_watched,
+                                         moderation::verdict, expire, erase_person>>,
+                   query_list<client_reply<view, read>, client_reply<live_view, read_live_view>,
+                              internal_reply<quote, read_quote>,
+                              internal_reply<moderation::submission, moderation::read_reported>>)
 
 }  // namespace resalehub::listing

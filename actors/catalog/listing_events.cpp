@@ -20,6 +20,11 @@ bool is_internal(const event& e) {
          std::holds_alternative<hidden_pictures_set>(e);
 }
 
+void add_sold_out_or_restocked_event(phase after, std::int64_t stock, std::vector<event>& events) {
+  if (after == phase::published && stock == 0) events.push_back(stock_ran_out{});
+  if (after == phase::sold_out && stock > 0) events.push_back(restocked{});
+}
+
 // -- apply ----------------------------------------------------------------------------------------
 
 namespace {
@@ -67,6 +72,13 @@ void apply_event(state& s, const paused& e) {
 void apply_event(state& s, const resumed& e) { set_phase(s, phase::published, e.at); }
 void apply_event(state& s, const closed& e) { set_phase(s, phase::closed, e.at); }
 void apply_event(state& s, const removed& e) { set_phase(s, phase::removed, e.at); }
+void apply_event(state& s, const ad_marked& e) {
+  s.ad.mark = e.mark;
+  s.updated_at = e.at;
+}
+void apply_event(state& s, const ad_renewed& e) { s.ad.expires_at = e.expires_at; }
+void apply_event(state& s, const ad_expired& e) { set_phase(s, phase::paused, e.at); }
+void apply_event(state& s, const ad_ended&) { s.ad = {}; }
 void hide(state& s, phase to, moderation::content_status status, instant at) {
   if (s.phase == phase::closed || (s.phase == phase::paused && !s.is_paused_for_vacation))
     s.review.phase_if_approved = s.phase;
@@ -198,9 +210,11 @@ constexpr auto listing_events = make_event_types<event_data>(
          "A moderator approved a listing. It is paused until `listing.published` follows."},
         {"listing.changes_requested", "A moderator hid a listing until its seller changes it."},
         {"listing.rejected", "A rule or a moderator hid a listing."},
-        {"listing.updated", "The seller edited a listing."},
+        {"listing.updated", "The seller edited a listing, or marked a classified ad."},
         {"listing.price_changed", "An edit set a new price. It follows `listing.updated`."},
         {"listing.paused", "The seller paused a listing."},
+        {"listing.expired",
+         "A classified ad has expired. It is paused until its seller renews it."},
         {"listing.sold_out", "A listing has no stock left."},
         {"listing.closed", "The seller ended the sale."},
         {"listing.removed", "The seller removed a listing."},
@@ -240,6 +254,8 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
   if (holds_alternative<changes_requested>(e)) add(listing_events["listing.changes_requested"]);
   if (holds_alternative<rejected>(e)) add(listing_events["listing.rejected"]);
   if (holds_alternative<paused>(e)) add(listing_events["listing.paused"]);
+  if (holds_alternative<ad_marked>(e)) add(listing_events["listing.updated"]);
+  if (holds_alternative<ad_expired>(e)) add(listing_events["listing.expired"]);
   if (holds_alternative<stock_ran_out>(e)) add(listing_events["listing.sold_out"]);
   if (holds_alternative<closed>(e)) add(listing_events["listing.closed"]);
   if (holds_alternative<removed>(e)) add(listing_events["listing.removed"]);

@@ -10,6 +10,9 @@ namespace resalehub::listing {
 bool ends_offers(const event& e);
 /// Returns true for events that change nothing that clients see.
 bool is_internal(const event& e);
+/// Adds the event that a listing has sold out or is on sale again, if the phase `after` does not
+/// fit the remaining stock.
+void add_sold_out_or_restocked_event(phase after, std::int64_t stock, std::vector<event>& events);
 
 void rebuild_lookups(state& s);
 void add_index_rows(const state& s, std::vector<index_row>& rows);

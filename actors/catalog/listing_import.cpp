@@ -5,10 +5,18 @@
 namespace resalehub::listing {
 namespace {
 
+/// A line changes only the fields that it names, so that a file needs no column for the others.
+edit_body changes_of_line(const state& s, const import_line& line) {
+  auto changes = line.fields;
+  if (changes.values.fields && s.details.fields)
+    changes.values.fields->insert(s.details.fields->begin(), s.details.fields->end());
+  return changes;
+}
+
 std::vector<command> commands_of_line(const state& s, const import_line& line) {
   std::vector<command> steps;
   if (line.mode == import_mode::update) {
-    steps.emplace_back(edit{.body = line.fields, .screening = line.screening});
+    steps.emplace_back(edit{.body = changes_of_line(s, line), .screening = line.screening});
     if (const auto delta = line.quantity.value_or(s.quantity) - s.quantity; delta != 0)
       steps.emplace_back(adjust_stock{{.delta = delta}});
     return steps;

@@ -33,8 +33,9 @@ struct news {
   std::string title = {};
   money price = {};
   listing::occasions occasions = {};
+  std::string category = {};
 };
-RESALEHUB_DESCRIBE(news, version, is_on_sale, title, price, occasions)
+RESALEHUB_DESCRIBE(news, version, is_on_sale, title, price, occasions, category)
 
 /// Sent by the watchers when the first person joins and when the last one leaves. The highest
 /// number counts. The reply is empty.

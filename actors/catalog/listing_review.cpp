@@ -2,6 +2,7 @@
 
 #include "actors/accounts/picture_use.hpp"
 #include "actors/catalog/listing_events.hpp"
+#include "actors/market/fields.hpp"
 #include "base/variant.hpp"
 
 namespace resalehub::listing {
@@ -9,11 +10,19 @@ namespace {
 
 constexpr std::uint64_t edit_item = 1;
 
-/// Moves the fields that `moderated_text` reads out of `changes`.
-partial<details> take_texts(partial<details>& changes) {
+std::string texts_in_fields(const details& of) {
+  return of.fields ? market::field_texts(*of.fields) : "";
+}
+
+/// Moves the members that `moderated_text` reads out of `changes`. The values of the category's
+/// fields count only if a text among them differs from `current`.
+partial<details> take_texts(partial<details>& changes, const details& current) {
+  const bool has_field_texts = texts_in_fields(changes.values) != texts_in_fields(current);
   partial<details> texts;
   changes.for_each_present([&](auto member, std::uint64_t bit) {
-    if (member.name != "title" && member.name != "description" && member.name != "location") return;
+    const bool is_text = member.name == "title" || member.name == "description" ||
+                         member.name == "location" || (member.name == "fields" && has_field_texts);
+    if (!is_text) return;
     std::swap(member.of(&texts.values), member.of(&changes.values));
     texts.present |= bit;
     changes.present &= ~bit;
@@ -35,7 +44,7 @@ std::vector<event> approval_events(const state& s, instant now) {
 std::string moderated_text(const details& of) {
   auto all = of.title.value + '\n' + of.description.value;
   if (of.location) all += '\n' + of.location->place.value;
-  return all;
+  return all + texts_in_fields(of);
 }
 
 bool is_hidden_by_moderation(phase of) {
@@ -70,7 +79,7 @@ void review_publication(const state& s, const moderation::screening& screened, i
 result<decision<event>> review_edit(const state& s, const edit& c, edited e) {
   decision<event> d;
   if (!e.changes.is_empty()) d.events.push_back(e);
-  const auto texts = take_texts(e.changes);
+  const auto texts = take_texts(e.changes, s.details);
   if (texts.is_empty()) {
     if ((c.body.present & s.review.held_edit.present) != 0) d.events.push_back(held_edit_ended{});
     return d;

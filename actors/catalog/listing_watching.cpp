@@ -27,7 +27,8 @@ send send_news(const state& s) {
                                           .is_on_sale = s.phase == phase::published,
                                           .title = s.details.title.value,
                                           .price = s.details.price.value,
-                                          .occasions = s.occasions});
+                                          .occasions = s.occasions,
+                                          .category = s.details.category.value});
 }
 
 /// Rules out the frequent events of a sale, so that they cause no copy of thousands of `holds`.

@@ -17,8 +17,10 @@ struct coordinates {
 struct item_location {
   personal<text<0, 80>> place;  ///< such as the name of a town
   std::optional<resalehub::coordinates> coordinates = {};
+  std::optional<personal<text<2, 2, text_form::printable_ascii>>> country = {};  ///< ISO 3166
+  static constexpr std::string_view packed_only_if_set[] = {"country"};
 };
 RESALEHUB_DESCRIBE(coordinates, latitude_e6, longitude_e6)
-RESALEHUB_DESCRIBE(item_location, place, coordinates)
+RESALEHUB_DESCRIBE(item_location, place, coordinates, country)
 
 }  // namespace resalehub

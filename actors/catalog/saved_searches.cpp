@@ -42,6 +42,9 @@ result<decision<event>> handle(const state& s, const save& c, const context& ctx
   if (ctx.caller != owner_of(ctx)) return entity_not_found();
   if (c.criteria.seller_id == owner_of(ctx))
     return problem{code::forbidden, "you cannot follow yourself"};
+  if (c.criteria.fields && !has_market_settings(ctx.format))
+    return problem{code::invalid_transition,
+                   "field filters work once the upgrade of all nodes is finished"};
   for (const auto& one : s.searches)
     if (one.criteria.unmarked() == c.criteria)
       return decision<event>{.reply = {.content = reply_value{view_of(one)}}};

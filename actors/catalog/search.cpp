@@ -1,13 +1,17 @@
 #include "actors/catalog/search.hpp"
 
+#include "actors/market/active_settings.hpp"
+#include "actors/market/fees.hpp"
+
 namespace resalehub::search {
 namespace {
 
 template <class Listing>
-document document_of(const Listing& from, const user_id& seller) {
+document document_of(const Listing& from, const user_id& seller, listing::ad_mark mark) {
   const listing::details& details = from.details;
   auto cover = details.images.value_or(std::vector<picture_id>{});
   if (cover.size() > 1) cover.resize(1);
+  const bool has_fields = details.fields && !details.fields->empty();
   return {.card = {.id = from.id,
                    .seller_id = seller,
                    .title = details.title.value,
@@ -16,7 +20,9 @@ document document_of(const Listing& from, const user_id& seller) {
                    .price = details.price.value,
                    .location = details.location,
                    .images = std::move(cover),
-                   .published_at = from.published_at.value_or(from.created_at)},
+                   .published_at = from.published_at.value_or(from.created_at),
+                   .fields = has_fields ? std::optional{details.fields->unmarked()} : std::nullopt,
+                   .reserved = mark == listing::ad_mark::reserved},
           .description = details.description.value,
           .language = details.language,
           .created_at = from.created_at};
@@ -24,7 +30,24 @@ document document_of(const Listing& from, const user_id& seller) {
 
 }  // namespace
 
-document make_document(const listing::state& from) { return document_of(from, from.seller); }
-document make_document(const listing::view& from) { return document_of(from, from.seller_id); }
+const market::field_values& fields_of(const card& listing) {
+  static const market::field_values none;
+  return listing.fields ? *listing.fields : none;
+}
+
+document make_document(const listing::state& from) {
+  return document_of(from, from.seller, from.ad.mark);
+}
+
+document make_document(const listing::view& from) {
+  return document_of(from, from.seller_id, from.classified.value_or(listing::classified_ad{}).mark);
+}
+
+void show_by_settings(hit_view& hit, const market::active_settings& settings) {
+  hit.buyer_price = market::buyer_price(settings, hit.card.category, hit.card.price);
+  hit.way_to_sell = settings.way_to_sell_in(hit.card.category);
+  // The listing keeps its mark when the owner gives its category a checkout.
+  if (hit.way_to_sell != market::way_to_sell::contact) hit.card.reserved = false;
+}
 
 }  // namespace resalehub::search

@@ -10,6 +10,8 @@
 
 #include "actors/catalog/bid.hpp"
 #include "actors/catalog/listing.hpp"
+#include "actors/market/field_values.hpp"
+#include "actors/market/settings.hpp"
 
 namespace resalehub::search {
 
@@ -17,7 +19,7 @@ inline constexpr std::string_view port_name = "search";
 /// The index of the `document` rows. The key is row_key::of_id().
 inline constexpr std::string_view documents_index = "search";
 
-/// The fields of a listing that a search result shows.
+/// The part of a listing that a search result shows.
 struct card {
   listing_id id;
   user_id seller_id;
@@ -28,16 +30,22 @@ struct card {
   std::optional<item_location> location = {};
   std::vector<picture_id> images = {};  ///< only the cover
   instant published_at;
+  std::optional<market::field_values> fields = {};
+  bool reserved = false;  ///< the mark of a classified ad
 };
 struct document {
   search::card card;
   std::string description;
   std::optional<listing::language> language;
   instant created_at;
+  static constexpr std::string_view packed_only_if_set[] = {"fields", "reserved"};
 };
 RESALEHUB_DESCRIBE_GROUP(card, id, seller_id, title, category, condition, price, location, images,
-                         published_at)
+                         published_at, fields, reserved)
 RESALEHUB_DESCRIBE(document, card, description, language, created_at)
+
+/// Returns an empty map for a listing without fields.
+const market::field_values& fields_of(const card& listing);
 
 document make_document(const listing::state& from);
 document make_document(const listing::view& from);
@@ -45,6 +53,10 @@ document make_document(const listing::view& from);
 // -- requests -------------------------------------------------------------------------------------
 
 inline constexpr std::int64_t radius_km_max = 20'000;
+inline constexpr std::size_t field_filters_max = 20;
+inline constexpr std::size_t field_filter_bytes_max = 500;
+/// Such as `brand:trek,giant` or `frame-height:54..56`. See search/field_filter.hpp.
+using field_filter_text = text<1, field_filter_bytes_max, text_form::printable_ascii>;
 
 /// The words and filters of a search. A listing must match all that are present.
 struct criteria {
@@ -58,9 +70,12 @@ struct criteria {
   std::optional<bounded_integer<0, money_amount_max>> price_max = {};
   std::optional<coordinates> near = {};  ///< excludes listings without coordinates
   std::optional<bounded_integer<1, radius_km_max>> radius_km = {};  ///< ignored without `near`
+  /// A node of format 6 would ignore them, so they need `has_market_settings`.
+  std::optional<std::vector<field_filter_text>> fields = {};
+  static constexpr std::string_view packed_only_if_set[] = {"fields"};
 };
 RESALEHUB_DESCRIBE(criteria, q, category, condition, seller_id, currency, price_min, price_max,
-                   near, radius_km)
+                   near, radius_km, fields)
 
 enum class word_mode {
   exact,        ///< a listing has all words, or words with the same stems
@@ -87,9 +102,11 @@ struct request {
   std::optional<std::uint64_t> auction_seed = {};  ///< if present, the results have `bids`
   /// False for a node of format 6, which reads the `json` of a hit instead of its `view`.
   bool reads_views = false;
+  std::vector<std::string> counted_fields = {};  ///< the ids for `facets.fields`
 };
 RESALEHUB_DESCRIBE(request, criteria, published_after, published_until, except_seller, words, sort,
-                   after, limit, with_counts, with_json, min_commits, auction_seed, reads_views)
+                   after, limit, with_counts, with_json, min_commits, auction_seed, reads_views,
+                   counted_fields)
 
 // -- results --------------------------------------------------------------------------------------
 
@@ -105,9 +122,14 @@ struct hit_view {
   std::optional<std::int64_t> distance_m;
   bool sponsored = false;
   std::optional<std::string> ad_token = {};
+  money buyer_price = {};  ///< `show_by_settings` fills in this and the next member
+  market::way_to_sell way_to_sell = market::way_to_sell::buy;
 };
 RESALEHUB_DESCRIBE(snippet_part, text, highlighted)
-RESALEHUB_DESCRIBE(hit_view, card, seller, snippet, distance_m, sponsored, ad_token)
+RESALEHUB_DESCRIBE(hit_view, card, seller, snippet, distance_m, sponsored, ad_token, buyer_price,
+                   way_to_sell)
+
+void show_by_settings(hit_view& hit, const market::active_settings& settings);
 
 struct hit {
   std::string key;  ///< hits are sorted by it; it ends with the id
@@ -125,9 +147,14 @@ struct matching_bid {
 RESALEHUB_DESCRIBE(matching_bid, bid, view, json)
 
 using counts = std::map<std::string, std::uint64_t>;
+using counts_by_field = std::map<std::string, counts>;
+/// A field whose matches have more different numbers is left out of the facets.
+inline constexpr std::size_t counted_numbers_max = 100;
+
 struct facet_counts {
   counts category;  ///< a listing also counts for the parents of its category
   counts condition;
+  counts_by_field fields = {};  ///< each field is counted without its own filter
 };
 
 struct results {
@@ -138,9 +165,13 @@ struct results {
   counts completions;           ///< for each word, the number of titles that contain it
   std::uint64_t index_seq = 0;  ///< sum of the log indexes up to which the partitions are indexed
   std::vector<matching_bid> bids = {};  ///< the best ones of each node
+  /// The counts of numbers on one node, at most one more than `counted_numbers_max` for a field.
+  /// `merge_results` moves them into `facets.fields`.
+  counts_by_field field_numbers = {};
 };
 RESALEHUB_DESCRIBE(hit, key, id, view, json)
-RESALEHUB_DESCRIBE(facet_counts, category, condition)
-RESALEHUB_DESCRIBE(results, hits, has_more, total, facets, completions, index_seq, bids)
+RESALEHUB_DESCRIBE(facet_counts, category, condition, fields)
+RESALEHUB_DESCRIBE(results, hits, has_more, total, facets, completions, index_seq, bids,
+                   field_numbers)
 
 }  // namespace resalehub::search

@@ -5,6 +5,7 @@
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/market/fees.hpp"
 
 namespace resalehub::wishlist {
 
@@ -23,6 +24,10 @@ user_id owner_of(const context& ctx) { return {ctx.self.slot, ctx.self.unique}; 
 const wish* find_wish(const state& s, const listing_id& listing) {
   const auto found = s.wishes.find(listing);
   return found != s.wishes.end() ? &found->second : nullptr;
+}
+
+money price_for_buyer(std::string_view category, const money& price, const context& ctx) {
+  return ctx.settings ? market::buyer_price(*ctx.settings, category, price) : price;
 }
 
 struct join_tag {
@@ -48,14 +53,16 @@ result<decision<event>> handle(const state& s, const add& c, const context& ctx)
   if (s.wishes.size() >= wishes_max)
     return problem{code::limit_exceeded, "your wishlist is full"}.with("max",
                                                                        std::int64_t{wishes_max});
-  const wish made{.item = {.listing_id = id,
-                           .title = c.quote.title,
-                           .added_price = c.quote.unit_price,
-                           .added_at = ctx.now,
-                           .alert = c.alert},
-                  .number = s.version,
-                  .known_version = c.quote.version,
-                  .lowest_price = c.quote.unit_price.amount};
+  const wish made{
+      .item = {.listing_id = id,
+               .title = c.quote.title,
+               .added_price = c.quote.unit_price,
+               .added_at = ctx.now,
+               .alert = c.alert,
+               .added_buyer_price = price_for_buyer(c.quote.category, c.quote.unit_price, ctx)},
+      .number = s.version,
+      .known_version = c.quote.version,
+      .lowest_price = c.quote.unit_price.amount};
   return decision<event>{
       .events = {added{.owner = owner_of(ctx), .wish = made}},
       .reply = {.content = reply_value{made.item}, .created = true},
@@ -87,24 +94,29 @@ result<decision<event>> handle(const state& s, const erase_person&, const contex
   return d;
 }
 
-bool is_cheap_enough(const wish& one, const money& now) {
+bool is_cheap_enough(const wish& one, const money& now, const money& with_fee) {
   const auto& limit = one.item.alert.price_below;
   return now.currency == one.item.added_price.currency && now.amount < one.lowest_price &&
-         (!limit || now.amount < limit->value.amount);
+         (!limit || with_fee.amount < limit->value.amount);
 }
 
-void add_alerts(const wish& one, const listing::news& news, instant now, decision<event>& d) {
+void add_alerts(const wish& one, const listing::news& news, const context& ctx,
+                decision<event>& d) {
   if (!news.is_on_sale) return;
-  const std::int64_t day = (now - instant{}) / std::chrono::days{1};
+  const auto with_fee = price_for_buyer(news.category, news.price, ctx);
+  const std::int64_t day = (ctx.now - instant{}) / std::chrono::days{1};
   auto sent = day == one.alert_day ? one.alerts_on_day : 0;
   const auto alert = [&](occasion why) {
     if (sent++ < alerts_per_day_max)
-      d.events.push_back(
-          alerted{.listing = one.item.listing_id, .occasion = why, .news = news, .day = day});
+      d.events.push_back(alerted{.listing = one.item.listing_id,
+                                 .occasion = why,
+                                 .news = news,
+                                 .day = day,
+                                 .buyer_price = with_fee});
   };
   // This alert names the price, so it also covers the changes while the listing was off sale.
   if (news.occasions.on_sale > one.known_version) return alert(occasion::back_on_sale);
-  if (news.occasions.cheaper > one.known_version && is_cheap_enough(one, news.price))
+  if (news.occasions.cheaper > one.known_version && is_cheap_enough(one, news.price, with_fee))
     alert(occasion::cheaper);
   if (news.occasions.nearly_gone > one.known_version) alert(occasion::nearly_gone);
 }
@@ -112,7 +124,7 @@ void add_alerts(const wish& one, const listing::news& news, instant now, decisio
 result<decision<event>> handle(const state& s, const listing::news& c, const context& ctx) {
   decision<event> d;
   if (const auto* known = find_wish(s, {ctx.caller.slot, ctx.caller.unique}))
-    add_alerts(*known, c, ctx.now, d);
+    add_alerts(*known, c, ctx, d);
   return d;
 }
 
@@ -124,7 +136,7 @@ result<decision<event>> handle(const state& s, const receive_answer& c, const co
   if (known == nullptr || known->number != tag->wish)
     return decision<event>{.effects = {leave_watchers(tag->listing, tag->wish)}};
   decision<event> d{.events = {joined{tag->listing}}};
-  if (news) add_alerts(*known, *news, ctx.now, d);
+  if (news) add_alerts(*known, *news, ctx, d);
   return d;
 }
 
@@ -198,7 +210,9 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
   if (alert == nullptr) return;
   const auto name = "wishlist." + std::string{name_of(alert->occasion)};
   feed.add(event_name<event_data>{name},
-           {.listing_id = alert->listing, .title = alert->news.title, .amount = alert->news.price},
+           {.listing_id = alert->listing,
+            .title = alert->news.title,
+            .amount = alert->buyer_price.value_or(alert->news.price)},
            {s.owner});
 }
 
@@ -206,6 +220,7 @@ static const retention_rule retention{.time = &retention_times::notifications,
                                       .events = event_names<alerted>()};
 RESALEHUB_ENTITY_KIND("wishlist", .transitions = table.describe(),
                       .event_types = describe_events(wish_events),
-                      .personal_data = personal_data_use::exported_view, .retention = &retention)
+                      .personal_data = personal_data_use::exported_view, .retention = &retention,
+                      .reads_settings = true)
 
 }  // namespace resalehub::wishlist

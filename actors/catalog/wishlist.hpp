@@ -17,7 +17,7 @@ inline constexpr std::size_t wishes_max = 500;
 inline constexpr std::uint32_t alerts_per_day_max = 5;
 
 struct alert_settings {
-  std::optional<price> price_below = {};  ///< empty: every lower price is reported
+  std::optional<price> price_below = {};  ///< with the buyer's fee; empty: any lower price
 };
 struct add_body {
   std::optional<alert_settings> alert = {};
@@ -32,8 +32,10 @@ struct item {
   money added_price;
   instant added_at;
   alert_settings alert;
+  /// `added_price` with the buyer's fee of that time. Empty in wishes from before data format 7.
+  std::optional<money> added_buyer_price = {};
 };
-RESALEHUB_DESCRIBE_GROUP(item, listing_id, title, added_price, added_at, alert)
+RESALEHUB_DESCRIBE_GROUP(item, listing_id, title, added_price, added_at, alert, added_buyer_price)
 
 // -- state ----------------------------------------------------------------------------------------
 
@@ -93,19 +95,20 @@ struct alerted {
   wishlist::occasion occasion;
   resalehub::listing::news news;
   std::int64_t day;
+  std::optional<money> buyer_price = {};
 };
 using event = std::variant<added, alert_changed, joined, removed, alerted>;
 RESALEHUB_DESCRIBE(added, owner, wish)
 RESALEHUB_DESCRIBE(alert_changed, listing, alert)
 RESALEHUB_DESCRIBE(joined, listing)
 RESALEHUB_DESCRIBE(removed, listing)
-RESALEHUB_DESCRIBE(alerted, listing, occasion, news, day)
+RESALEHUB_DESCRIBE(alerted, listing, occasion, news, day, buyer_price)
 
 /// The data of the public events.
 struct event_data {
   resalehub::listing_id listing_id;
   std::string title;
-  money amount;  ///< the price
+  money amount;  ///< the price with the buyer's fee
 };
 RESALEHUB_DESCRIBE(event_data, listing_id, title, amount)
 

@@ -141,7 +141,8 @@ void send_batch(draft& d, channel way, const notice_batch& batch) {
         .at = d.ctx.now,
         .notices = batch.notices,
         .unlisted = batch.unlisted,
-        .recipient = owner_of(d.ctx)};
+        .recipient = owner_of(d.ctx),
+        .time_zone = d.s.contact.time_zone};
     if (way == channel::push) message.keys = find_device(d.s, address)->subscription.keys;
     if (way == channel::email) {
       const auto topic = batch.notices.size() == 1 ? topic_of(batch.notices.front()) : "";
@@ -355,7 +356,8 @@ result<reply_value> ask(const state& s, const query&, const context& ctx) {
   overview shown{.locale = s.contact.locale,
                  .preferences = s.preferences,
                  .devices = {},
-                 .status = s.status};
+                 .status = s.status,
+                 .time_zone = s.contact.time_zone};
   for (const auto& one : s.devices) shown.devices.push_back(view_of(one));
   return reply_value{shown};
 }

@@ -179,13 +179,14 @@ struct overview {
   inbox::preferences preferences;
   std::vector<device_view> devices;
   read_status status;
+  std::string time_zone = {};
 };
 /// Also the body of the live message "notification.read".
 struct unread_view {
   std::uint64_t unread;
 };
 RESALEHUB_DESCRIBE(device_view, id, endpoint, created_at)
-RESALEHUB_DESCRIBE(overview, locale, preferences, devices, status)
+RESALEHUB_DESCRIBE(overview, locale, preferences, devices, status, time_zone)
 RESALEHUB_DESCRIBE(unread_view, unread)
 
 RESALEHUB_PROTOCOL(

@@ -75,6 +75,7 @@ constexpr notification_rule rules[] = {
      "/wishlist/searches/{saved_search_id}"},
     {"saved_search.seller_published", audience::everybody, "searches",
      "/wishlist/searches/{saved_search_id}"},
+    {"listing.expired", audience::seller, "questions", "/listings/{id}"},
     {"offer.made", audience::counterparty, "offers", "/offers"},
     {"offer.countered", audience::counterparty, "offers", "/offers"},
     {"offer.accepted", audience::counterparty, "offers", "/offers"},
@@ -154,8 +155,10 @@ std::optional<messaging::notice> notice_of(const feed_event& event, const user_i
   const auto* rule = find_notification_rule(event.type);
   if (rule == nullptr) return std::nullopt;
   const auto subject = decode_any_format<event_subject>(event.data);
-  const auto values = decode_any_format<messaging::notice_values>(event.data);
+  auto values = decode_any_format<messaging::notice_values>(event.data);
   if (!subject || !values || !is_in_audience(rule->to, *subject, account)) return std::nullopt;
+  if (subject->seller_id == account) values->values.buyer_price.reset();
+  else values->values.seller_gets.reset();
   return messaging::notice{
       .name = event.type,
       .values = is_json_object(event.data) ? to_json(values->values) : packed(*values),

@@ -12,7 +12,7 @@
 ///   void apply(state&, const event&);  // must accept every event
 ///   result<reply_value> ask(const state&, const query&, const context&);  // if it has queries
 ///   view view_of(const state&, const entity_id& viewer);  // if its protocol names a view
-///   std::string push_body_json(const state&);  // optional: the body of pushes that have none
+///   std::string push_body_json(const state&);  // optional: see `push::body`; may take the context
 ///   void rebuild_lookups(state&);  // optional: sets the members that a snapshot leaves out
 ///   void add_index_rows(const state&, std::vector<index_row>&);    // optional: rows in indexes
 ///   void add_feed_events(const state&, const event&, feed_writer&);  // optional: see feed.hpp
@@ -35,6 +35,7 @@
 #include "actors/entity/market_parts.hpp"
 #include "actors/entity/personal_data.hpp"
 #include "actors/entity/protocol.hpp"
+#include "actors/entity/settings_source.hpp"
 #include "base/data_format.hpp"
 #include "base/described.hpp"
 #include "base/id.hpp"
@@ -58,6 +59,9 @@ struct context {
   std::uint32_t format = data_format;  ///< the data format of the cluster
   market_parts parts = {};
   bool keeps_reply_value = false;  ///< see `request_envelope::takes_reply_value`
+  /// The node's copy of the market's settings, which may be a second old. Null in a test without
+  /// settings: there are then no fields, no fee rules and no restrictions.
+  settings_pointer settings = {};
 
   /// Makes a new id in this slot. A decision that makes several ids must pass a different `number`
   /// for each.

@@ -99,6 +99,9 @@ struct entity_kind {
   bool timers_move_money = false;
   const retention_rule* retention = nullptr;  ///< null: nothing of this kind expires
   std::vector<index_rule> indexes = {};       ///< all indexes in which this kind has rows
+  /// The rules use `context::settings`, so a node that has just started refuses their commands
+  /// until it has read the settings.
+  bool reads_settings = false;
 
   /// Returns null if this kind has no such type of event.
   const event_type* find_event_type(std::string_view type) const {

@@ -131,6 +131,12 @@ std::string call_view_json(const State& state, const entity_id& viewer) {
   else return {};
 }
 template <class State>
+std::string call_push_body_json(const State& state, [[maybe_unused]] const context& ctx) {
+  if constexpr (requires { push_body_json(state, ctx); }) return push_body_json(state, ctx);
+  else if constexpr (requires { push_body_json(state); }) return push_body_json(state);
+  else return {};
+}
+template <class State>
 std::vector<index_row> collect_index_rows(const State& state) {
   std::vector<index_row> rows;
   if constexpr (requires { add_index_rows(state, rows); }) add_index_rows(state, rows);
@@ -166,11 +172,9 @@ class typed_entity<State, Command, std::variant<Events...>, Query> final : publi
     if constexpr (has_data_owners<State>) apply_events_and_index_owners(decided->events, ctx, out);
     else apply_events(decided->events, ctx, out);
     typed_entity_detail::encode_replies(*this, command_reply_codecs<State>(), ctx, out);
-    if constexpr (requires(const State& state) { push_body_json(state); }) {
-      for (auto& one : out.effects)
-        if (auto* pushed = std::get_if<push>(&one); pushed != nullptr && pushed->body.empty())
-          pushed->body = push_body_json(state_);
-    }
+    for (auto& one : out.effects)
+      if (auto* pushed = std::get_if<push>(&one); pushed != nullptr && pushed->body.empty())
+        pushed->body = call_push_body_json(state_, ctx);
     return out;
   }
 

@@ -3,6 +3,7 @@
 /// administrator publishes revisions. Each one is a row that never changes, so a consent always
 /// refers to a known text. The market has one such entity, which no purchase and no sign-in uses.
 
+#include <map>
 #include <optional>
 #include <string>
 #include <variant>
@@ -25,11 +26,15 @@ BOOST_DEFINE_ENUM_CLASS(page, terms, privacy, imprint)
 /// Limit for one page. It also limits the number of a person's consents.
 inline constexpr std::int64_t revisions_max = 1000;
 
+using page_text = text<1, 100'000, text_form::paragraph>;
+
 struct translations {
-  text<1, 100'000, text_form::paragraph> en;
-  std::optional<text<1, 100'000, text_form::paragraph>> de = {};
+  /// Clients rely on it, so a page without an English text has that of another language here.
+  page_text en;
+  std::optional<page_text> de = {};
+  std::optional<std::map<std::string, page_text>> others = {};  ///< by the code of the language
 };
-RESALEHUB_DESCRIBE(translations, en, de)
+RESALEHUB_DESCRIBE(translations, en, de, others)
 
 struct summary {
   legal_pages::page page;

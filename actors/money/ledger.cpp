@@ -30,15 +30,14 @@ std::vector<std::int64_t> split(std::int64_t amount, const std::vector<std::int6
   return parts;
 }
 
-std::int64_t commission_on(std::int64_t amount, std::int64_t basis_points) {
-  return split(amount, {10'000 - basis_points, basis_points})[1];
-}
+namespace {
 
-sale_shares shares_of(const sale& sold) {
-  const auto paid = sold.paid.amount;
+sale_shares shares_without_buyer_fee(const sale& sold) {
+  const auto paid = sold.paid.amount - sold.buyer_fee;
   const auto earning = paid + sold.marketplace_discount - sold.commission;
-  const auto returned = std::min(sold.returned, paid);
-  if (paid == 0 && sold.is_undone) return {};
+  const auto returned = std::min(sold.returned - sold.returned_buyer_fee, paid);
+  const bool is_fee_returned = sold.buyer_fee > 0 && sold.returned_buyer_fee == sold.buyer_fee;
+  if (paid == 0 && (sold.is_undone || is_fee_returned)) return {};
   if (returned == 0)
     return {.paid = paid,
             .marketplace_discount = sold.marketplace_discount,
@@ -52,6 +51,15 @@ sale_shares shares_of(const sale& sold) {
           .marketplace_discount = discount,
           .earning = parts[0],
           .commission = parts[1]};
+}
+
+}  // namespace
+
+sale_shares shares_of(const sale& sold) {
+  auto shares = shares_without_buyer_fee(sold);
+  shares.buyer_fee = sold.buyer_fee - sold.returned_buyer_fee;
+  shares.paid += shares.buyer_fee;
+  return shares;
 }
 
 // -- posting --------------------------------------------------------------------------------------
@@ -100,7 +108,7 @@ void post_sale(std::vector<effect>& effects, const context& ctx, const sale& bef
        {{account_kind::payment, after.payment, from.paid - to.paid},
         {account_kind::commission, {}, from.marketplace_discount - to.marketplace_discount},
         {account_kind::seller, after.seller, to.earning - from.earning},
-        {account_kind::commission, {}, to.commission - from.commission}});
+        {account_kind::commission, {}, to.fees() - from.fees()}});
 }
 
 void post_payout(std::vector<effect>& effects, const context& ctx, reason step,

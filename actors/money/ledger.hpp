@@ -53,31 +53,35 @@ RESALEHUB_DESCRIBE(transaction, source, reason, at, currency, entries)
 /// weights are 0, they count as equal.
 std::vector<std::int64_t> split(std::int64_t amount, const std::vector<std::int64_t>& weights);
 
-/// Returns the commission on an amount, rounded to the nearest minor unit; half goes to the seller.
-std::int64_t commission_on(std::int64_t amount, std::int64_t basis_points);
-
-/// The money of one order. Only the last two members change after the sale.
+/// The money of one order. Only `returned`, `is_undone` and `returned_buyer_fee` change after the
+/// sale.
 struct sale {
   entity_id payment;  ///< none if the purchase was free
   user_id seller;
-  money paid;                             ///< by the buyer: items and delivery, less all coupons
+  money paid;                             ///< by the buyer: items, fee and delivery, less coupons
   std::int64_t marketplace_discount = 0;  ///< the part of the price that the marketplace pays
-  std::int64_t commission = 0;            ///< at most `paid` + `marketplace_discount`
+  std::int64_t commission = 0;            ///< the seller's fee; at most the seller's price
   std::int64_t returned = 0;  ///< all settled refunds and chargebacks so far; at most `paid`
-  /// The order was cancelled or refunded in full. Matters only if `paid` is 0, because `returned`
-  /// cannot express it then.
+  /// The order was cancelled or refunded in full. Matters only if the buyer has paid nothing but
+  /// fees, because `returned` cannot express it then.
   bool is_undone = false;
+  std::int64_t buyer_fee = 0;           ///< a part of `paid`
+  std::int64_t returned_buyer_fee = 0;  ///< a part of `returned`
 };
 RESALEHUB_DESCRIBE(sale, payment, seller, paid, marketplace_discount, commission, returned,
-                   is_undone)
+                   is_undone, buyer_fee, returned_buyer_fee)
 
-/// The parts of a sale that remain after its refunds and chargebacks, which reduce all parts in
-/// proportion. `paid` + `marketplace_discount` = `earning` + `commission`.
+/// The parts of a sale that remain after its refunds and chargebacks. Apart from the buyer's fee,
+/// these reduce all parts in proportion. `paid` + `marketplace_discount` = `earning` + `commission`
+/// + `buyer_fee`.
 struct sale_shares {
   std::int64_t paid = 0;
   std::int64_t marketplace_discount = 0;
   std::int64_t earning = 0;
   std::int64_t commission = 0;
+  std::int64_t buyer_fee = 0;
+
+  std::int64_t fees() const { return commission + buyer_fee; }
 };
 sale_shares shares_of(const sale& sold);
 

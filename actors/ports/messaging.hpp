@@ -28,13 +28,17 @@ struct notice_fields {
   std::optional<std::string> title;
   std::optional<std::string> tracking_number;
   std::optional<std::string> url;
+  /// For the buyer only: `amount` with the buyer's fee. Texts show it in the place of `amount`.
+  std::optional<money> buyer_price;
+  std::optional<money> seller_gets;  ///< for the seller only
 };
-RESALEHUB_DESCRIBE(notice_fields, amount, carrier, deadline_at, title, tracking_number, url)
+RESALEHUB_DESCRIBE(notice_fields, amount, carrier, deadline_at, title, tracking_number, url,
+                   buyer_price, seller_gets)
 using notice_values = partial<notice_fields>;
 
 /// One piece of news, in no particular language.
 struct notice {
-  std::string name;              ///< of its template in config/messages/
+  std::string name;              ///< of its template in config/texts/en/messages.json
   personal<std::string> values;  ///< `notice_values` (base/format_codec.hpp)
   std::string link;              ///< path of a page of the shop; may be empty
 };
@@ -71,9 +75,10 @@ struct outgoing_message {
   std::optional<messaging::mailing> mailing = {};
   std::uint32_t failed_attempts = 0;
   user_id recipient = {};  ///< the account with whose deletion the sandbox erases the message
+  personal<std::string> time_zone = {};  ///< empty: that of the market
 };
 RESALEHUB_DESCRIBE(outgoing_message, id, channel, to, locale, at, notices, unlisted, keys, mailing,
-                   failed_attempts, recipient)
+                   failed_attempts, recipient, time_zone)
 
 using request = std::variant<outgoing_message>;
 
@@ -109,7 +114,8 @@ struct update_contact {
   std::string locale;
   std::uint64_t user_version = 0;    ///< an older update than the last one changes nothing
   personal<std::string> phone = {};  ///< the verified number, if there is one
+  personal<std::string> time_zone = {};
 };
-RESALEHUB_DESCRIBE(update_contact, email, locale, user_version, phone)
+RESALEHUB_DESCRIBE(update_contact, email, locale, user_version, phone, time_zone)
 
 }  // namespace resalehub::messaging

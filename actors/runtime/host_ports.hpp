@@ -60,6 +60,7 @@ struct host_ports {
   /// The current level of free disk space. If null, the host assumes that there is enough.
   const std::atomic<disk_space_level>* disk_space = nullptr;
   market_parts parts = {};
+  const settings_source* settings = nullptr;  ///< see `context::settings`
   const clock_guard* guard = nullptr;  ///< the same object as `clock`; null: `clock` is trusted
 };
 

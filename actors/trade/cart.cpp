@@ -100,12 +100,23 @@ contents contents_of(state s) {
           .is_of_guest = s.is_of_guest};
 }
 
-void reprice_line(sale_line& line, const listing::quote* now, std::vector<line_problem>& problems);
+/// A cart shows only the buyer's side, so it keeps no rule of the seller.
+std::optional<market::listing_fees> buyer_fees_in_force(const market::active_settings* settings,
+                                                        const listing::quote& quote) {
+  const auto fees = fees_in_force(settings, quote);
+  if (!fees || !fees->buyer) return std::nullopt;
+  return market::listing_fees{.buyer = fees->buyer};
+}
+
+void reprice_line(sale_line& line, const listing::quote* now,
+                  const market::active_settings* settings, std::vector<line_problem>& problems);
 view make_view(const contents& cart, std::vector<line_problem> problems);
 
 /// Returns the decision for `add_item`: the event, and as reply the cart at the prices quoted in
 /// the command. A line that was added since the gateway read the quotes is shown as it is.
-decision_result make_add_item_decision(const state& s, const add_item& c, event added) {
+decision_result make_add_item_decision(const state& s, const add_item& c, event added,
+                                       const context& ctx) {
+  const auto* settings = settings_for_sales(ctx);
   state after = s;
   cart::apply(after, added);
   std::vector<line_problem> problems;
@@ -113,9 +124,9 @@ decision_result make_add_item_decision(const state& s, const add_item& c, event 
     const auto& id = line.item.listing_id;
     const auto other = std::find_if(c.others.begin(), c.others.end(),
                                     [&](const line_quote& one) { return one.listing_id == id; });
-    if (id == c.listing.listing_id) reprice_line(line, &c.listing, problems);
+    if (id == c.listing.listing_id) reprice_line(line, &c.listing, settings, problems);
     else if (other != c.others.end())
-      reprice_line(line, other->quote ? &*other->quote : nullptr, problems);
+      reprice_line(line, other->quote ? &*other->quote : nullptr, settings, problems);
   }
   auto shown = make_view(contents_of(std::move(after)), std::move(problems));
   return decision<event>{.events = {std::move(added)},
@@ -137,12 +148,13 @@ decision_result handle(const state& s, const open& c, const context& ctx) {
   return d;
 }
 
-decision_result handle(const state& s, const add_item& c, const context&) {
+decision_result handle(const state& s, const add_item& c, const context& ctx) {
   TRY_VOID(table.next(s.phase, c, role::owner));
   const auto& quote = c.listing;
   if (quote.seller_id == s.owner)
     return problem{code::forbidden, "sellers cannot buy their own listings"};
   if (quote.sale_status == listing::sale_status::off_sale) return entity_not_found();
+  TRY_VOID(check_can_be_sold(ctx, quote));
   if (quote.sale_status == listing::sale_status::sold_out) return not_enough_stock(0);
   if (!is_valid_quantity(c.quantity)) return line_quantity_limit_problem();
   const auto* present = find_line_of_listing(s.lines, quote.listing_id);
@@ -154,11 +166,12 @@ decision_result handle(const state& s, const add_item& c, const context&) {
                                 .seller_id = quote.seller_id,
                                 .title = quote.title,
                                 .quantity = c.quantity + (present ? present->item.quantity : 0),
-                                .unit_price = quote.unit_price}};
+                                .unit_price = quote.unit_price},
+                       .fees = buyer_fees_in_force(settings_for_sales(ctx), quote)};
   if (!is_valid_quantity(line.item.quantity)) return line_quantity_limit_problem();
-  if (present) return make_add_item_decision(s, c, item_repriced{line});
+  if (present) return make_add_item_decision(s, c, item_repriced{line}, ctx);
   TRY_VOID(check_new_line(s, line.item));
-  return make_add_item_decision(s, c, item_added{line});
+  return make_add_item_decision(s, c, item_added{line}, ctx);
 }
 
 decision_result handle(const state& s, const set_quantity& c, const context&) {
@@ -170,7 +183,7 @@ decision_result handle(const state& s, const set_quantity& c, const context&) {
   return decision<event>{.events = {quantity_set{.line = c.line, .quantity = c.quantity}}};
 }
 
-decision_result handle(const state& s, const accept_price& c, const context&) {
+decision_result handle(const state& s, const accept_price& c, const context& ctx) {
   TRY_VOID(table.next(s.phase, c, role::owner));
   const auto* line = find_line(s.lines, c.line);
   if (!line || line->item.listing_id != c.listing.listing_id) return entity_not_found();
@@ -179,9 +192,10 @@ decision_result handle(const state& s, const accept_price& c, const context&) {
   const auto currency = currency_of_other_lines(s, line);
   if (currency && *currency != now.currency)
     return problem{code::currency_mismatch, "a cart has one currency"};
-  if (line->item.unit_price == now) return decision<event>{};
   auto repriced = *line;
   repriced.item.unit_price = now;
+  repriced.fees = buyer_fees_in_force(settings_for_sales(ctx), c.listing);
+  if (repriced == *line) return decision<event>{};
   repriced.item.title = c.listing.title;
   return decision<event>{.events = {item_repriced{std::move(repriced)}}};
 }
@@ -280,14 +294,17 @@ decision_result handle(const state& s, const hand_over& c, const context& ctx) {
 
 /// Adds an item of a guest. If both carts have the listing, the person probably meant the same
 /// items, so the larger quantity counts. An item that does not fit is saved for later.
-void add_guest_item(state& s, const line_item& item, bool is_saved) {
+void add_guest_item(state& s, sale_line line, bool is_saved) {
+  line.number = s.last_line_number + 1;
+  const auto& item = line.item;
   if (item.seller_id == s.owner) return;
   if (auto* present = find_line_of_listing(s.lines, item.listing_id)) {
     if (!is_saved) present->item.quantity = std::max(present->item.quantity, item.quantity);
   } else if (!is_saved && !check_new_line(s, item)) {
-    cart::apply(s, item_added{{.number = s.last_line_number + 1, .item = item}});
+    cart::apply(s, item_added{line});
   } else if (s.saved.size() < saved_lines_max && !find_line_of_listing(s.saved, item.listing_id)) {
-    s.saved.push_back({.number = ++s.last_line_number, .item = item});
+    s.last_line_number = line.number;
+    s.saved.push_back(line);
   }
 }
 
@@ -301,8 +318,8 @@ decision_result handle(const state& s, const receive_answer& c, const context&) 
   const auto pending = s.merges.find(number);
   if (pending == s.merges.end()) return d;
   state after = s;
-  for (const auto& line : received.lines) add_guest_item(after, line.item, false);
-  for (const auto& line : received.saved) add_guest_item(after, line.item, true);
+  for (const auto& line : received.lines) add_guest_item(after, line, false);
+  for (const auto& line : received.saved) add_guest_item(after, line, true);
   d.events.push_back(
       merge_finished{.merge = number,
                      .after = {.lines = std::move(after.lines), .saved = std::move(after.saved)},
@@ -481,9 +498,10 @@ RESALEHUB_APPLY_BY_EVENT()
 
 namespace {
 
-/// Updates the price and title of a line from the current quote, which is null if the listing no
-/// longer exists. Appends to `problems` what has changed or prevents the purchase.
-void reprice_line(sale_line& line, const listing::quote* now, std::vector<line_problem>& problems) {
+/// Updates the price, the fee and the title of a line from the current quote, which is null if the
+/// listing no longer exists. Appends to `problems` what has changed or prevents the purchase.
+void reprice_line(sale_line& line, const listing::quote* now,
+                  const market::active_settings* settings, std::vector<line_problem>& problems) {
   const auto add = [&](code which, std::string detail, problem_meta meta = {}) {
     problems.push_back({.line_id = std::to_string(line.number),
                         .code = which,
@@ -495,15 +513,23 @@ void reprice_line(sale_line& line, const listing::quote* now, std::vector<line_p
     add(code::gone, "this listing no longer exists");
     return;
   }
-  if (now->unit_price != item.unit_price) {
+  auto current = line;
+  current.item.unit_price = now->unit_price;
+  current.fees = buyer_fees_in_force(settings, *now);
+  if (now->unit_price != item.unit_price || unit_buyer_fee(current) != unit_buyer_fee(line)) {
     const bool same_currency = now->unit_price.currency == item.unit_price.currency;
     add(same_currency ? code::price_changed : code::currency_mismatch, "the price has changed",
-        {.old = item.unit_price, .new_ = now->unit_price});
-    if (same_currency) item.unit_price = now->unit_price;
+        {.old = item.unit_price,
+         .new_ = now->unit_price,
+         .old_buyer_price = buyer_unit_price(line),
+         .new_buyer_price = buyer_unit_price(current)});
+    if (same_currency) line = std::move(current);
   }
   item.title = now->title;
   if (now->sale_status == listing::sale_status::off_sale)
     add(code::invalid_transition, "this listing is not for sale now");
+  else if (const auto obstacle = find_sale_obstacle(settings, *now))
+    add(code::forbidden, sale_obstacle_problem(*obstacle).detail, {.reason = obstacle});
   else if (now->available < item.quantity)
     add(code::insufficient_stock, "fewer are available than the line has",
         {.available = now->available});
@@ -536,7 +562,8 @@ view make_view(const contents& cart, std::vector<line_problem> problems) {
           .problems = std::move(problems),
           .totals = {.items = priced.totals.items,
                      .discount = priced.totals.discount,
-                     .total = priced.totals.total},
+                     .total = priced.totals.total,
+                     .buyer_fee = priced.totals.buyer_fee},
           .version = cart.version,
           .allowed_actions = std::move(actions)};
 }
@@ -545,12 +572,12 @@ view make_view(const contents& cart, std::vector<line_problem> problems) {
 
 view view_of(const state& s, const entity_id&) { return make_view(contents_of(s), {}); }
 
-view view_at_current_prices(contents cart,
-                            const std::vector<std::optional<listing::quote>>& quotes) {
+view view_at_current_prices(contents cart, const std::vector<std::optional<listing::quote>>& quotes,
+                            const market::active_settings* settings) {
   check(quotes.size() == cart.lines.size(), "every line has a quote");
   std::vector<line_problem> problems;
   for (std::size_t i = 0; i < quotes.size() && cart.phase == phase::open; ++i)
-    reprice_line(cart.lines[i], quotes[i] ? &*quotes[i] : nullptr, problems);
+    reprice_line(cart.lines[i], quotes[i] ? &*quotes[i] : nullptr, settings, problems);
   return make_view(cart, std::move(problems));
 }
 
@@ -601,6 +628,7 @@ static const retention_rule retention{
     .as_disposable = as_disposable_cart};
 RESALEHUB_ENTITY_KIND("cart", .transitions = table.describe(),
                       .event_types = describe_events(cart_events),
-                      .personal_data = personal_data_use::exported_view, .retention = &retention)
+                      .personal_data = personal_data_use::exported_view, .retention = &retention,
+                      .reads_settings = true)
 
 }  // namespace resalehub::cart

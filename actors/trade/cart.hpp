@@ -1,8 +1,8 @@
 #pragma once
-/// A cart contains what a buyer intends to buy. A line keeps the price and title of the listing
-/// when it was added; a cart reserves no stock. The owner changes the lines; a checkout claims the
-/// cart while it is being paid and removes what was bought. The gateway shows a cart at current
-/// prices: it reads the contents and a quote of each listing, and calls
+/// A cart contains what a buyer intends to buy. A line keeps the price, the buyer's fee and the
+/// title from when it was added; a cart reserves no stock. The owner changes the lines; a checkout
+/// claims the cart while it is being paid and removes what was bought. The gateway shows a cart at
+/// current prices: it reads the contents and a quote of each listing, and calls
 /// `view_at_current_prices`.
 ///
 /// When a guest signs in, the cart of the account asks the guest's cart for its items. The guest's
@@ -21,6 +21,7 @@
 #include "actors/entity/ids.hpp"
 #include "actors/trade/pricing.hpp"
 #include "actors/trade/sale_line.hpp"
+#include "actors/trade/sale_terms.hpp"
 
 namespace resalehub::cart {
 
@@ -110,8 +111,8 @@ struct set_quantity {
   std::uint32_t line;
   std::int64_t quantity;
 };
-/// Sent by the owner, who has seen `unit_price` and accepts it. Refused with price_changed if the
-/// listing has yet another price.
+/// Sent by the owner, who has seen `unit_price` and accepts it with the present buyer's fee.
+/// Refused with price_changed if the listing has yet another price.
 struct accept_price {
   std::uint32_t line;
   money unit_price;
@@ -285,6 +286,9 @@ struct problem_meta {
   std::optional<std::int64_t> available = {};
   std::optional<money> old = {};
   std::optional<money> new_ = {};
+  std::optional<money> old_buyer_price = {};
+  std::optional<money> new_buyer_price = {};
+  std::optional<sale_obstacle> reason = {};
 };
 struct line_problem {
   std::string line_id;
@@ -296,6 +300,7 @@ struct totals_view {
   money items;  ///< total price of the lines that can be bought now
   money discount;
   money total;  ///< without shipping, which is chosen in the checkout
+  money buyer_fee;
 };
 /// Body of the live message "cart.updated", and data of the public events: the cart that has
 /// changed.
@@ -316,20 +321,25 @@ struct view {
 RESALEHUB_DESCRIBE(complete_response, emptied)
 RESALEHUB_DESCRIBE(contents, id, owner, phase, lines, version, saved, coupons, main_currency,
                    is_of_guest)
-RESALEHUB_DESCRIBE(problem_meta, available, old, new_)
+RESALEHUB_DESCRIBE(problem_meta, available, old, new_, old_buyer_price, new_buyer_price, reason)
 RESALEHUB_DESCRIBE(line_problem, line_id, code, detail, meta)
-RESALEHUB_DESCRIBE(totals_view, items, discount, total)
+RESALEHUB_DESCRIBE(totals_view, items, discount, total, buyer_fee)
 RESALEHUB_DESCRIBE(cart_updated, cart_id)
 RESALEHUB_DESCRIBE(view, id, status, lines, saved_for_later, coupons, problems, totals, version,
                    allowed_actions)
 
+inline void fill_later_members(totals_view& totals) {
+  totals.buyer_fee.currency = totals.total.currency;
+}
+
 /// Returns the view, with current prices and titles. `quotes[i]` belongs to `lines[i]` and
 /// is empty if the listing does not exist any more. The problems in the view list what prevents the
-/// purchase: price_changed (meta: old, new), currency_mismatch, insufficient_stock (meta:
-/// available), gone, or invalid_transition if the listing is not on sale. A line with another
-/// problem than price_changed does not count in the totals.
-view view_at_current_prices(contents cart,
-                            const std::vector<std::optional<listing::quote>>& quotes);
+/// purchase: price_changed (meta: old, new, and both with the buyer's fee), currency_mismatch,
+/// insufficient_stock (meta: available), forbidden (meta: reason), gone, or invalid_transition if
+/// the listing is not on sale. A line with another problem than price_changed does not count in the
+/// totals.
+view view_at_current_prices(contents cart, const std::vector<std::optional<listing::quote>>& quotes,
+                            const market::active_settings* settings);
 
 RESALEHUB_PROTOCOL(
     cart_id, view,

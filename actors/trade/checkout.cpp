@@ -6,7 +6,9 @@
 #include "actors/entity/retention_rule.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/market/active_settings.hpp"
 #include "actors/trade/checkout_saga.hpp"
+#include "actors/trade/sale_terms.hpp"
 
 namespace resalehub::checkout {
 
@@ -15,6 +17,8 @@ std::optional<problem> check_field_combination(const start_body& body) {
     return invalid_field("", code::validation_failed, "one of cart_id, listing_id and offer_id");
   if (!body.listing_id && body.quantity)
     return invalid_field("/quantity", code::unknown_field, "is only allowed with listing_id");
+  if (!body.listing_id && body.buyer_price)
+    return invalid_field("/buyer_price", code::unknown_field, "is only allowed with listing_id");
   if (body.cart_id && body.coupon_codes)
     return invalid_field("/coupon_codes", code::unknown_field, "add coupons to the cart instead");
   if (body.coupon_codes && body.coupon_codes->size() > pricing::coupons_max)
@@ -53,11 +57,12 @@ namespace {
 
 using decision_result = result<decision<event>>;
 
-std::optional<problem> check_wanted_line(const wanted_line& line, const user_id& buyer) {
+std::optional<problem> check_wanted_line(const wanted_line& line, const context& ctx) {
   const auto& quote = line.listing;
-  if (quote.seller_id == buyer)
+  if (quote.seller_id == ctx.caller)
     return problem{code::forbidden, "sellers cannot buy their own listings"};
   if (quote.sale_status == listing::sale_status::off_sale) return entity_not_found();
+  TRY_VOID(check_can_be_sold(ctx, quote));
   if (line.quantity < 1 || line.quantity > line_quantity_max)
     return problem{code::out_of_range, "the quantity is out of range"};
   if (quote.sale_status == listing::sale_status::sold_out) return not_enough_stock(0);
@@ -66,14 +71,14 @@ std::optional<problem> check_wanted_line(const wanted_line& line, const user_id&
 }
 
 std::optional<problem> check_wanted_lines(const std::vector<wanted_line>& lines,
-                                          const user_id& buyer) {
+                                          const context& ctx) {
   if (lines.empty()) return invalid_field("/cart_id", code::validation_failed, "the cart is empty");
   if (lines.size() > sale_lines_max)
     return problem{code::limit_exceeded, "a checkout cannot have this many lines"};
   std::set<listing_id> seen;
   for (const auto& line : lines) {
     const auto& id = line.listing.listing_id;
-    if (auto refused = check_wanted_line(line, buyer))
+    if (auto refused = check_wanted_line(line, ctx))
       return std::move(*refused).with("listing_id", to_text(id));
     if (!seen.insert(id).second)
       return problem{code::validation_failed, "two lines have the same listing"};
@@ -83,25 +88,40 @@ std::optional<problem> check_wanted_lines(const std::vector<wanted_line>& lines,
   return std::nullopt;
 }
 
-std::vector<sale_line> sale_lines_of(const std::vector<wanted_line>& wanted) {
+std::optional<market::listing_fees> fees_to_keep(const start& c, const listing::quote& quote,
+                                                 const context& ctx) {
+  if (c.offer) return c.offer_fees;
+  // Until the settings are saved, their only rule is the commission, which `terms` has already.
+  const auto* settings = settings_for_sales(ctx);
+  return settings && settings->revision() > 0 ? fees_in_force(settings, quote) : std::nullopt;
+}
+
+result<std::vector<sale_line>> sale_lines_of(const start& c, const context& ctx) {
   std::vector<sale_line> lines;
-  for (const auto& [quote, quantity] : wanted)
-    lines.push_back({.number = static_cast<std::uint32_t>(lines.size() + 1),
-                     .item = {.listing_id = quote.listing_id,
-                              .seller_id = quote.seller_id,
-                              .title = quote.title,
-                              .quantity = quantity,
-                              .unit_price = quote.unit_price}});
+  for (const auto& [quote, quantity, seen_price] : c.lines) {
+    sale_line line{.number = static_cast<std::uint32_t>(lines.size() + 1),
+                   .item = {.listing_id = quote.listing_id,
+                            .seller_id = quote.seller_id,
+                            .title = quote.title,
+                            .quantity = quantity,
+                            .unit_price = quote.unit_price},
+                   .fees = fees_to_keep(c, quote, ctx)};
+    if (!quote.category.empty()) line.category = quote.category;
+    if (seen_price && *seen_price != buyer_unit_price(line))
+      return price_changed_problem(*seen_price, buyer_unit_price(line))
+          .with("listing_id", to_text(quote.listing_id));
+    lines.push_back(std::move(line));
+  }
   return lines;
 }
 
 /// Adds a shipment, with its first option, for each seller whose listings have shipping options.
 void add_shipments(purchase& contents, const std::vector<wanted_line>& wanted) {
   std::map<user_id, std::vector<shipping_options>> by_seller;
-  for (const auto& [number, item] : contents.lines) {
-    const auto& options = wanted[number - 1].listing.shipping_options;
-    by_seller[item.seller_id].push_back(options);
-    if (!options.empty()) contents.line_shipping[number] = options;
+  for (const auto& line : contents.lines) {
+    const auto& options = wanted[line.number - 1].listing.shipping_options;
+    by_seller[line.item.seller_id].push_back(options);
+    if (!options.empty()) contents.line_shipping[line.number] = options;
   }
   for (const auto& [seller, all] : by_seller) {
     if (std::all_of(all.begin(), all.end(), [](const auto& one) { return one.empty(); })) continue;
@@ -137,8 +157,8 @@ decision_result handle(const state& s, const start& c, const context& ctx) {
     return problem{code::already_exists, "a checkout with this id exists already"};
   }
   const user_id buyer{ctx.caller};
-  TRY_VOID(check_wanted_lines(c.lines, buyer));
-  auto lines = sale_lines_of(c.lines);
+  TRY_VOID(check_wanted_lines(c.lines, ctx));
+  TRY(lines, sale_lines_of(c, ctx));
   const auto total = sum_line_totals(lines);
   // Without this limit, a hundred purchases could overflow a seller's balance.
   if (!total || total->amount > money_amount_max)
@@ -196,12 +216,20 @@ bool lacks_address(const purchase& contents) {
                      [](const auto& one) { return one.method != shipping_method::pickup; });
 }
 
+std::optional<problem> check_delivery_country(const user::address& address, const context& ctx) {
+  const auto* settings = settings_for_sales(ctx);
+  if (settings == nullptr || settings->allows_country(address.country.value)) return std::nullopt;
+  return invalid_field("/address/country", code::validation_failed,
+                       "this market does not deliver to this country");
+}
+
 decision_result handle(const state& s, const update& c, const context& ctx) {
   TRY_VOID(check_not_ended(s, ctx));
   TRY_VOID(table.next(s.phase, c, role::buyer));
   auto after = s.purchase;
   if (c.body.address) {
     TRY_VOID(user::check_address(*c.body.address, "/address"));
+    TRY_VOID(check_delivery_country(*c.body.address, ctx));
     after.address = c.body.address;
   }
   for (const auto& choice : c.body.shipments.value_or(std::vector<shipping_choice>{})) {
@@ -576,6 +604,6 @@ static const retention_rule retention{.time = &retention_times::checkouts,
 RESALEHUB_ENTITY_KIND("checkout", .transitions = table.describe(),
                       .event_types = describe_events(checkout_events, order_group_events),
                       .personal_data = personal_data_use::exported_view, .retention = &retention,
-                      .indexes = {{"checkouts", row_slot::id_ends_key}})
+                      .indexes = {{"checkouts", row_slot::id_ends_key}}, .reads_settings = true)
 
 }  // namespace resalehub::checkout

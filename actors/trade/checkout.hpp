@@ -31,6 +31,8 @@ struct start_body {
   std::optional<id_text> offer_id = {};
   /// Not with `cart_id`: a cart has its own coupons.
   std::optional<std::vector<coupon::code_text>> coupon_codes = {};
+  /// Only with `listing_id`: the price of one piece, with the buyer's fee, that the buyer has seen.
+  std::optional<price> buyer_price = {};
 };
 struct shipping_choice {
   id_text seller_id;
@@ -45,7 +47,7 @@ struct complete_body {
   /// A payment method is required unless the checkout's total is 0.
   std::optional<text<1, 200, text_form::printable_ascii>> payment_method = {};
 };
-RESALEHUB_DESCRIBE(start_body, cart_id, listing_id, quantity, offer_id, coupon_codes)
+RESALEHUB_DESCRIBE(start_body, cart_id, listing_id, quantity, offer_id, coupon_codes, buyer_price)
 RESALEHUB_DESCRIBE(shipping_choice, seller_id, method)
 RESALEHUB_DESCRIBE(update_body, address, shipments)
 RESALEHUB_DESCRIBE(complete_body, payment_method)
@@ -203,7 +205,10 @@ RESALEHUB_DESCRIBE(state, id, purchase, phase, release_target, held_lines, pendi
 struct wanted_line {
   listing::quote listing;
   std::int64_t quantity;
+  /// If set, another price with the buyer's fee is refused with price_changed.
+  std::optional<money> buyer_price = {};
 };
+/// The lines get the fee rules that are in force now, and keep them.
 struct start {
   std::optional<cart_id> cart = {};
   std::vector<wanted_line> lines = {};
@@ -211,6 +216,8 @@ struct start {
   /// A coupon that lowers no price is refused, or left out if it comes from a cart.
   std::vector<coupon::terms> coupons = {};
   order::terms terms = {};
+  /// With `offer`: the rules that it has kept, which take the place of those in force.
+  std::optional<market::listing_fees> offer_fees = {};
 };
 struct update {
   update_body body;
@@ -249,8 +256,8 @@ struct expire_reservation {
 struct retry_step {
   checkout::step step;
 };
-RESALEHUB_DESCRIBE(wanted_line, listing, quantity)
-RESALEHUB_DESCRIBE(start, cart, lines, offer, coupons, terms)
+RESALEHUB_DESCRIBE(wanted_line, listing, quantity, buyer_price)
+RESALEHUB_DESCRIBE(start, cart, lines, offer, coupons, terms, offer_fees)
 RESALEHUB_DESCRIBE(update, body)
 RESALEHUB_DESCRIBE(extend, reservation_ms)
 RESALEHUB_DESCRIBE(reserve, reservation_ms)

@@ -78,8 +78,8 @@ problem name_refused_line(const state& s, std::uint32_t line, problem why) {
 
 std::vector<cart::bought_line> bought_lines(const state& s) {
   std::vector<cart::bought_line> all;
-  for (const auto& [number, item] : s.purchase.lines)
-    all.push_back({.listing_id = item.listing_id, .quantity = item.quantity});
+  for (const auto& line : s.purchase.lines)
+    all.push_back({.listing_id = line.item.listing_id, .quantity = line.item.quantity});
   return all;
 }
 

@@ -4,6 +4,7 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/trade/sale_terms.hpp"
 #include "base/json.hpp"
 #include "base/variant.hpp"
 
@@ -110,6 +111,7 @@ decision_result handle(const state& s, const make& c, const context& ctx) {
     return entity_not_found();
   if (quote.seller_id == ctx.caller)
     return problem{code::forbidden, "sellers cannot make offers for their own listings"};
+  TRY_VOID(check_can_be_sold(ctx, quote));
   if (!quote.allows_offers) return problem{code::forbidden, "this listing has a fixed price"};
   TRY_VOID(check_amount(c.body.amount.value, quote.unit_price));
   const auto quantity = c.body.quantity.value_or(1).value;
@@ -121,7 +123,8 @@ decision_result handle(const state& s, const make& c, const context& ctx) {
                       .buyer = buyer,
                       .listing = quote,
                       .quantity = quantity,
-                      .durations = c.durations},
+                      .durations = c.durations,
+                      .fees = fees_in_force(settings_for_sales(ctx), quote)},
           .proposal = {.by = role::buyer, .amount = c.body.amount.value, .at = ctx.now}}},
       .reply = {.created = true},
       .effects = {expire_at(ctx.now + c.durations.response_ms),
@@ -135,6 +138,7 @@ decision_result handle(const state& s, const counter& c, const context& ctx) {
   const auto& last = s.proposals.back();
   if (is_pending && last.by == next.by && last.amount == next.amount) return decision<event>{};
   TRY_VOID(table.next(phase_at(s, ctx.now), c, next.by));
+  TRY_VOID(check_can_be_sold(ctx, s.subject.listing));
   if (s.proposals.size() >= rounds_max)
     return problem{code::limit_exceeded, "this is the last round: accept or reject"}.with(
         "max", std::int64_t{rounds_max});
@@ -152,6 +156,7 @@ decision_result handle(const state& s, const accept& c, const context& ctx) {
     return problem{code::idempotency_in_progress, "this offer is being accepted"};
   }
   TRY_VOID(table.next(phase_at(s, ctx.now), c, who));
+  TRY_VOID(check_can_be_sold(ctx, s.subject.listing));
   const hold stock{.round = s.attempt + 1,
                    .buyer = s.subject.buyer,
                    .quantity = s.subject.quantity,
@@ -314,6 +319,11 @@ summary summary_of(const state& s) {
           .expires_at = s.expires_at};
 }
 
+std::optional<market::fee_quote> quote_latest_proposal(const state& s) {
+  if (!s.subject.fees) return std::nullopt;
+  return market::quote_fees(*s.subject.fees, s.proposals.back().amount);
+}
+
 }  // namespace
 
 RESALEHUB_APPLY_BY_EVENT()
@@ -324,6 +334,7 @@ view view_of(const state& s, const entity_id& viewer) {
   const auto who = role_of(s, viewer);
   auto actions = table.allowed_actions(s.phase, who);
   if (s.proposals.size() >= rounds_max) std::erase(actions, action<counter>);
+  const auto with_fees = quote_latest_proposal(s);
   return {.id = s.subject.id,
           .summary = summary_of(s),
           .buyer = {.id = s.subject.buyer},
@@ -334,7 +345,10 @@ view view_of(const state& s, const entity_id& viewer) {
           .proposals = s.proposals,
           .checkout_id = who == role::buyer ? s.checkout : std::nullopt,
           .version = s.version,
-          .allowed_actions = std::move(actions)};
+          .allowed_actions = std::move(actions),
+          .buyer_price = with_fees ? with_fees->buyer_price : s.proposals.back().amount,
+          .seller_gets = with_fees && who == role::seller ? std::optional{with_fees->seller_gets}
+                                                          : std::nullopt};
 }
 
 std::string push_body_json(const state& s) {
@@ -346,6 +360,7 @@ result<reply_value> ask(const state& s, const query& q, const context& ctx) {
   if (std::holds_alternative<read>(q) && is_party(who)) return reply_value{view_of(s, ctx.caller)};
   if (who != role::buyer) return entity_not_found();
   TRY_VOID(check_purchasable(s, ctx.now));
+  if (std::holds_alternative<read_fees>(q)) return reply_value{kept_fees{s.subject.fees}};
   auto quote = s.subject.listing;
   quote.unit_price = s.proposals.back().amount;
   quote.available = s.subject.quantity;
@@ -374,8 +389,12 @@ constexpr auto offer_events = make_event_types<event_data>(
 
 void add_feed_events(const state& s, const event& e, feed_writer& feed) {
   const auto add = [&](event_name<event_data> type, role by) {
-    feed.add(type, {.summary = summary_of(s), .by = by},
-             {s.subject.buyer, s.subject.listing.seller_id});
+    event_data data{.summary = summary_of(s), .by = by};
+    if (const auto with_fees = quote_latest_proposal(s)) {
+      data.buyer_price = with_fees->buyer_price;
+      data.seller_gets = with_fees->seller_gets;
+    }
+    feed.add(type, data, {s.subject.buyer, s.subject.listing.seller_id});
   };
   if (std::holds_alternative<made>(e)) add(offer_events["offer.made"], role::buyer);
   if (std::holds_alternative<countered>(e))
@@ -394,6 +413,6 @@ std::vector<user_id> data_owners(const state& s) { return {s.subject.buyer}; }
 RESALEHUB_ENTITY_KIND("offer", .transitions = table.describe(),
                       .event_types = describe_events(offer_events),
                       .personal_data = personal_data_use::exported_view,
-                      .indexes = {{"offers", row_slot::id_ends_key}})
+                      .indexes = {{"offers", row_slot::id_ends_key}}, .reads_settings = true)
 
 }  // namespace resalehub::offer

@@ -66,6 +66,8 @@ struct subject {
   listing::quote listing;
   std::int64_t quantity;
   offer::durations durations;
+  /// The fee rules, which also hold for the offer's checkout. See `sale_line::fees`.
+  std::optional<market::listing_fees> fees = {};
 };
 struct proposal {
   role by;
@@ -73,7 +75,7 @@ struct proposal {
   instant at;
 };
 RESALEHUB_DESCRIBE(durations, response_ms, reservation_ms)
-RESALEHUB_DESCRIBE_GROUP(subject, id, buyer, listing, quantity, durations)
+RESALEHUB_DESCRIBE_GROUP(subject, id, buyer, listing, quantity, durations, fees)
 RESALEHUB_DESCRIBE(proposal, by, amount, at)
 
 struct state {
@@ -161,6 +163,12 @@ struct read {};  ///< Sent by the buyer or the seller.
 /// Sent by the buyer of an accepted offer. The reply is the `listing::quote` with the agreed price,
 /// in which the agreed quantity is available.
 struct read_quote {};
+struct read_fees {};  ///< Like `read_quote`, from data format 7 on.
+
+struct kept_fees {
+  std::optional<market::listing_fees> fees;
+};
+RESALEHUB_DESCRIBE(kept_fees, fees)
 
 struct summary {
   resalehub::listing_id listing_id;
@@ -186,6 +194,9 @@ struct view {
   std::optional<resalehub::checkout_id> checkout_id;
   std::uint64_t version;
   std::vector<std::string> allowed_actions;
+  money buyer_price = {};  ///< `amount` with the buyer's fee
+  /// For the seller: `amount` less the seller's fee. Empty for an offer from before data format 7.
+  std::optional<money> seller_gets = {};
 };
 struct offer_updated {  ///< Body of the live message "offer.updated".
   resalehub::offer_id offer_id;
@@ -194,16 +205,24 @@ struct offer_updated {  ///< Body of the live message "offer.updated".
 struct event_data {  ///< The data of the public events.
   offer::summary summary;
   role by;
+  /// As in the view. Both are empty for an offer from before data format 7.
+  std::optional<money> buyer_price = {};
+  std::optional<money> seller_gets = {};
 };
 RESALEHUB_DESCRIBE(view, id, summary, buyer, seller, list_price, status, round, proposals,
-                   checkout_id, version, allowed_actions)
+                   checkout_id, version, allowed_actions, buyer_price, seller_gets)
 RESALEHUB_DESCRIBE(offer_updated, offer_id, status)
-RESALEHUB_DESCRIBE(event_data, summary, by)
+RESALEHUB_DESCRIBE(event_data, summary, by, buyer_price, seller_gets)
+
+inline void fill_later_members(view& shown) {
+  if (shown.buyer_price == money{}) shown.buyer_price = shown.summary.amount;
+}
 
 RESALEHUB_PROTOCOL(
     offer_id, view,
     command_list<client_reply<view, make, counter, accept, reject, withdraw>,
                  no_reply<expire, supersede, hold, release, convert, receive_answer>>,
-    query_list<client_reply<view, read>, internal_reply<listing::quote, read_quote>>)
+    query_list<client_reply<view, read>, internal_reply<listing::quote, read_quote>,
+               internal_reply<kept_fees, read_fees>>)
 
 }  // namespace resalehub::offer

@@ -289,10 +289,10 @@ void refund_amount(draft& d, std::int64_t amount, const char* reason) {
 void mark_refunded(draft& d, const quantities& items, bool restock) {
   if (items.empty()) return;
   d.add(items_refunded{.items = items, .restocked = restock});
-  for (const auto& [number, item] : d.s.details.lines)
-    if (restock && items.contains(number))
+  for (const auto& line : d.s.details.lines)
+    if (restock && items.contains(line.number))
       d.made.effects.push_back(
-          send_to<listing::command>(item.listing_id, listing::restock{items.at(number)}));
+          send_to<listing::command>(line.item.listing_id, listing::restock{items.at(line.number)}));
 }
 
 void refund_items(draft& d, const quantities& items, bool restock, const char* reason) {
@@ -628,16 +628,31 @@ namespace {
 
 std::vector<sold_line> lines_of(const state& s) {
   std::vector<sold_line> lines;
-  for (const auto& line : s.details.lines)
-    lines.push_back({.id = std::to_string(line.number),
-                     .item = line.item,
+  for (const auto& line : s.details.lines) {
+    auto priced = make_line_view(line);
+    lines.push_back({.id = std::move(priced.id),
+                     .item = std::move(priced.item),
                      .seller = {.id = s.details.seller},
-                     .line_total = multiply(line.item.unit_price, line.item.quantity).value(),
+                     .line_total = priced.line_total,
+                     .buyer_unit_price = priced.buyer_unit_price,
+                     .buyer_line_total = priced.buyer_line_total,
                      .paid = {paid_for_line(s.details, line), s.details.total.currency},
                      .refunded_quantity = quantity_of(s.refunded_items, line.number),
                      .return_quantity =
                          s.latest_return ? quantity_of(s.latest_return->items, line.number) : 0});
+  }
   return lines;
+}
+
+state amounts_of(const state& s) {
+  state amounts{};
+  amounts.details = s.details;
+  amounts.details.address.reset();
+  for (auto& line : amounts.details.lines) line.item.title.clear();
+  amounts.phase = s.phase;
+  amounts.refunded_items = s.refunded_items;
+  amounts.reported = s.reported;
+  return amounts;
 }
 
 }  // namespace
@@ -680,7 +695,12 @@ view view_of(const state& s, const entity_id& viewer) {
 }
 
 result<reply_value> ask(const state& s, const query& q, const context& ctx) {
-  if (!role_of(s, ctx.caller)) return entity_not_found();
+  const auto who = role_of(s, ctx.caller);
+  if (!who) return entity_not_found();
+  if (std::holds_alternative<read_amounts>(q)) {
+    if (who != role::staff) return entity_not_found();
+    return reply_value{amounts_of(s)};
+  }
   if (std::holds_alternative<read_history>(q)) return reply_value{s.history};
   return reply_value{view_of(s, ctx.caller)};
 }
@@ -696,9 +716,10 @@ void add_index_rows(const state& s, std::vector<index_row>& rows) {
 
 constexpr std::string_view example_values =
     R"({"title":"City bicycle","by":"seller","carrier":"DHL","tracking_number":"00340434"})";
+constexpr auto placed_types =
+    make_event_types<placed_data>({{"order.placed", "A buyer placed an order."}}, example_values);
 constexpr auto types = make_event_types<event_data>(
     {
-        {"order.placed", "A buyer placed an order."},
         {"order.paid", "An order is paid. This follows order.placed at once."},
         {"order.accepted", "The seller accepted an order."},
         {"order.ship_reminded", "The seller has not shipped or handed over an order yet."},
@@ -752,10 +773,13 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
               .carrier = sent.carrier.value,
               .tracking_number = sent.tracking_number.value_or("").value},
              accounts);
+  } else if (entry.type == milestone::placed) {
+    const money earning{ledger::shares_of(sale_of(s)).earning, s.details.total.currency};
+    feed.add(placed_types["order.placed"], {.order = data, .seller_gets = earning}, accounts);
+    feed.add(types["order.paid"], data, accounts);
   } else {
     feed.add(event_name<event_data>{name}, data, accounts);
   }
-  if (entry.type == milestone::placed) feed.add(types["order.paid"], data, accounts);
 }
 
 // -- kind -----------------------------------------------------------------------------------------
@@ -773,7 +797,7 @@ bool has_open_money(const state& s) {
 }
 
 RESALEHUB_ENTITY_KIND("order", .transitions = table.describe(),
-                      .event_types = describe_events(types, shipment_types),
+                      .event_types = describe_events(placed_types, types, shipment_types),
                       .hidden = {"pickup_code"}, .personal_data = personal_data_use::exported_view,
                       .timers_move_money = true,
                       .indexes = {{"orders", row_slot::id_ends_key},

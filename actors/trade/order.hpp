@@ -60,7 +60,7 @@ struct details {
   shipping_method delivery = shipping_method::standard;
   std::int64_t delivery_fee = 0;  ///< in minor units
   std::optional<user::address> address = {};
-  money total;  ///< paid by the buyer: the lines, less the discounts, plus the delivery fee
+  money total;  ///< paid by the buyer: lines, buyer's fee and delivery fee, less the discounts
   instant placed_at;
   order::terms terms = {};
 };
@@ -301,6 +301,9 @@ RESALEHUB_DESCRIBE(payment_reported, report)
 
 struct read {};
 struct read_history {};
+/// Sent by staff, from data format 7 on. The reply is the `state` with only the members that
+/// order_amounts.hpp needs for the sale, so it has no personal data.
+struct read_amounts {};
 
 // -- answers --------------------------------------------------------------------------------------
 
@@ -312,7 +315,9 @@ struct sold_line {
   line_item item;
   person seller;
   money line_total;
-  money paid;  ///< `line_total` less the coupons
+  money buyer_unit_price;  ///< with the buyer's fee, like `buyer_line_total`
+  money buyer_line_total;
+  money paid;  ///< `buyer_line_total` less the coupons
   std::int64_t refunded_quantity;
   std::int64_t return_quantity;  ///< in the latest return
 };
@@ -323,6 +328,7 @@ struct totals_view {
   money total;
   money refunded;  ///< has reached the buyer, by refunds and chargebacks
   money refundable;
+  money buyer_fee;
 };
 struct fulfilment_view {
   shipping_method method;
@@ -353,7 +359,8 @@ struct view {
   payment_phase payment_status;
   std::vector<sold_line> lines;
   totals_view totals;
-  std::optional<money> commission = {};  ///< the buyer sees neither this nor `earning`
+  /// The seller's fee. The buyer sees neither this nor `earning`.
+  std::optional<money> commission = {};
   std::optional<money> earning = {};
   fulfilment_view fulfilment;
   std::optional<return_view> return_ = {};
@@ -378,15 +385,21 @@ struct event_data {
   role by;
   std::optional<instant> deadline_at;
 };
+/// Data of the public event order.placed.
+struct placed_data {
+  event_data order;
+  /// The earning, with the delivery fee. Empty in events of earlier versions.
+  std::optional<money> seller_gets;
+};
 /// Data of the public events about a parcel.
 struct shipment_data {
   event_data order;
   std::string carrier;
   std::string tracking_number;
 };
-RESALEHUB_DESCRIBE(sold_line, id, item, seller, line_total, paid, refunded_quantity,
-                   return_quantity)
-RESALEHUB_DESCRIBE(totals_view, items, discount, shipping, total, refunded, refundable)
+RESALEHUB_DESCRIBE(sold_line, id, item, seller, line_total, buyer_unit_price, buyer_line_total,
+                   paid, refunded_quantity, return_quantity)
+RESALEHUB_DESCRIBE(totals_view, items, discount, shipping, total, refunded, refundable, buyer_fee)
 RESALEHUB_DESCRIBE(fulfilment_view, method, address, shipment, pickup_code, pickup_tries_left)
 RESALEHUB_DESCRIBE(return_view, reason, rejection, shipment)
 RESALEHUB_DESCRIBE(timer_view, type, due_at)
@@ -395,7 +408,17 @@ RESALEHUB_DESCRIBE(view, id, order_group_id, checkout_id, payment_id, buyer_id, 
                    return_, dispute_id, timers, placed_at, version, allowed_actions)
 RESALEHUB_DESCRIBE(order_updated, order_id, status, allowed_actions)
 RESALEHUB_DESCRIBE_GROUP(event_data, buyer_id, seller_id, title, amount, by, deadline_at)
+RESALEHUB_DESCRIBE(placed_data, order, seller_gets)
 RESALEHUB_DESCRIBE(shipment_data, order, carrier, tracking_number)
+
+inline void fill_later_members(totals_view& totals) {
+  totals.buyer_fee.currency = totals.total.currency;
+}
+inline void fill_later_members(sold_line& line) {
+  if (line.buyer_unit_price != money{}) return;
+  line.buyer_unit_price = line.item.unit_price;
+  line.buyer_line_total = line.line_total;
+}
 
 /// Support that acts as the buyer must not see the code, which releases the order's money.
 inline void hide_from_support(fulfilment_view& shown) { shown.pickup_code.reset(); }
@@ -409,6 +432,7 @@ RESALEHUB_PROTOCOL(
                  client_reply<dispute::view, open_dispute>,
                  no_reply<place, report_payment, end_dispute, demand_refund, demand_return,
                           demand_replacement, remind, expire>>,
-    query_list<client_reply<view, read>, internal_reply<std::vector<history_entry>, read_history>>)
+    query_list<client_reply<view, read>, internal_reply<std::vector<history_entry>, read_history>,
+               internal_reply<state, read_amounts>>)
 
 }  // namespace resalehub::order

@@ -11,9 +11,9 @@ std::int64_t quantity_of(const quantities& items, std::uint32_t line_number) {
 
 quantities unrefunded_items(const state& s) {
   quantities items;
-  for (const auto& [number, item] : s.details.lines)
-    if (const auto left = item.quantity - quantity_of(s.refunded_items, number); left > 0)
-      items[number] = left;
+  for (const auto& line : s.details.lines)
+    if (const auto left = line.item.quantity - quantity_of(s.refunded_items, line.number); left > 0)
+      items[line.number] = left;
   return items;
 }
 
@@ -36,20 +36,29 @@ result<quantities> choose_items(const state& s,
   return chosen;
 }
 
-std::int64_t paid_for_line(const details& sold, const sale_line& line) {
-  const auto listed = line.item.unit_price.amount * line.item.quantity;
-  const auto discount = sold.discounts.find(line.number);
-  if (discount == sold.discounts.end()) return listed;
-  return listed - discount->second.seller - discount->second.marketplace;
-}
-
 namespace {
+
+line_discount discount_on(const details& sold, const sale_line& line) {
+  const auto found = sold.discounts.find(line.number);
+  return found == sold.discounts.end() ? line_discount{} : found->second;
+}
 
 std::int64_t returned_amount(const state& s) {
   return std::min(s.reported.refunded + s.reported.charged_back, s.details.total.amount);
 }
 
 }  // namespace
+
+std::int64_t paid_for_line(const details& sold, const sale_line& line) {
+  const auto [by_seller, by_marketplace] = discount_on(sold, line);
+  return buyer_unit_price(line).amount * line.item.quantity - by_seller - by_marketplace;
+}
+
+std::int64_t total_by_lines(const details& sold) {
+  auto total = sold.delivery_fee;
+  for (const auto& line : sold.lines) total += paid_for_line(sold, line);
+  return total;
+}
 
 std::int64_t pending_refunds(const state& s) {
   auto sum = s.reported.refunding;
@@ -81,20 +90,72 @@ bool is_fully_refunded(const state& s) {
   return s.details.total.amount == 0 ? unrefunded_items(s).empty() : refundable(s) == 0;
 }
 
-ledger::sale sale_of(const state& s) {
-  if (s.phase == phase::absent) return {};
+namespace {
+
+std::int64_t seller_fee_of(const details& sold, const std::vector<sale_line>& lines) {
+  const market::fee_formula commission{.percent_bp = sold.terms.commission_bp};
+  std::vector<market::sold_pieces> pieces;
+  pieces.reserve(lines.size());
+  for (const auto& line : lines)
+    pieces.push_back({.formula = line.fees ? line.fees->seller : commission,
+                      .quantity = line.item.quantity,
+                      .amount = line.item.unit_price.amount * line.item.quantity -
+                                discount_on(sold, line).seller});
+  return market::seller_fee(pieces);
+}
+
+std::int64_t buyer_fee_of(const std::vector<sale_line>& lines) {
+  std::int64_t fee = 0;
+  for (const auto& line : lines) fee += unit_buyer_fee(line) * line.item.quantity;
+  return fee;
+}
+
+/// Returns how much of the buyer's fee of `lines` has gone back. Returned money counts first for
+/// the refunded pieces, so each of them returns its own fee. Any further money, such as a goodwill
+/// refund or a chargeback, returns its share of the other pieces' fee.
+std::int64_t returned_buyer_fee(const state& s, const std::vector<sale_line>& lines) {
+  std::int64_t fee_of_refunded = 0;
+  for (const auto& line : lines)
+    fee_of_refunded += unit_buyer_fee(line) * quantity_of(s.refunded_items, line.number);
+  const auto fee_of_others = buyer_fee_of(lines) - fee_of_refunded;
+  if (fee_of_refunded == 0 && fee_of_others == 0) return 0;
+
+  std::int64_t paid_for_refunded = 0;
+  for (const auto& line : s.details.lines)
+    paid_for_refunded += paid_for_line(s.details, line) *
+                         quantity_of(s.refunded_items, line.number) / line.item.quantity;
+  const auto for_refunded = std::min(returned_amount(s), paid_for_refunded);
+  const auto for_others = returned_amount(s) - for_refunded;
+  const auto share = [](std::int64_t fee, std::int64_t part, std::int64_t whole) {
+    return part == whole ? fee : ledger::split(fee, {part, whole - part})[0];
+  };
+  const auto fee = share(fee_of_refunded, for_refunded, paid_for_refunded);
+  if (for_others == 0) return fee;
+  return fee + share(fee_of_others, for_others, s.details.total.amount - paid_for_refunded);
+}
+
+}  // namespace
+
+ledger::sale sale_with_fees_of(const state& s, const std::vector<sale_line>& lines) {
   const auto& sold = s.details;
   std::int64_t marketplace_discount = 0;
   for (const auto& [number, discount] : sold.discounts)
     marketplace_discount += discount.marketplace;
-  const auto sellers_price = sold.total.amount - sold.delivery_fee + marketplace_discount;
+  const auto fee = buyer_fee_of(lines);
+  const auto returned_fee = returned_buyer_fee(s, lines);
   return {.payment = sold.payment.value_or(payment_id{}),
           .seller = sold.seller,
-          .paid = sold.total,
+          .paid = {sold.total.amount - buyer_fee_of(sold.lines) + fee, sold.total.currency},
           .marketplace_discount = marketplace_discount,
-          .commission = ledger::commission_on(sellers_price, sold.terms.commission_bp),
-          .returned = returned_amount(s),
-          .is_undone = s.phase == phase::cancelled || s.phase == phase::refunded};
+          .commission = seller_fee_of(sold, lines),
+          .returned = returned_amount(s) - returned_buyer_fee(s, sold.lines) + returned_fee,
+          .is_undone = s.phase == phase::cancelled || s.phase == phase::refunded,
+          .buyer_fee = fee,
+          .returned_buyer_fee = returned_fee};
+}
+
+ledger::sale sale_of(const state& s) {
+  return s.phase == phase::absent ? ledger::sale{} : sale_with_fees_of(s, s.details.lines);
 }
 
 payment_phase payment_status_of(const state& s) {
@@ -109,12 +170,14 @@ totals_view totals_of(const state& s) {
   const auto& sold = s.details;
   const auto items = sum_line_totals(sold.lines).value();
   const auto unit = sold.total.currency;
+  const auto fee = buyer_fee_of(sold.lines);
   return {.items = items,
-          .discount = {items.amount + sold.delivery_fee - sold.total.amount, unit},
+          .discount = {items.amount + fee + sold.delivery_fee - sold.total.amount, unit},
           .shipping = {sold.delivery_fee, unit},
           .total = sold.total,
           .refunded = {returned_amount(s), unit},
-          .refundable = {refundable(s), unit}};
+          .refundable = {refundable(s), unit},
+          .buyer_fee = {fee, unit}};
 }
 
 }  // namespace resalehub::order

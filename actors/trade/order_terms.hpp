@@ -11,7 +11,8 @@
 namespace resalehub::order {
 
 struct terms {
-  std::int64_t commission_bp = 0;  ///< in hundredths of a percent
+  /// The seller's fee, in hundredths of a percent, for the lines without `sale_line::fees`.
+  std::int64_t commission_bp = 0;
   milliseconds ship_ms = std::chrono::days{14};
   milliseconds receive_ms = std::chrono::days{14};
   milliseconds return_ms = std::chrono::days{14};

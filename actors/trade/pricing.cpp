@@ -6,8 +6,10 @@
 
 namespace resalehub::pricing {
 
-// No sum in this file overflows, even with the most expensive shipping for every line.
-static_assert(money_amount_max * (line_quantity_max + 1) <
+// No sum in this file overflows, even with the highest fee and the most expensive shipping for
+// every line. A buyer's fee is at most the price and a fixed part, which is less than the highest
+// price.
+static_assert(money_amount_max * (3 * line_quantity_max + 1) <
               INT64_MAX / std::int64_t{sale_lines_max});
 
 const shipping_option* find_option(const shipping_options& options, shipping_method method) {
@@ -80,7 +82,11 @@ purchase_price price_purchase(const std::vector<sale_line>& lines,
   const money zero{0, in};
   purchase_price out{.orders = {},
                      .coupons = std::vector<discount_view>(coupons.size()),
-                     .totals = {.items = zero, .discount = zero, .shipping = zero, .total = zero}};
+                     .totals = {.items = zero,
+                                .discount = zero,
+                                .shipping = zero,
+                                .total = zero,
+                                .buyer_fee = zero}};
   std::vector<line_price> priced;
   for (const auto& line : lines) priced.push_back({.line = line});
   for (const bool of_seller : {true, false})
@@ -97,9 +103,11 @@ purchase_price price_purchase(const std::vector<sale_line>& lines,
   for (auto& one : priced) {
     auto& order = out.orders.try_emplace(one.line.item.seller_id, empty).first->second;
     const auto discount = one.seller_discount + one.marketplace_discount;
+    const auto fee = unit_buyer_fee(one.line) * one.line.item.quantity;
+    totals.buyer_fee.amount += fee;
     totals.items.amount += list_amount(one);
     totals.discount.amount += discount;
-    order.total.amount += list_amount(one) - discount;
+    order.total.amount += list_amount(one) + fee - discount;
     order.lines.push_back(std::move(one));
   }
   for (const auto& [seller, options, method] : shipments) {
@@ -109,7 +117,8 @@ purchase_price price_purchase(const std::vector<sale_line>& lines,
     order.total.amount += order.shipping.amount;
     totals.shipping.amount += order.shipping.amount;
   }
-  totals.total.amount = totals.items.amount - totals.discount.amount + totals.shipping.amount;
+  totals.total.amount = totals.items.amount + totals.buyer_fee.amount - totals.discount.amount +
+                        totals.shipping.amount;
   return out;
 }
 

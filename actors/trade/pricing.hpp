@@ -1,8 +1,9 @@
 #pragma once
 /// Prices a purchase and each of its orders. A seller's coupon applies first, to that seller's
-/// lines; the marketplace's coupon applies to what is left of all lines. Shipping is never
-/// discounted. Each discount is spread over its lines to the cent, so that a refund of a line is
-/// what was paid for it. All lines must have one currency. Pure functions, any thread.
+/// lines; the marketplace's coupon applies to what is left of all lines. Shipping and the
+/// buyer's fee are never discounted. Each discount is spread over its lines to the cent, so that a
+/// refund of a line is what was paid for it. All lines must have one currency. Pure functions, any
+/// thread.
 
 #include <vector>
 
@@ -39,14 +40,19 @@ struct totals_view {
   money items;
   money discount;
   money shipping;
-  money total;
+  money total;  ///< `items` + `buyer_fee` - `discount` + `shipping`
+  money buyer_fee;
 };
 struct discount_view {
   std::string code;
   money amount;  ///< 0 if the coupon does not apply
 };
-RESALEHUB_DESCRIBE(totals_view, items, discount, shipping, total)
+RESALEHUB_DESCRIBE(totals_view, items, discount, shipping, total, buyer_fee)
 RESALEHUB_DESCRIBE(discount_view, code, amount)
+
+inline void fill_later_members(totals_view& totals) {
+  totals.buyer_fee.currency = totals.total.currency;
+}
 
 struct purchase_price {
   std::map<user_id, order_price> orders;  ///< by seller

@@ -4,17 +4,31 @@
 
 namespace resalehub {
 
+std::int64_t unit_buyer_fee(const sale_line& line) {
+  return line.fees ? market::buyer_fee(*line.fees, line.item.unit_price.amount) : 0;
+}
+
+money buyer_unit_price(const sale_line& line) {
+  return {line.item.unit_price.amount + unit_buyer_fee(line), line.item.unit_price.currency};
+}
+
+line_view make_line_view(const sale_line& line) {
+  const auto with_fee = buyer_unit_price(line);
+  const auto total = multiply(line.item.unit_price, line.item.quantity);
+  const auto buyer_total = multiply(with_fee, line.item.quantity);
+  check(total && buyer_total, "price and quantity are bounded, so their product does not overflow");
+  return {.id = std::to_string(line.number),
+          .item = line.item,
+          .seller = {.id = line.item.seller_id},
+          .line_total = *total,
+          .buyer_unit_price = with_fee,
+          .buyer_line_total = *buyer_total};
+}
+
 std::vector<line_view> make_line_views(const std::vector<sale_line>& lines) {
   std::vector<line_view> views;
   views.reserve(lines.size());
-  for (const auto& line : lines) {
-    const auto total = multiply(line.item.unit_price, line.item.quantity);
-    check(total.has_value(), "price and quantity are bounded, so their product does not overflow");
-    views.push_back({.id = std::to_string(line.number),
-                     .item = line.item,
-                     .seller = {.id = line.item.seller_id},
-                     .line_total = *total});
-  }
+  for (const auto& line : lines) views.push_back(make_line_view(line));
   return views;
 }
 

@@ -8,6 +8,7 @@
 
 #include "actors/accounts/person.hpp"
 #include "actors/entity/ids.hpp"
+#include "actors/market/fee_formula.hpp"
 #include "base/described.hpp"
 #include "base/money.hpp"
 
@@ -29,20 +30,42 @@ RESALEHUB_DESCRIBE_GROUP(line_item, listing_id, seller_id, title, quantity, unit
 struct sale_line {
   std::uint32_t number;  ///< identifies the line in its cart and is never reused
   line_item item;
+  /// As at the start of the checkout. Empty in a cart, and in orders of earlier versions.
+  std::optional<std::string> category = {};
+  /// Empty: the seller pays `order::terms::commission_bp`, and the buyer no fee.
+  std::optional<market::listing_fees> fees = {};
+  static constexpr std::string_view packed_only_if_set[] = {"category", "fees"};
 };
-RESALEHUB_DESCRIBE(sale_line, number, item)
+RESALEHUB_DESCRIBE(sale_line, number, item, category, fees)
+
+/// Returns the buyer's fee for one piece, in minor units.
+std::int64_t unit_buyer_fee(const sale_line& line);
+/// Returns the price of one piece with the buyer's fee.
+money buyer_unit_price(const sale_line& line);
 
 struct line_view {
   std::string id;  ///< the number of the line as text
   line_item item;
   person seller;
   money line_total;
+  money buyer_unit_price;  ///< with the buyer's fee, like `buyer_line_total`
+  money buyer_line_total;
 };
-RESALEHUB_DESCRIBE(line_view, id, item, seller, line_total)
+RESALEHUB_DESCRIBE(line_view, id, item, seller, line_total, buyer_unit_price, buyer_line_total)
 
+/// A reply of data format 6, whose sales have no buyer's fee, lacks the members with that fee. The
+/// gateway calls `fill_later_members` for each part of a response whose type has such a function.
+inline void fill_later_members(line_view& line) {
+  if (line.buyer_unit_price != money{}) return;
+  line.buyer_unit_price = line.item.unit_price;
+  line.buyer_line_total = line.line_total;
+}
+
+line_view make_line_view(const sale_line& line);
 std::vector<line_view> make_line_views(const std::vector<sale_line>& lines);
 
-/// Returns the sum of all lines, or nothing if the currencies differ or the sum overflows.
+/// Returns the sum of all lines without fees, or nothing if the currencies differ or the sum
+/// overflows.
 std::optional<money> sum_line_totals(const std::vector<sale_line>& lines);
 
 }  // namespace resalehub

@@ -13,7 +13,7 @@
 #include "actors/promotion/campaign.hpp"
 #include "actors/trade/checkout.hpp"
 #include "actors/trade/offer.hpp"
-#include "actors/trade/order.hpp"
+#include "actors/trade/order_amounts.hpp"
 #include "actors/verify/comparisons.hpp"
 
 namespace resalehub::verify {
@@ -151,7 +151,9 @@ class market_checker final : public checker {
     const auto shares = ledger::shares_of(sale);
     const auto unit = sale.paid.currency.text();
     sums_.add_claim({id, posted_earning, unit}, shares.earning);
-    sums_.add_claim({id, posted_commission, unit}, shares.commission - shares.marketplace_discount);
+    sums_.add_claim({id, posted_commission, unit}, shares.fees() - shares.marketplace_discount);
+    expect(invariant::orders_paid, id, "the total", sale.paid.amount,
+           order::total_by_lines(s.details));
 
     const auto earned = earning::derive_id(sale.seller, id);
     sums_.add_claim({earned, booked_earning}, shares.earning, {id, earned});

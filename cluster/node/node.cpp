@@ -15,6 +15,7 @@
 #include "cluster/node/node_settings.hpp"
 #include "cluster/node/partition_actor.hpp"
 #include "cluster/node/peer_router_actor.hpp"
+#include "cluster/node/settings_follower.hpp"
 #include "cluster/node/ticker.hpp"
 
 namespace resalehub {
@@ -125,7 +126,7 @@ class real_node final : public node {
   const shared_partition_map& map() const override { return actors_->shared_context().map; }
   push_sink& broadcast() override { return actors_->broadcast(); }
   cluster_admin& admin() override { return *actors_; }
-  bool ready() const override { return actors_->ready(); }
+  bool ready() const override { return actors_->ready() && ports_.settings->is_loaded(); }
   std::string describe_outage() const override { return actors_->describe_outage(); }
   clock_guard& clock() override { return actors_->shared_context().clock; }
   void reload_certificates() override { links_->reload_certificates(); }
@@ -153,6 +154,7 @@ class real_node final : public node {
 
   node_options options_;
   node_ports ports_;
+  settings_follower settings_follower_{*ports_.settings, *ports_.pushes};
   std::unique_ptr<data_directory> directory_;
   std::unique_ptr<log_store> log_;
   std::unique_ptr<state_store> state_;
@@ -221,6 +223,8 @@ result<done> real_node::open() {
   links_->start(*actors_);
   start_membership_and_disk_checks();
   start_purges();
+  tickers_.emplace_back("settings", settings_follower::tick_interval,
+                        [this] { settings_follower_.tick(*actors_, ports_.clock->steady_now()); });
   return done{};
 }
 
@@ -293,9 +297,7 @@ void real_node::announce_new_market() const {
             {{"market", id},
              {"directory", options_.directory},
              {"payments", options_.actors.market.payments.text()}});
-  ports_.notify_operator(
-      "created the new, empty market " + id + " in " + options_.directory +
-      "; sign up in the shop, then run: resalehub ctl roles EMAIL administrator");
+  ports_.notify_operator("created the new, empty market " + id + " in " + options_.directory);
 }
 
 /// Opens the port for other nodes, and stores the addresses of this node in its join request.
@@ -339,7 +341,8 @@ node_actors_ports real_node::actor_ports() {
   ports.log = log_.get();
   ports.state = state_.get();
   ports.node_links = links_.get();
-  ports.watchers = ports_.pushes;
+  ports.watchers = &settings_follower_;
+  ports.settings = ports_.settings;
   ports.kinds = [kinds = ports_.kinds](kind_prefix prefix) {
     return prefix == controller_kind()->prefix ? controller_kind() : kinds(prefix);
   };

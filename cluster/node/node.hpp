@@ -19,11 +19,16 @@
 
 namespace resalehub {
 
+namespace market {
+class settings_copy;
+}
+
 struct node_ports {
   clock_port* clock;
   entropy_port* entropy;
   file_keys storage_keys;
-  push_sink* pushes;  ///< receives all pushes for clients of this node
+  push_sink* pushes;                ///< receives all pushes for clients of this node
+  market::settings_copy* settings;  ///< the node keeps it current
   /// Returns the entity kind with this prefix. The node itself adds the controller's kind.
   std::function<const entity_kind*(kind_prefix)> kinds;
   index_rule_lookup index_rules = nullptr;

@@ -69,6 +69,7 @@ node_context::node_context(const node_actors_options& given_options,
       leads(partitions_max),
       readable(partitions_max) {
   host.parts = options.parts;
+  host.settings = ports.settings;
   host.guard = &clock;
   publish_view(ports.known, {});
   host.external_ports.emplace(index_rows_port_name, &index_rows);
@@ -90,7 +91,8 @@ void node_context::start_storage_workers() {
                           .clock = *ports.clock,
                           .readable = readable,
                           .metrics = counters.all,
-                          .map = map},
+                          .map = map,
+                          .settings = host.settings},
       limits.pending_requests_max);
   writer = ports.make_writer(*ports.log, [this](std::vector<durable_append_notice> appends) {
     for (const auto& append : appends)

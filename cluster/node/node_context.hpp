@@ -48,6 +48,7 @@ struct node_actors_ports {
   std::function<const entity_kind*(kind_prefix)> kinds;
   index_rule_lookup index_rules = nullptr;
   std::map<std::string, external_port*> external_ports;
+  const settings_source* settings = nullptr;  ///< see `context::settings`
   std::function<std::unique_ptr<log_writer>(log_store&, durable_callback)> make_writer;
   std::function<std::unique_ptr<applier>(state_store&, std::size_t, applied_callback)> make_applier;
   std::function<std::unique_ptr<state_reader>(const state_store&)> make_reader;

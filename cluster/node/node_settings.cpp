@@ -62,7 +62,8 @@ market_parts new_cluster_parts(const options& set) {
 }
 
 payment_mode payment_mode_of(const options& set) {
-  if (*set.payments_provider == "sandbox") return {.provider = "sandbox", .mode = "sandbox"};
+  if (*set.payments_provider != "stripe")
+    return {.provider = *set.payments_provider, .mode = *set.payments_provider};
   const bool is_live = set.stripe_api_secret->find("k_live_") == 1;
   return {.provider = *set.payments_provider, .mode = is_live ? "live" : "test"};
 }

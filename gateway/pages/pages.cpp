@@ -2,11 +2,13 @@
 
 #include "actors/catalog/listing.hpp"
 #include "actors/catalog/picture.hpp"
+#include "actors/market/fees.hpp"
 #include "actors/ports/bucket.hpp"
 #include "base/check.hpp"
 #include "base/utf8.hpp"
 #include "gateway/api/catalog/listing_search.hpp"
 #include "gateway/api/shared/html.hpp"
+#include "gateway/pages/market_look.hpp"
 #include "gateway/pages/web_files.hpp"
 #include "gateway/routing/content_negotiation.hpp"
 #include "gateway/routing/request_context.hpp"
@@ -24,8 +26,9 @@ constexpr std::uint32_t sitemap_listings_max = 1000;
 /// card form (https://docs.stripe.com/security/guide). All pages allow it, because the browser
 /// reaches the checkout without a new document. React sets styles through the DOM, which is
 /// allowed.
-std::string security_policy(const gateway_services& shared) {
-  std::string sources = "connect-src 'self'";
+std::string security_policy(const gateway_services& shared,
+                            const market::active_settings& settings) {
+  auto sources = "style-src 'self' " + palette_style_source(settings) + "; connect-src 'self'";
   if (shared.ports.bucket != nullptr) sources += ' ' + shared.ports.bucket->origin();  // uploads
   if (!shared.options.set->stripe_publishable_key->empty())
     sources +=
@@ -67,43 +70,77 @@ http_response file_response(const http_request& request, const web_file& file) {
 
 /// The metadata in a page's head, for search engines and for previews in messengers.
 struct page_head {
+  std::string_view type;  ///< of Open Graph
   std::string title;
   std::string description;
   std::string picture_path;
 };
 
-/// Returns index.html with this head. The browser then renders the page that the address names.
+std::string preview_elements(const page_head& head, const http_request& request) {
+  const auto title = escape_html(head.title);
+  const auto description = escape_html(head.description);
+  const auto site = escape_html(site_base_url(request));
+  std::string elements = "<title>" + title + "</title>";
+  elements += "<meta name=\"description\" content=\"" + description + "\">";
+  elements += "<meta property=\"og:type\" content=\"" + std::string{head.type} + "\">";
+  elements += "<meta property=\"og:title\" content=\"" + title + "\">";
+  elements += "<meta property=\"og:description\" content=\"" + description + "\">";
+  elements += "<meta property=\"og:url\" content=\"" + site + escape_html(request.path) + "\">";
+  if (!head.picture_path.empty())
+    elements += "<meta property=\"og:image\" content=\"" + site + head.picture_path + "\">";
+  return elements;
+}
+
+page_head head_of_market(const market::active_settings& settings, std::string_view language) {
+  const auto& document = settings.document();
+  return {.type = "website",
+          .title = document.name.value,
+          .description = std::string{settings.translate(document.slogan, language)},
+          .picture_path = document.logo ? market::picture_path(*document.logo) : ""};
+}
+
+/// Replaces the first part of index.html from `begin` to `end`, with both.
+void replace_in_page(std::string& page, std::string_view begin, std::string_view end,
+                     const std::string& replacement) {
+  const auto from = page.find(begin);
+  const auto to = page.find(end, from);
+  check(to != std::string::npos, "index.html has the elements that the server replaces");
+  page.replace(from, to + end.size() - from, replacement);
+}
+
+/// Returns index.html with this head, or else with that of the market. The browser then renders the
+/// page that the address names.
 http_response page_response(const loop_state& loop, const http_request& request, int status,
                             const std::optional<page_head>& head) {
   const auto& stripe_key = *loop.shared.options.set->stripe_publishable_key;
+  const auto settings = loop.shared.settings();
+  const auto& language = choose_page_language(*settings, request);
   const auto* index = find_web_file("/index.html");
   check(index != nullptr, "the web build has an index.html");
   http_response out{.status = status, .content_type = "text/html; charset=utf-8", .route = "pages"};
   out.fields = {{"Cache-Control", "no-cache"},
-                {"Content-Security-Policy", security_policy(loop.shared)},
+                {"Content-Security-Policy", security_policy(loop.shared, *settings)},
                 {"Referrer-Policy", "strict-origin-when-cross-origin"}};
-  out.body = index->content;
+  auto elements =
+      preview_elements(head ? *head : head_of_market(*settings, language.code.value), request);
+  elements += market_elements(*settings, language);
   if (!stripe_key.empty())
-    out.body.insert(out.body.find("</head>"),
-                    "<meta name=\"stripe-key\" content=\"" + escape_html(stripe_key) + "\">");
-  if (!head) return out;
-  const auto title_begin = out.body.find("<title>");
-  const auto title_end = out.body.find("</title>");
-  check(title_begin != std::string::npos && title_end != std::string::npos,
-        "index.html has a title");
-  const auto title = escape_html(head->title);
-  const auto description = escape_html(head->description);
-  const auto site = escape_html(site_base_url(request));
-  std::string elements = "<title>" + title + "</title>";
-  elements += "<meta name=\"description\" content=\"" + description + "\">";
-  elements += "<meta property=\"og:type\" content=\"product\">";
-  elements += "<meta property=\"og:title\" content=\"" + title + "\">";
-  elements += "<meta property=\"og:description\" content=\"" + description + "\">";
-  elements += "<meta property=\"og:url\" content=\"" + site + escape_html(request.path) + "\">";
-  if (!head->picture_path.empty())
-    elements += "<meta property=\"og:image\" content=\"" + site + head->picture_path + "\">";
-  out.body.replace(title_begin, title_end + std::string_view{"</title>"}.size() - title_begin,
-                   elements);
+    elements += "<meta name=\"stripe-key\" content=\"" + escape_html(stripe_key) + "\">";
+  out.body = index->content;
+  replace_in_page(out.body, "<html", ">", "<html lang=\"" + language.code.value + "\">");
+  replace_in_page(out.body, "<title>", "</title>", elements);
+  return out;
+}
+
+/// Returns the manifest or the default icon.
+http_response look_response(const loop_state& loop, const http_request& request) {
+  const auto settings = loop.shared.settings();
+  const bool is_icon = request.path == default_icon_path;
+  http_response out{.content_type = is_icon ? "image/svg+xml" : "application/manifest+json",
+                    .route = "pages"};
+  out.fields = {{"Cache-Control", "no-cache"}};
+  out.body = is_icon ? default_icon_svg(*settings)
+                     : manifest_json(*settings, choose_page_language(*settings, request));
   return out;
 }
 
@@ -127,8 +164,11 @@ task<http_response> listing_page_response(loop_state& loop, const http_request& 
     co_return page_response(loop, request, is_missing ? 404 : 200, std::nullopt);
   }
   const auto& details = shown->details;
+  const auto price =
+      market::buyer_price(*loop.shared.settings(), details.category.value, details.price.value);
   page_head head{
-      .title = details.title.value + " · " + to_text(details.price.value),
+      .type = "product",
+      .title = details.title.value + " · " + to_text(price),
       .description = std::string{utf8_prefix(details.description.value, description_bytes_max)},
       .picture_path = category_picture_path(details.category.value)};
   if (details.images && !details.images->empty())
@@ -164,6 +204,7 @@ http_response robots_response(const http_request& request) {
   // Search engines render the pages, which load their content from the allowed routes.
   out.body =
       "User-agent: *\nAllow: /v1/listings\nAllow: /v1/categories\nAllow: /v1/users\n"
+      "Allow: /v1/market\n"
       "Disallow: /v1/\nSitemap: " +
       site_base_url(request) + "/sitemap.xml\n";
   return out;
@@ -186,6 +227,7 @@ task<std::optional<http_response>> try_make_web_response(loop_state& loop,
   if (path == "/" || path == "/index.html")
     co_return page_response(loop, request, 200, std::nullopt);
   if (path == console_page_path) co_return std::nullopt;
+  if (path == manifest_path || path == default_icon_path) co_return look_response(loop, request);
   if (path == "/robots.txt") co_return robots_response(request);
   if (path == "/sitemap.xml") co_return co_await sitemap_response(loop, request);
   if (path.starts_with(listing_path)) co_return co_await listing_page_response(loop, request);

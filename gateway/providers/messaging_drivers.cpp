@@ -81,7 +81,7 @@ class messaging_driver final : public external_port {
 
  private:
   result<client_request> make_request(const messaging::outgoing_message& message) const {
-    const auto rendered = renderer_.render(message, parts_.keys);
+    const auto rendered = renderer_.render(message, *parts_.settings.current(), parts_.keys);
     if (message.channel == messaging::channel::email) return make_mail_request(rendered);
     if (message.channel == messaging::channel::sms) return make_sms_request(rendered);
     return make_push_request(rendered, message.keys.value_or(messaging::push_keys{}));

@@ -5,6 +5,7 @@
 
 #include <memory>
 
+#include "actors/entity/settings_source.hpp"
 #include "actors/ports/messaging.hpp"
 #include "actors/runtime/request.hpp"
 #include "config/options.hpp"
@@ -15,6 +16,7 @@ namespace resalehub {
 
 struct messaging_driver_parts {
   const options& set;
+  const settings_source& settings;
   const clock_port& clock;
   entropy_port& entropy;
   async_client& client;

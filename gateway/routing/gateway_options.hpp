@@ -9,7 +9,6 @@
 
 #include "actors/ports/psp.hpp"
 #include "actors/trade/order_terms.hpp"
-#include "base/money.hpp"
 #include "cluster/placement/preference.hpp"
 #include "config/options.hpp"
 #include "gateway/auth/access_token.hpp"
@@ -19,7 +18,6 @@
 
 namespace resalehub {
 
-class category_tree;
 struct message_renderer;
 
 struct gateway_options {
@@ -36,8 +34,6 @@ struct gateway_options {
   /// Limit for the rows read to fill one page of a filtered list.
   std::size_t list_rows_max = 20'000;
   std::shared_ptr<const message_renderer> messages;
-  std::shared_ptr<const category_tree> categories;
-  currency main_currency;  ///< currency for price filters of requests that name no currency
 
   rate_rules rates;
   psp::webhook_reader psp_webhooks;

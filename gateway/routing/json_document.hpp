@@ -1,7 +1,7 @@
 #pragma once
 /// The body of a response as a typed value. A handler returns it; the dispatcher fills in the names
-/// of people, removes what support may not see, and then writes the JSON, once. Used by the
-/// request's coroutine only.
+/// of people and what follows from the market's settings, removes what support may not see, and
+/// then writes the JSON, once. Used by the request's coroutine only.
 
 #include <memory>
 #include <optional>
@@ -10,6 +10,7 @@
 
 #include "actors/accounts/person.hpp"
 #include "actors/accounts/rating.hpp"
+#include "actors/entity/settings_source.hpp"
 #include "base/described_parts.hpp"
 #include "base/json.hpp"
 
@@ -32,10 +33,26 @@ class json_document {
 };
 using document_ptr = std::shared_ptr<json_document>;
 
-/// Collects the people of a document. If support acts as a user, it calls `hide_from_support` for
-/// each part whose type has such a function.
+template <class T>
+concept hidden_from_support = requires(T& part) {
+  hide_from_support(part);
+};
+template <class T>
+concept shown_by_settings = requires(T& part, const market::active_settings& settings) {
+  show_by_settings(part, settings);
+};
+template <class T>
+concept has_later_members = requires(T& part) {
+  fill_later_members(part);
+};
+
+/// Collects the people of a document, and calls `show_by_settings` for each part whose type has
+/// such a function. If support acts as a user, it calls `hide_from_support` in the same way.
+/// `fill_later_members` completes a reply that a node of the previous version has made.
 struct document_reader {
   bool is_support = false;
+  settings_pointer settings = {};
+  bool has_used_settings = false;
   std::vector<person*> people = {};
   std::vector<rated_seller*> sellers = {};
 
@@ -43,8 +60,17 @@ struct document_reader {
   void visit(rated_seller& one) { sellers.push_back(&one); }
   void visit(document_ptr& part) { part->prepare_for(*this); }
   template <class T>
-  auto visit(T& part) const -> decltype(hide_from_support(part)) {
-    if (is_support) hide_from_support(part);
+  requires hidden_from_support<T> || shown_by_settings<T> || has_later_members<T>
+  void visit(T& part) {
+    if constexpr (has_later_members<T>) fill_later_members(part);
+    if constexpr (hidden_from_support<T>)
+      if (is_support) hide_from_support(part);
+    if constexpr (shown_by_settings<T>) {
+      if (settings) show_by_settings(part, *settings);
+      has_used_settings = true;
+    }
+    if constexpr (shown_by_settings<T> || has_later_members<T>)
+      declared_members_of<T>.for_each([&](auto member) { visit_parts(member.of(&part), *this); });
   }
 };
 

@@ -4,6 +4,7 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/use_awaitable.hpp>
 
+#include "actors/market/settings_copy.hpp"
 #include "base/check.hpp"
 
 namespace resalehub {
@@ -33,6 +34,8 @@ task<rate_limit_result> take_rate_permit_on_this_loop(loop_state& loop, rate_cla
 }
 
 }  // namespace
+
+settings_pointer gateway_services::settings() const { return ports.settings.current(); }
 
 loop_state& gateway_services::loop_of(const loop_executor& executor) const {
   for (const auto& loop : loops)

@@ -27,6 +27,9 @@ class object_bucket;
 class picture_decoder;
 class worker_pool;
 struct loop_state;
+namespace market {
+class settings_copy;
+}
 namespace moderation {
 class rule_matcher;
 }
@@ -50,6 +53,7 @@ struct gateway_ports {
   clock_port& clock;
   entropy_port& entropy;
   node_status& node;
+  market::settings_copy& settings;
   object_bucket* bucket = nullptr;   ///< null: s3.url is not set
   cluster_admin* cluster = nullptr;  ///< null: the node has no admin listener
   const shared_partition_map& partitions = single_partition_map();
@@ -59,6 +63,8 @@ struct gateway_ports {
   /// Asks `resalehub up` for another node. Returns false if it does not run this node.
   std::function<bool()> start_node = [] { return false; };
   request_tracer* tracer = nullptr;  ///< null: otlp.url is not set
+  /// Looks for a backup in backup.location. It blocks, so do not call it on a loop.
+  std::function<bool()> has_backup = [] { return false; };
 };
 
 struct gateway_services {
@@ -73,6 +79,8 @@ struct gateway_services {
 
   loop_state& first_loop() const { return *loops.front(); }
   loop_state& loop_of(const loop_executor& executor) const;
+  /// Returns the node's copy of the market's settings, which is never null.
+  settings_pointer settings() const;
   instant now() const { return ports.clock.now(); }
   /// Returns the time at which a request that arrives now times out.
   steady_instant deadline() const {

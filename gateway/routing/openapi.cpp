@@ -78,7 +78,10 @@ std::string schema_of(const parameter_spec& row) {
   if (!row.default_value.empty())
     out += R"(,"default":)" + (row.kind == parameter_kind::integer ? std::string{row.default_value}
                                                                    : to_json(row.default_value));
-  return out + "}";
+  out += '}';
+  if (row.times_max == 1) return out;
+  return R"({"type":"array","maxItems":)" + std::to_string(row.times_max) + R"(,"items":)" + out +
+         "}";
 }
 
 std::string path_parameter_of(std::string_view name, const api_resource& group) {

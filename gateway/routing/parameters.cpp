@@ -10,7 +10,7 @@
 namespace resalehub {
 namespace {
 
-constexpr std::size_t word_size_max = 200;
+constexpr std::size_t shown_name_bytes_max = 200;
 
 /// Turns "a|b|c" into "a, b, c".
 std::string join_choices(std::string_view choices) {
@@ -36,9 +36,9 @@ std::optional<problem> check_parameter(const parameter_spec& row, std::string_vi
       const bool visible = std::none_of(value.begin(), value.end(), [](char c) {
         return static_cast<unsigned char>(c) < 0x20 || c == 0x7f;
       });
-      if (value.size() > word_size_max || !visible)
+      if (value.size() > row.word_bytes_max || !visible)
         return parameter_problem(row.name, "Give the parameter " + std::string{row.name} +
-                                               " 1 to " + std::to_string(word_size_max) +
+                                               " 1 to " + std::to_string(row.word_bytes_max) +
                                                " visible characters.");
       return std::nullopt;
     }
@@ -63,6 +63,13 @@ std::optional<problem> check_parameter(const parameter_spec& row, std::string_vi
     }
   }
   return std::nullopt;
+}
+
+problem repetition_problem(const parameter_spec& row) {
+  const auto times =
+      row.times_max == 1 ? "only once" : "at most " + std::to_string(row.times_max) + " times";
+  return parameter_problem(row.name,
+                           "Give the parameter " + std::string{row.name} + " " + times + ".");
 }
 
 }  // namespace
@@ -133,10 +140,9 @@ result<parameters> read_parameters(std::string_view query, const parameter_specs
     if (row == rows.end())
       return problem{code::unknown_parameter,
                      "This address does not have one of the query parameters: see errors."}
-          .at("?" + std::string{utf8_prefix(*name, word_size_max)}, code::unknown_parameter,
+          .at("?" + std::string{utf8_prefix(*name, shown_name_bytes_max)}, code::unknown_parameter,
               "This address has no such parameter. Leave it out.");
-    if (out.text_value(*name))
-      return parameter_problem(*name, "Give the parameter " + *name + " only once.");
+    if (out.text_values(*name).size() >= row->times_max) return repetition_problem(*row);
     // An empty parameter counts as missing, because HTML forms also send their empty fields.
     if (value->empty()) continue;
     TRY_VOID(check_parameter(*row, *value));
@@ -152,6 +158,13 @@ std::optional<std::string_view> parameters::text_value(std::string_view name) co
   for (const auto& [known, value] : given_)
     if (known == name) return value;
   return std::nullopt;
+}
+
+std::vector<std::string_view> parameters::text_values(std::string_view name) const {
+  std::vector<std::string_view> values;
+  for (const auto& [known, value] : given_)
+    if (known == name) values.emplace_back(value);
+  return values;
 }
 
 std::optional<std::int64_t> parameters::integer_value(std::string_view name) const {

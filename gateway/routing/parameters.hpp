@@ -1,7 +1,7 @@
 #pragma once
-/// Query parameters: what a route declares, and what a request has. A request with an unknown,
-/// repeated or invalid parameter is refused with the parameter's name. An empty parameter counts as
-/// missing. Pure functions, any thread.
+/// Query parameters: what a route declares, and what a request has. A request with an unknown
+/// or invalid parameter, or one that it repeats too often, is refused with the parameter's name. An
+/// empty parameter counts as missing. Pure functions, any thread.
 
 #include <cstdint>
 #include <optional>
@@ -17,7 +17,7 @@ namespace resalehub {
 inline constexpr std::size_t opaque_size_max = 2048;
 
 enum class parameter_kind : std::uint8_t {
-  word,     ///< a text of 1 to 200 characters, no control characters
+  word,     ///< a text of 1 to `word_bytes_max` bytes, no control characters
   opaque,   ///< a cursor or ticket that the server issued: only its length is checked here
   choice,   ///< the value must be one of the parameter's `choices`
   integer,  ///< a whole number from `low` to `high`, inclusive
@@ -31,6 +31,8 @@ struct parameter_spec {
   std::int64_t low = 0;
   std::int64_t high = 0;
   std::string_view default_value{};  ///< value used if the request does not have the parameter
+  std::size_t word_bytes_max = 200;
+  std::size_t times_max = 1;  ///< how often a request may have the parameter
 };
 using parameter_specs = std::vector<parameter_spec>;
 
@@ -38,6 +40,8 @@ using parameter_specs = std::vector<parameter_spec>;
 class parameters {
  public:
   std::optional<std::string_view> text_value(std::string_view name) const;
+  /// Returns all values of a parameter that may be repeated, in the order of the request.
+  std::vector<std::string_view> text_values(std::string_view name) const;
   std::optional<std::int64_t> integer_value(std::string_view name) const;
   /// Returns the filters and the sort order of a list as one text; a cursor is valid only for this
   /// text. The order of the parameters does not matter, and `cursor` and `limit` are left out.

@@ -247,12 +247,15 @@ task<http_response> request_dispatcher::dispatch(http_request& request) {
     auto outcome = co_await context.row.handler.run(context);
     response = outcome ? *std::move(outcome) : to_response(outcome.problem(), request);
   }
-  apply_if_none_match(context, response);
+  document_reader reader{.is_support = context.rights.support.has_value(),
+                         .settings = response.document ? shared_.settings() : nullptr};
+  if (response.document) response.document->prepare_for(reader);
+  // The ETag is the entity's version, which stays the same when the owner changes a fee.
+  if (!reader.has_used_settings || reader.settings->revision() == 0)
+    apply_if_none_match(context, response);
   add_route_headers(context, limit, response);
   if (response.content_type.starts_with("image/")) co_return response;  // its bytes must not change
   if (const auto document = std::exchange(response.document, {})) {
-    document_reader reader{.is_support = context.rights.support.has_value()};
-    document->prepare_for(reader);
     auto* age = context.age ? &context.age : nullptr;
     const auto unnamed_people = fill_in_cached_names(loop, reader);
     if (!unnamed_people.empty()) co_await fill_in_missing_names(loop, unnamed_people, reader, age);

@@ -121,6 +121,8 @@ struct route {
   /// Respond with 304 if If-None-Match has the current ETag. Set this only if every change of the
   /// response also changes the version.
   bool supports_if_none_match = false;
+  /// The route changes a resource with a version, although its path names none.
+  bool has_version = false;
   /// The route reads or changes the caller's own user entity, not one that the path names.
   bool addresses_caller = false;
   /// The route returns a fixed page without data. It needs no admin token, which a browser cannot
@@ -161,7 +163,7 @@ struct route {
   }
   /// Returns whether the route concerns an existing entity, whose version If-Match can name.
   bool accepts_if_match() const {
-    return addresses_caller || at.pattern.find('{') != std::string_view::npos;
+    return has_version || addresses_caller || at.pattern.find('{') != std::string_view::npos;
   }
 };
 

@@ -6,6 +6,8 @@ resalehub_test(actors
   accounts/one_time_code_test.cpp
   accounts/user_test.cpp
   catalog/import_job_test.cpp
+  catalog/listing_ads_test.cpp
+  catalog/listing_fields_test.cpp
   catalog/listing_test.cpp
   catalog/picture_test.cpp
   catalog/question_test.cpp
@@ -23,7 +25,10 @@ resalehub_test(actors
   integration/consumer_test.cpp
   integration/event_log_test.cpp
   integration/webhook_endpoint_test.cpp
-  market/category_tree_test.cpp
+  market/market_test.cpp
+  market/fees_test.cpp
+  market/presets_test.cpp
+  market/settings_test.cpp
   money/balance_test.cpp
   money/earning_test.cpp
   money/ledger_test.cpp

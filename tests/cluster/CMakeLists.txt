@@ -1,6 +1,7 @@
 resalehub_test(cluster
   node/idle_partitions_test.cpp
   node/request_forwarder_test.cpp
+  node/settings_follower_test.cpp
   raft/raft_group_test.cpp
   raft/raft_invalid_messages_test.cpp
   raft/raft_membership_test.cpp

@@ -15,11 +15,15 @@ resalehub_test(gateway
   api/accounts/sessions_test.cpp
   api/catalog/market_test.cpp
   api/catalog/questions_test.cpp
+  api/catalog/search_fields_test.cpp
   api/catalog/wishes_test.cpp
   api/community/chat_test.cpp
   api/live/live_connection_test.cpp
   api/live/live_messages_test.cpp
   api/money/payments_test.cpp
+  api/shared/message_catalog_test.cpp
+  api/shared/message_checks_test.cpp
+  api/shared/message_renderer_test.cpp
   api/shared/message_texts_test.cpp
   api/staff/access_test.cpp
   api/staff/moderation_test.cpp

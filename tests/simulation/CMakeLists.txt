@@ -60,6 +60,7 @@ add_library(resalehub_simulated_cluster STATIC
   workloads/bargain_workload.cpp
   workloads/bicycle_workload.cpp
   workloads/cart_workload.cpp
+  workloads/changing_fees.cpp
   workloads/client_workload.cpp
   workloads/deadline_workload.cpp
   workloads/email_workload.cpp

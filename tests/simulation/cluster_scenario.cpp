@@ -21,7 +21,7 @@ const entity_kind* kinds(kind_prefix prefix) {
 run_options draw_cluster_options(std::uint64_t seed) {
   std::array<std::string_view, workload_rows.size()> names;
   for (std::size_t n = 0; n < names.size(); ++n) names[n] = workload_rows[n].name;
-  return draw_options(seed, std::span{names}.subspan(2));
+  return draw_options(seed, std::span{names}.subspan(undrawn_workloads));
 }
 
 /// The last applied entry and a hash of all rows of a replica.

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "actors/entity_kinds.hpp"
+#include "actors/market/presets.hpp"
 #include "actors/runtime/ports/sandbox_ports.hpp"
 #include "base/message_pack.hpp"
 #include "storage/file_keys.hpp"
@@ -73,6 +74,8 @@ process::process(const process_environment& environment, const process_machine& 
   install_storage_failure_handler();
   const process_scope scope(*this);
   ++persisted_.incarnation;
+  if (environment.has_settings)
+    settings_ = std::make_unique<market::settings_copy>(market::default_settings());
   open_stores(environment);
   if (!failure_.empty()) return;
   links_ = std::make_unique<simulated_links>(
@@ -156,6 +159,7 @@ node_actors_ports process::ports_for(const process_environment& environment) {
   ports.state = state_.get();
   ports.node_links = links_.get();
   ports.kinds = environment.kinds;
+  ports.settings = settings_.get();
   ports.index_rules = find_index_rule;
   ports.external_ports = external_ports;
   ports.make_writer = [this](log_store& store, durable_callback durable) {

@@ -9,6 +9,7 @@
 #include <memory>
 #include <string>
 
+#include "actors/market/settings_copy.hpp"
 #include "cluster/node/node_actors.hpp"
 #include "tests/simulation/log_checker.hpp"
 #include "tests/simulation/node_clock.hpp"
@@ -57,6 +58,7 @@ struct process_environment {
   std::function<const entity_kind*(kind_prefix)> kinds;
   store_options stores;  ///< without directory and disk
   node_hooks hooks;
+  bool has_settings = false;  ///< otherwise the rules see no settings of the market
 };
 
 /// The parts of a machine that outlive its processes.
@@ -89,6 +91,8 @@ class process {
 
   node_actors& actors() { return *actors_; }
   state_store& state() { return *state_; }
+  /// Needs `has_settings`. Nothing follows the `market` entity: a workload installs the revisions.
+  market::settings_copy& settings() { return *settings_; }
   /// Calls a function that uses the stores. Returns false if the disk failed; then the process must
   /// end.
   bool use_stores(const std::function<void()>& what);
@@ -115,6 +119,7 @@ class process {
   const node_hooks& hooks_;
   std::string failure_;
   seeded_entropy entropy_;
+  std::unique_ptr<market::settings_copy> settings_;
   std::unique_ptr<simulated_links> links_;
   std::unique_ptr<log_store> log_;
   std::unique_ptr<state_store> state_;

@@ -46,7 +46,9 @@ gateway_options gateway_fixture::fast_test_options() {
   return options;
 }
 
-gateway_fixture::gateway_fixture(gateway_options options) : options_(std::move(options)) {
+gateway_fixture::gateway_fixture(gateway_options options)
+    : settings(*default_settings_of(*options.set)), options_(std::move(options)) {
+  market.settings = &settings;
   create_gateway();
 }
 
@@ -59,8 +61,8 @@ void gateway_fixture::create_gateway() {
   secret_key secret;
   secret.fill(9);
   tested_gateway =
-      std::make_unique<gateway>(options_, gateway_ports{market, clock, entropy, node}, secret,
-                                std::vector<loop_executor>{loop.get_executor()});
+      std::make_unique<gateway>(options_, gateway_ports{market, clock, entropy, node, settings},
+                                secret, std::vector<loop_executor>{loop.get_executor()});
   market.pushes = &tested_gateway->pushes();
 }
 

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "actors/market/settings_copy.hpp"
 #include "gateway/gateway.hpp"
 #include "tests/support/in_memory_entities.hpp"
 
@@ -123,6 +124,7 @@ class gateway_fixture {
   manual_clock clock;
   counted_entropy entropy;
   fake_node_status node;
+  resalehub::market::settings_copy settings;
   in_memory_entities market{clock};
   boost::asio::io_context loop;
   std::unique_ptr<gateway> tested_gateway;

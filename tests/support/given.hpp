@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "actors/entity/typed_entity.hpp"
+#include "actors/market/active_settings.hpp"
 
 /// Declares the rules of the entity in whose namespace this stands. They are defined in the
 /// entity's source, and its protocol declares only some of them.
@@ -150,6 +151,10 @@ class given {
 
   given& at(instant now) { return now_ = now, *this; }
   given& with_request_id(const request_id& request) { return request_ = request, *this; }
+  given& in_market(market::market_settings document, std::uint64_t revision = 1) {
+    settings_ = std::make_shared<const market::active_settings>(std::move(document), revision);
+    return *this;
+  }
 
   command_outcome<State, Event> when(const entity_id& caller, const Command& c) const {
     return {state_, call_decide(state_, c, context_of(caller))};
@@ -174,7 +179,8 @@ class given {
             .now = now_,
             .request = request_,
             .version = state_.version,
-            .random_bits = 42};
+            .random_bits = 42,
+            .settings = settings_};
   }
 
  private:
@@ -182,6 +188,7 @@ class given {
   State state_{};
   instant now_ = noon;
   request_id request_ = nth_request(1);
+  settings_pointer settings_;
 };
 
 }  // namespace resalehub::given_words

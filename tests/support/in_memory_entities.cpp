@@ -68,7 +68,8 @@ result<answer> in_memory_entities::outcome_of(const resalehub::request_envelope&
               .version = there->version,
               .random_bits = ++counter_,
               .expected_version = request.expected_version,
-              .format = format};
+              .format = format,
+              .settings = settings ? settings->current() : nullptr};
   if (request.mode == request_mode::query) {
     auto answered = there->entity->ask(request.body, ctx);
     if (answered) answered->version = there->version;
@@ -253,6 +254,7 @@ listed_row in_memory_entities::search_listings(const std::string& packed_request
   for (const auto& [place, row] : rows_)
     if (auction::bid one{}; place.first == auction::bids_index && unpack(row.value, one))
       index.put_bid(0, one);
+  if (settings != nullptr) index.use_settings(settings->current());
   search::request wanted;
   check(unpack(packed_request, wanted), "a search can be read");
   const auto read = [&](auto, const listing_id& id) { return listings.at(id); };

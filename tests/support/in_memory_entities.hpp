@@ -26,11 +26,13 @@ class in_memory_entities final : public entity_router {
 
   void send(resalehub::request_envelope request) override;
   void list(scan request) override;
+  std::uint32_t cluster_format() const override { return format; }
 
   /// Handles the timers that are due.
   void fire_timers();
 
   push_sink* pushes = nullptr;
+  const settings_source* settings = nullptr;
   std::uint32_t format = data_format;  ///< of the cluster
   std::function<void()> before_rows;   ///< called once, before the next list is read
   std::set<kind_prefix> unavailable;   ///< requests to these kinds get `unavailable_code`

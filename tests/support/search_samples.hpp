@@ -6,6 +6,7 @@
 #include <cmath>
 #include <map>
 #include <random>
+#include <utility>
 
 #include "actors/entity/row_key.hpp"
 #include "search/matcher.hpp"
@@ -101,22 +102,51 @@ class search_samples {
 
 using documents_by_id = std::map<listing_id, search::document>;
 
+/// Counts each field of the listing whose other fields pass their filters.
+inline void count_fields(const search::card& listing, const search::request& wanted,
+                         const std::vector<std::string>& failed_fields, search::results& found) {
+  const auto& values = search::fields_of(listing);
+  for (const auto& id : wanted.counted_fields) {
+    if (!values.contains(id) || std::ranges::count(failed_fields, id) < std::ssize(failed_fields))
+      continue;
+    for (const auto& value : search::facet_values_of(values.at(id))) {
+      ++found.facets.fields[id][search::facet_text(value)];
+      if (std::holds_alternative<market::field_number>(value))
+        ++found.field_numbers[id][search::facet_text(value)];
+    }
+  }
+}
+
 /// Answers a search without an index.
-inline search::results scan_documents(const documents_by_id& all, const search::request& wanted) {
-  const search::matcher matcher{wanted};
+inline search::results scan_documents(const documents_by_id& all, const search::request& wanted,
+                                      const market::active_settings* settings = nullptr) {
+  const auto field_filters = search::matcher{wanted}.field_filters();
+  auto without_fields = wanted;
+  without_fields.criteria.fields.reset();
+  const search::matcher matcher{without_fields};
   search::results found;
+  if (wanted.with_counts)
+    for (const auto& id : wanted.counted_fields) found.facets.fields[id] = {};
   for (const auto& [id, one] : all) {
-    const auto score = matcher.score(one);
+    const auto score = matcher.score(one, settings);
     if (!score) continue;
+    std::vector<std::string> failed_fields;
+    for (const auto& filter : field_filters)
+      if (!filter.accepts(search::fields_of(one.card))) failed_fields.push_back(filter.field);
+    if (wanted.with_counts) count_fields(one.card, wanted, failed_fields, found);
+    if (!failed_fields.empty()) continue;
     const auto rank = matcher.rank(search::attributes_of(one.card, one.created_at), *score);
     const auto key = row_key::ascending(rank) + row_key::of_id(id);
     if (key > wanted.after) found.hits.push_back({.key = key, .id = id});
     if (!wanted.with_counts) continue;
     ++found.total;
     ++found.facets.condition[std::string{name_of(one.card.condition)}];
-    for (const auto* category : search_samples::categories)
-      if (one.card.category.starts_with(category)) ++found.facets.category[category];
+    const auto path = one.card.category + '.';
+    for (auto dot = path.find('.'); dot != std::string::npos; dot = path.find('.', dot + 1))
+      ++found.facets.category[path.substr(0, dot)];
   }
+  for (const auto& [id, numbers] : std::exchange(found.field_numbers, {}))
+    if (numbers.size() > search::counted_numbers_max) found.facets.fields.erase(id);
   std::ranges::sort(found.hits, {}, &search::hit::key);
   found.has_more = found.hits.size() > wanted.limit;
   if (found.has_more) found.hits.resize(wanted.limit);

@@ -128,6 +128,7 @@ struct simulated_node::running_node {
     ports.node_links = &links;
     ports.watchers = &pushes;
     ports.kinds = node.kinds_;
+    ports.settings = node.options_.settings;
     ports.index_rules = find_index_rule;
     ports.external_ports = node.external_ports;
     ports.make_writer = [this](log_store& store, durable_callback durable) {

@@ -16,6 +16,7 @@
 #include <string>
 #include <vector>
 
+#include "actors/market/settings_copy.hpp"
 #include "actors/runtime/runtime_metrics.hpp"
 #include "cluster/node/node_settings.hpp"
 #include "cluster/node/partition_actor.hpp"
@@ -48,6 +49,7 @@ struct simulated_node_options {
   std::uint64_t seed = 1;
   std::uint32_t partitions = 4;
   host_limits limits = node_options_of(options{}).actors.limits;
+  const market::settings_copy* settings = nullptr;  ///< null: the rules see no settings
 };
 
 class simulated_node : public entity_router {

@@ -17,6 +17,10 @@
 namespace resalehub {
 namespace {
 
+bool waits_for_settings(const entity_kind& kind, const host_ports& ports) {
+  return kind.reads_settings && ports.settings != nullptr && !ports.settings->is_loaded();
+}
+
 constexpr steady_instant no_request_deadline{INT64_MAX};
 
 /// Stands for the log index of a batch that is closed but not proposed yet.
@@ -139,8 +143,10 @@ void entity_host::accept_request(request_envelope request) {
         {code::deadline_exceeded, "the deadline passed before the request was processed"});
   if (is_too_busy_for(request))
     return refuse({code::overloaded, "too many requests wait for this partition"});
-  if (ports_.kinds(request.to.kind) == nullptr)
-    return refuse({code::not_found, "there is no entity of this kind"});
+  const auto* kind = ports_.kinds(request.to.kind);
+  if (kind == nullptr) return refuse({code::not_found, "there is no entity of this kind"});
+  if (waits_for_settings(*kind, ports_) && is_command(request) && request.sink)
+    return refuse({code::shard_unavailable, "this node has not read the market's settings yet"});
   if (request.mode == request_mode::erase && slots_.is_moving_slots())
     return refuse({code::overloaded, "erasures wait for the split or merge of this partition"});
   const bool is_keyed = request.mode == request_mode::keyed;
@@ -294,6 +300,7 @@ void entity_host::send_to_actor(std::uint64_t number, pending_request& entry, ca
   request.ctx.caller = envelope.by;
   request.ctx.now = ports_.clock->now();
   request.ctx.parts = ports_.parts;
+  if (ports_.settings) request.ctx.settings = ports_.settings->current();
   request.ctx.request = envelope.id;
   request.ctx.format = ports_.entities->cluster_format();
   request.ctx.keeps_reply_value = envelope.takes_reply_value;
@@ -673,7 +680,9 @@ std::optional<request_envelope> entity_host::make_chain_request(const outgoing_d
   const auto* receiver = entities_.find(request->to);
   const bool must_wait =
       receiver != nullptr && (receiver->is_locked || (!receiver->actor && !receiver->is_loading));
-  if (is_retry || must_wait || ports_.kinds(request->to.kind) == nullptr) return std::nullopt;
+  const auto* kind = ports_.kinds(request->to.kind);
+  if (is_retry || must_wait || kind == nullptr || waits_for_settings(*kind, ports_))
+    return std::nullopt;
   if (breaker_.has_failures() && breaker_.is_paused(request->to, ports_.clock->steady_now()))
     return std::nullopt;
   return request;
@@ -811,6 +820,8 @@ void entity_host::fire_timer(std::string key, std::string command) {
   const auto* kind = ports_.kinds(request.to.kind);
   if (kind != nullptr && kind->timers_move_money && timer.due > earliest_time(ports_))
     return timers_.postpone(std::move(key), now + held_timer_pause);
+  // With the default settings, an ad that expires during a restart would count as no ad.
+  if (kind != nullptr && waits_for_settings(*kind, ports_)) return timers_.retry_later(key);
   request.id = derive_request_id("timer", key);
   request.body = std::move(command);
   request.deadline = no_request_deadline;

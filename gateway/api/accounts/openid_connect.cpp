@@ -36,10 +36,11 @@ struct oidc_login_body {
   session_choices choices;
   std::optional<signed_value_text> invitation;
   std::optional<user::language_tag> locale;
+  std::optional<user::time_zone_name> time_zone;
 };
 RESALEHUB_DESCRIBE(oidc_flow, nonce, token_url, keys_url, userinfo_url, expires_at)
 RESALEHUB_DESCRIBE(oidc_start_view, url, flow)
-RESALEHUB_DESCRIBE(oidc_login_body, callback, choices, invitation, locale)
+RESALEHUB_DESCRIBE(oidc_login_body, callback, choices, invitation, locale, time_zone)
 
 std::string derive_from_flow(const gateway_services& shared, const std::string& use,
                              const std::string& flow) {
@@ -168,7 +169,8 @@ handler_result login_with_provider(request_context& context, const oidc_login_bo
   user::sign_up command{.profile = {.email = *email,
                                     .display_name = claims.get<text<1, 80>>(
                                         "name", email->substr(0, email->find('@'))),
-                                    .locale = body.locale},
+                                    .locale = body.locale,
+                                    .time_zone = body.time_zone},
                         .password_hash = {},
                         .sign_in = {.is_email_verified = true, .provider = identity}};
   // The key is secret, so no sign-up by password can get the stored response.

@@ -7,9 +7,11 @@
 
 #include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/user.hpp"
+#include "actors/market/active_settings.hpp"
 #include "actors/trade/cart.hpp"
 #include "base/text.hpp"
 #include "gateway/api/accounts/sign_in.hpp"
+#include "gateway/api/shared/message_values.hpp"
 #include "gateway/api/shared/screening.hpp"
 #include "gateway/auth/guest_token.hpp"
 #include "gateway/auth/refresh_token.hpp"
@@ -162,7 +164,7 @@ std::optional<user::merge_guest_cart> merge_at_sign_in(
                            : authenticate_guest(context.loop, context.request);
   if (!guest) return std::nullopt;
   return user::merge_guest_cart{.guest_cart = cart::guest_cart_of(guest->user),
-                                .main_currency = shared.options.main_currency};
+                                .main_currency = shared.settings()->document().currency};
 }
 
 // -- tokens ---------------------------------------------------------------------------------------
@@ -267,6 +269,8 @@ handler_result start_first_session(const request_context& context, const user_id
   CO_TRY(screened, co_await screen_text(context, moderation::content_kind::profile,
                                         command.profile.display_name.value));
   command.name_screening = screened;
+  // The shop sends the browser's zone, which may be newer than our database.
+  if (auto& zone = command.profile.time_zone; zone && !is_time_zone(zone->value)) zone.reset();
   // A refused registration would store the profile in an account that nobody can delete.
   const auto owner = co_await context.call(context.gateway_request_to(
       email_claim::derive_id(command.profile.email.value, context.parts()),

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "gateway/api/shared/message_values.hpp"
 #include "gateway/api/shared/picture_files.hpp"
 #include "gateway/api/shared/screening.hpp"
 #include "gateway/routing/fresh_proof.hpp"
@@ -11,6 +12,9 @@ namespace resalehub {
 namespace {
 
 handler_result edit_profile(request_context& context, const user::edit_body& body) {
+  if (body.time_zone && !is_time_zone(body.time_zone->value))
+    co_return invalid_field("/time_zone", code::validation_failed,
+                            "must be a time zone such as Europe/Paris");
   user::edit command{body};
   if (const auto& name = command.body.display_name) {
     CO_TRY(screened, co_await screen_text(context, moderation::content_kind::profile, name->value));
@@ -86,20 +90,21 @@ api_resource user_routes() {
         "email": "mara@example.com",
         "display_name": "Mara",
         "locale": "en",
+        "time_zone": "Europe/Berlin",
         "capabilities": ["buyer"],
         "status": "active",
         "allowed_actions": ["open_seller"],
         "current_password": "correct horse battery staple",
         "new_password": "a bicycle for two",
         "name": "Mara Example", "line1": "Harbour Street 5", "line2": null,
-        "postal_code": "20095", "city": "Hamburg", "country": "DE", "phone": null
+        "postal_code": "20095", "city": "Hamburg", "country": "DE", "phone": null, "region": null
       })",
       .routes = {
           api::query<user::read>({.at = {get, "/v1/me"},
                                   .summary = "Returns your account.",
                                   .addresses_caller = true}),
           {.at = {patch, "/v1/me"},
-           .summary = "Changes your display name or your language.",
+           .summary = "Changes your display name, your language or your time zone.",
            .description = "Fields that you leave out stay as they are. Others see the new name "
                           "within two seconds.",
            .handler = with_body<edit_profile>,

@@ -188,4 +188,15 @@ std::string decimal_text(std::int64_t units, int decimals, char decimal_mark) {
   return units < 0 ? '-' + out : out;
 }
 
+result<bool> read_yes_or_no(std::string_view text) {
+  auto word = replace_all(text, "\u00cd", "\u00ed");  // the capital of the Spanish word
+  for (auto& c : word) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  for (const auto* yes :
+       {"1", "yes", "true", "ja", "wahr", "oui", "vrai", "s\u00ed", "si", "verdadero"})
+    if (word == yes) return true;
+  for (const auto* no : {"0", "no", "false", "nein", "falsch", "non", "faux", "falso"})
+    if (word == no) return false;
+  return problem{code::validation_failed, "must be yes or no"};
+}
+
 }  // namespace resalehub::csv

@@ -37,4 +37,7 @@ void append_record(std::string& out, const std::vector<std::string>& cells, char
 result<std::int64_t> read_decimal(std::string_view text, int decimals);
 std::string decimal_text(std::int64_t units, int decimals, char decimal_mark);
 
+/// Reads 1 and 0, and yes, no, true and false in English, German, French and Spanish.
+result<bool> read_yes_or_no(std::string_view text);
+
 }  // namespace resalehub::csv

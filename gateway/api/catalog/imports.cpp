@@ -1,8 +1,8 @@
 #include <boost/asio/post.hpp>
 
 #include "actors/catalog/import_job.hpp"
+#include "actors/catalog/listing_check.hpp"
 #include "actors/entity/row_key.hpp"
-#include "actors/market/category_tree.hpp"
 #include "gateway/api/catalog/csv.hpp"
 #include "gateway/api/catalog/listing_files.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
@@ -45,9 +45,9 @@ struct import_checker {
 
   std::optional<problem> find_problem(const result<listing_files::entry>& entry) {
     if (!entry) return entry.problem();
-    const auto& category = entry->fields.values.category.value;
-    if (!category.empty() && !context.services().options.categories->contains(category))
-      return invalid_field("/category", code::validation_failed, "is not the id of a category");
+    const auto& services = context.services();
+    TRY_VOID(listing::check_for_older_nodes(entry->fields.values, *services.settings(),
+                                            services.ports.entities.cluster_format()));
     // The lines of a batch are carried out in any order.
     if (entry->id && !changed.insert(*entry->id).second)
       return invalid_field("/id", code::validation_failed, "is also in an earlier line");
@@ -77,7 +77,7 @@ task<result<import_job::start>> read_import_file(const request_context& context,
   CO_TRY(format, import_format_of(context.request));
   if (context.request.body.size() > import_file_bytes_max) co_return import_too_large();
   CO_TRY(text, csv::decode_text(context.request.body));
-  CO_TRY(file, listing_files::reader::open(text, format, context.services().options.main_currency));
+  CO_TRY(file, listing_files::reader::open(text, format, context.services().settings()));
   const boost::asio::use_awaitable_t<loop_executor> resume_later;
   import_checker checker{.context = context, .job = job};
   while (!file.is_at_end()) {
@@ -148,21 +148,20 @@ handler_result export_listings(request_context& context, listing_files::format f
       .index = listing::creation_time_index(listing::seller_index_group(context.user())),
       .descending = true,
       .slot = context.user().slot};
-  auto file = listing_files::file_head(format);
+  listing_files::writer writer{format, context.services().settings()};
   for (std::size_t count = 0;;) {
     context.deadline = context.services().deadline();
     auto next = make_scan_after_key(context, oldest_first, page.after, export_scan_rows);
     CO_TRY(rows, co_await context.loop.entities->scan_index(std::move(next)));
-    if (rows.empty()) co_return export_response(context, format, std::move(file), {});
+    if (rows.empty()) co_return export_response(context, format, writer.file(), {});
     std::vector<listing_id> ids;
     for (const auto& row : rows) ids.push_back(*row_key::id_at_end<listing_id>(row.key));
     const auto listings = co_await context.call_each(ids, listing::read{});
     for (std::size_t at = 0; at < listings.size(); ++at) {
       if (!listings[at]) co_return listings[at].problem();
-      const auto size_before = file.size();
-      listing_files::append_listing(file, format, *listings[at]);
-      if (++count > export_listings_max || file.size() > import_file_bytes_max)
-        co_return export_response(context, format, file.substr(0, size_before), *page.after);
+      if (++count > export_listings_max ||
+          !writer.add_listing(*listings[at], import_file_bytes_max))
+        co_return export_response(context, format, writer.file(), *page.after);
       page.after = rows[at].key;
     }
   }

@@ -10,6 +10,7 @@
 namespace resalehub::listing_files {
 namespace {
 
+/// Every export has these columns.
 constexpr std::string_view columns[] = {"id",
                                         "title",
                                         "description",
@@ -32,19 +33,15 @@ constexpr int degree_decimals = 6;
 constexpr std::uint32_t header_line_max = 20;
 constexpr std::size_t columns_max = 1024;
 constexpr std::size_t ignored_columns_max = 20;
-constexpr std::size_t column_name_bytes_max = 60;
+constexpr std::size_t column_name_bytes_max = field_column_prefix.size() + market::identifier::max;
 
-using cells = std::map<std::string, std::string, std::less<>>;  ///< by column; none is empty
 using json_fields = std::map<std::string, raw_json>;
 
-struct exported_listing {
-  listing_id id;
-  listing::details details;
-  std::int64_t quantity;
-  std::int64_t available;
-  listing::phase status;
+struct location_without_country {
+  std::string place;
+  std::optional<resalehub::coordinates> coordinates;
 };
-RESALEHUB_DESCRIBE(exported_listing, id, details, quantity, available, status)
+RESALEHUB_DESCRIBE(location_without_country, place, coordinates)
 
 /// The fields of a change that a `listing::edit_body` lacks.
 struct change_target {
@@ -52,8 +49,6 @@ struct change_target {
   std::optional<bounded_integer<0, listing::quantity_max>> quantity;
 };
 RESALEHUB_DESCRIBE(change_target, id, quantity)
-
-bool is_column(std::string_view name) { return std::ranges::count(columns, name) > 0; }
 
 std::string shipping_column(shipping_method method) {
   return "shipping_" + std::string{name_of(method)};
@@ -82,7 +77,8 @@ std::string_view without_currency(std::string_view amount, const currency& unit)
 /// Converts the cells of one line to the fields of a listing, and collects their problems.
 class cell_converter {
  public:
-  cell_converter(cells given, currency unit) : cells_(std::move(given)), unit_(unit) {}
+  cell_converter(cells given, currency unit, const field_cells& category_fields)
+      : cells_(std::move(given)), unit_(unit), category_fields_(category_fields) {}
 
   result<json_fields> convert() {
     for (const auto* name : {"id", "title", "description"})
@@ -92,6 +88,7 @@ class cell_converter {
     if (const auto quantity = number("quantity", 0)) put("quantity", *quantity);
     convert_prices();
     convert_location();
+    convert_category_fields();
     if (cells_.contains("allow_offers")) put("allow_offers", is_yes("allow_offers"));
     if (!refusal_.errors.empty()) return refusal_;
     return fields_;
@@ -114,21 +111,20 @@ class cell_converter {
   }
 
   bool is_yes(const std::string& column) {
-    const auto word = to_identifier(cells_.at(column));
-    for (const auto* yes : {"true", "yes", "1", "wahr", "ja"})
-      if (word == yes) return true;
-    for (const auto* no : {"false", "no", "0", "falsch", "nein"})
-      if (word == no) return false;
-    refuse(column, "must be yes or no");
-    return false;
+    const auto read = csv::read_yes_or_no(cells_.at(column));
+    if (!read) refuse(column, read.problem().detail);
+    return read && *read;
+  }
+
+  std::string upper_case(const std::string& column) const {
+    std::string out;
+    for (const unsigned char c : cells_.at(column)) out += static_cast<char>(std::toupper(c));
+    return out;
   }
 
   void convert_prices() {
     if (cells_.contains("currency")) {
-      std::string name;
-      for (const unsigned char c : cells_.at("currency"))
-        name += static_cast<char>(std::toupper(c));
-      const auto named = currency::from_text(name);
+      const auto named = currency::from_text(upper_case("currency"));
       if (!named) return refuse("currency", "must be a currency such as EUR");
       unit_ = *named;
     }
@@ -146,15 +142,29 @@ class cell_converter {
     const auto longitude = number("longitude", degree_decimals);
     if (latitude.has_value() != longitude.has_value())
       return refuse(latitude ? "longitude" : "latitude", "is missing");
-    if (!latitude && !cells_.contains("place")) return;
+    if (!latitude && !cells_.contains("place") && !cells_.contains("country")) return;
     item_location location{};
     location.place.value = cells_["place"];
     if (latitude) location.coordinates = coordinates{*latitude, *longitude};
+    if (cells_.contains("country")) location.country = upper_case("country");
     put("location", location);
+  }
+
+  void convert_category_fields() {
+    const auto category = cells_.contains("category") ? to_identifier(cells_.at("category")) : "";
+    market::field_values values;
+    for (const auto& [column, cell] : cells_) {
+      if (!category_fields_.has_column(column)) continue;
+      auto value = category_fields_.read(column, category, cell);
+      if (value) values[column.substr(field_column_prefix.size())] = *std::move(value);
+      else refuse(column, value.problem().detail);
+    }
+    if (!values.empty()) put("fields", values);
   }
 
   cells cells_;
   currency unit_;
+  const field_cells& category_fields_;
   json_fields fields_;
   problem refusal_{code::validation_failed, "some cells are invalid"};
 };
@@ -188,19 +198,23 @@ result<entry> entry_of(result<json_fields> read) {
 
 // -- reading --------------------------------------------------------------------------------------
 
-result<reader> reader::open(std::string_view text, format kind, currency main_currency) {
-  if (kind == format::ndjson) return reader{text, main_currency};
+result<reader> reader::open(std::string_view text, format kind, const settings_pointer& settings) {
+  if (kind == format::ndjson) return reader{text, settings};
   for (const char separator : {',', ';', '\t', '|'}) {
-    reader out{text, main_currency};
+    reader out{text, settings};
     if (!out.find_header(separator)) continue;
-    for (const auto name : columns)
-      if (std::ranges::count(out.header_, name) > 1)
-        return problem{code::validation_failed,
-                       "The file has the column " + std::string{name} + " twice."};
+    for (const auto& name : out.header_)
+      if (out.is_column(name) && std::ranges::count(out.header_, name) > 1)
+        return problem{code::validation_failed, "The file has the column " + name + " twice."};
     return out;
   }
   return problem{code::validation_failed,
                  "The file needs a header with the columns title, category, condition and price."};
+}
+
+bool reader::is_column(std::string_view name) const {
+  return std::ranges::count(columns, name) > 0 || name == "country" ||
+         field_cells_.has_column(name);
 }
 
 /// Skips titles and notes above the first line that names two known columns.
@@ -212,7 +226,8 @@ bool reader::find_header(char separator) {
     header_.clear();
     for (const auto& name : *names)
       header_.push_back(to_identifier(utf8_prefix(name, column_name_bytes_max)));
-    if (std::ranges::count_if(header_, is_column) >= 2) return true;
+    const auto is_known = [this](const std::string& name) { return is_column(name); };
+    if (std::ranges::count_if(header_, is_known) >= 2) return true;
   }
   return false;
 }
@@ -237,7 +252,7 @@ std::optional<result<entry>> reader::next() {
     given[header_[at]] = std::move((*record)[at]);
   }
   if (given.empty()) return std::nullopt;
-  return entry_of(cell_converter{std::move(given), main_currency_}.convert());
+  return entry_of(cell_converter{std::move(given), main_currency_, field_cells_}.convert());
 }
 
 std::vector<std::string> reader::ignored_columns() const {
@@ -249,26 +264,84 @@ std::vector<std::string> reader::ignored_columns() const {
 
 // -- writing --------------------------------------------------------------------------------------
 
-std::string file_head(format kind) {
-  if (kind == format::ndjson) return {};
+namespace {
+
+std::string json_line_of(const listing::view& one) {
+  std::string line = "{";
+  write_json_member(line, "id", one.id);
+  const auto& location = one.details.location;
+  members_of<listing::details>.for_each([&](auto member) {
+    if (member.name == "location" && location && !location->country)
+      write_json_member(line, member.name,
+                        location_without_country{location->place.value, location->coordinates});
+    else if (member.name != "fields" || one.details.fields)
+      write_json_member(line, member.name, member.of(&one.details));
+  });
+  write_json_member(line, "quantity", one.quantity);
+  write_json_member(line, "available", one.available);
+  write_json_member(line, "status", one.status);
+  return line + "}\n";
+}
+
+}  // namespace
+
+writer::writer(format kind, const settings_pointer& settings)
+    : kind_(kind), field_cells_(settings) {}
+
+bool writer::add_listing(const listing::view& one, std::size_t file_bytes_max) {
+  if (kind_ == format::ndjson) {
+    const auto line = json_line_of(one);
+    if (json_lines_.size() + line.size() > file_bytes_max) return false;
+    json_lines_ += line;
+    return true;
+  }
+  auto row = cells_of(one);
+  std::set<std::string> own_columns;
+  for (const auto& [name, cell] : row)
+    if (!cell.empty() && std::ranges::count(columns, name) == 0) own_columns.insert(name);
+  const auto row_bytes = record_of(row, own_columns).size();
+  own_columns.insert(further_columns_.begin(), further_columns_.end());
+  // Each further column costs every other row at most a separator.
+  const auto separators = own_columns.size() * (rows_.size() + 1);
+  if (head_of(own_columns).size() + rows_bytes_ + row_bytes + separators > file_bytes_max)
+    return false;
+  further_columns_ = std::move(own_columns);
+  rows_bytes_ += row_bytes;
+  rows_.push_back(std::move(row));
+  return true;
+}
+
+std::string writer::file() const {
+  if (kind_ == format::ndjson) return json_lines_;
+  auto out = head_of(further_columns_);
+  for (const auto& row : rows_) out += record_of(row, further_columns_);
+  return out;
+}
+
+std::string writer::head_of(const std::set<std::string>& further) const {
+  std::vector<std::string> names{std::begin(columns), std::end(columns)};
+  names.insert(names.end(), further.begin(), further.end());
   std::string head{csv::byte_order_mark};
-  csv::append_record(head, {std::begin(columns), std::end(columns)},
-                     kind == format::csv ? ',' : ';');
+  csv::append_record(head, names, kind_ == format::csv ? ',' : ';');
   return head;
 }
 
-void append_listing(std::string& file, format kind, const listing::view& one) {
+std::string writer::record_of(const cells& row, const std::set<std::string>& further) const {
+  std::vector<std::string> record;
+  const auto add = [&](std::string_view column) {
+    const auto found = row.find(column);
+    record.push_back(found != row.end() ? found->second : "");
+  };
+  for (const auto name : columns) add(name);
+  for (const auto& name : further) add(name);
+  std::string out;
+  csv::append_record(out, record, kind_ == format::csv ? ',' : ';');
+  return out;
+}
+
+cells writer::cells_of(const listing::view& one) const {
   const auto& details = one.details;
-  if (kind == format::ndjson) {
-    write_json(file, exported_listing{.id = one.id,
-                                      .details = details,
-                                      .quantity = one.quantity,
-                                      .available = one.available,
-                                      .status = one.status});
-    file += '\n';
-    return;
-  }
-  const char mark = kind == format::csv ? '.' : ',';
+  const char mark = kind_ == format::csv ? '.' : ',';
   const auto amount = [&](const price& of) {
     return csv::decimal_text(of.value.amount, of.value.currency.decimal_places(), mark);
   };
@@ -292,9 +365,14 @@ void append_listing(std::string& file, format kind, const listing::view& one) {
     out["latitude"] = csv::decimal_text(point.latitude_e6.value, degree_decimals, mark);
     out["longitude"] = csv::decimal_text(point.longitude_e6.value, degree_decimals, mark);
   }
-  std::vector<std::string> record;
-  for (const auto name : columns) record.push_back(std::move(out[std::string{name}]));
-  csv::append_record(file, record, kind == format::csv ? ',' : ';');
+  if (details.location && details.location->country)
+    out["country"] = details.location->country->value;
+  if (details.fields)
+    for (const auto& [id, value] : *details.fields) {
+      const auto column = std::string{field_column_prefix} + id;
+      out[column] = field_cells_.write(column, value, mark);
+    }
+  return out;
 }
 
 }  // namespace resalehub::listing_files

@@ -3,11 +3,14 @@
 /// first turned into JSON, so both formats pass the checks of the API's request bodies. Any thread.
 
 #include "actors/catalog/listing.hpp"
+#include "gateway/api/catalog/field_cells.hpp"
 
 namespace resalehub::listing_files {
 
 /// `csv_semicolon` also has decimal commas. A reader finds the separator itself.
 enum class format { csv, csv_semicolon, ndjson };
+
+using cells = std::map<std::string, std::string, std::less<>>;  ///< by column
 
 struct entry {
   std::optional<listing_id> id;  ///< of the listing to change; without it, all fields are present
@@ -19,7 +22,7 @@ class reader {
  public:
   /// `text` is a result of csv::decode_text, and must outlive the reader. Fails for CSV without a
   /// usable header.
-  static result<reader> open(std::string_view text, format kind, currency main_currency);
+  static result<reader> open(std::string_view text, format kind, const settings_pointer& settings);
 
   bool is_at_end() const { return rest_.empty(); }
   /// Returns the number of the next line. Like a row of a spreadsheet, it counts a cell with line
@@ -33,19 +36,41 @@ class reader {
   std::vector<std::string> ignored_columns() const;
 
  private:
-  reader(std::string_view text, currency main_currency)
-      : rest_(text), main_currency_(main_currency) {}
+  reader(std::string_view text, const settings_pointer& settings)
+      : rest_(text), main_currency_(settings->document().currency), field_cells_(settings) {}
+  bool is_column(std::string_view name) const;
   bool find_header(char separator);
 
   std::string_view rest_;
   currency main_currency_;
+  field_cells field_cells_;
   std::uint32_t line_ = 1;
   char separator_ = ',';
   std::vector<std::string> header_;  ///< empty for NDJSON
   bool is_broken_ = false;
 };
 
-std::string file_head(format kind);
-void append_listing(std::string& file, format kind, const listing::view& one);
+/// A file has the columns or members for the country and for fields only if one of its listings has
+/// a value, so that programs which read exports by position keep working.
+class writer {
+ public:
+  writer(format kind, const settings_pointer& settings);
+
+  /// Adds nothing and returns false if the file would become too large.
+  bool add_listing(const listing::view& one, std::size_t file_bytes_max);
+  std::string file() const;
+
+ private:
+  cells cells_of(const listing::view& one) const;
+  std::string head_of(const std::set<std::string>& further) const;
+  std::string record_of(const cells& row, const std::set<std::string>& further) const;
+
+  format kind_;
+  field_cells field_cells_;
+  std::string json_lines_;
+  std::vector<cells> rows_;
+  std::size_t rows_bytes_ = 0;  ///< without the separators of empty further columns
+  std::set<std::string> further_columns_;
+};
 
 }  // namespace resalehub::listing_files

@@ -5,6 +5,7 @@
 
 #include "gateway/routing/nearest_reads.hpp"
 #include "search/client.hpp"
+#include "search/offered_filters.hpp"
 
 namespace resalehub {
 namespace {
@@ -65,6 +66,10 @@ result<search::criteria> read_search_criteria(const parameters& given) {
   if (const auto category = given.text_value("category")) out.category = std::string{*category};
   if (const auto condition = given.text_value("condition"))
     out.condition = enum_from_name<listing::condition>(*condition);
+  for (const auto filter : given.text_values(field_parameter.name)) {
+    if (!out.fields) out.fields.emplace();
+    out.fields->emplace_back(std::string{filter});
+  }
   if (const auto seller = given.text_value("seller_id")) {
     out.seller_id = id_from_text<user_id>(*seller);
     if (!out.seller_id)
@@ -86,6 +91,18 @@ result<search::criteria> read_search_criteria(const parameters& given) {
   return out;
 }
 
+std::optional<problem> check_field_parameters(const request_context& context,
+                                              const search::criteria& criteria) {
+  if (!criteria.fields) return std::nullopt;
+  const auto& services = context.services();
+  if (!has_market_settings(services.ports.entities.cluster_format()))
+    return parameter_problem(field_parameter.name,
+                             "Field filters work once the upgrade of all nodes is finished.");
+  auto error = search::check_field_filters(criteria, *services.settings());
+  if (!error) return std::nullopt;
+  return parameter_problem(field_parameter.name, std::move(error->sentence));
+}
+
 }  // namespace
 
 parameter_specs search_filter_parameters(const parameter_specs& more) {
@@ -104,8 +121,8 @@ parameter_specs search_filter_parameters(const parameter_specs& more) {
       {.name = "currency",
        .description = "Only prices in this currency, such as EUR. Without it, a filter or an order "
                       "by price takes the main currency of the market."},
-      amount("price[gte]", "Only prices from this amount, in minor units."),
-      amount("price[lte]", "Only prices up to this amount, in minor units.")};
+      amount("price[gte]", "Only listings whose `price` is at least this, in minor units."),
+      amount("price[lte]", "Only listings whose `price` is at most this, in minor units.")};
   out.insert(out.end(), more.begin(), more.end());
   return out;
 }
@@ -113,11 +130,12 @@ parameter_specs search_filter_parameters(const parameter_specs& more) {
 result<search::request> read_search_request(const request_context& context) {
   const auto& given = context.query_parameters;
   TRY(criteria, read_search_criteria(given));
+  TRY_VOID(check_field_parameters(context, criteria));
   TRY(commits, read_min_commits(context));
   const auto sort = given.text_value("sort").value_or("");
   // Amounts of different currencies cannot be compared.
   if (!criteria.currency && (criteria.price_min || criteria.price_max || sort.ends_with("price")))
-    criteria.currency = context.services().options.main_currency;
+    criteria.currency = context.services().settings()->document().currency;
   return search::request{
       .criteria = std::move(criteria),
       .sort = sort_order_from_text(sort),

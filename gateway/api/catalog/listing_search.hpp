@@ -9,6 +9,14 @@ namespace resalehub {
 
 inline constexpr parameter_spec seller_parameter{.name = "seller_id",
                                                  .description = "Only listings of this user."};
+inline constexpr parameter_spec field_parameter{
+    .name = "field",
+    .description =
+        "Only listings with one of these values in a field, such as brand:trek,giant, "
+        "lights:true or frame-height:54..56. A range may be open: 54.. or ..56. Give "
+        "the parameter once for each field, with up to 30 values.",
+    .word_bytes_max = search::field_filter_bytes_max,
+    .times_max = search::field_filters_max};
 
 /// Returns the query parameters that all lists of listings have, followed by `more`.
 parameter_specs search_filter_parameters(const parameter_specs& more);

@@ -1,6 +1,7 @@
 #include "actors/catalog/listing.hpp"
+#include "actors/catalog/listing_check.hpp"
 #include "actors/entity/row_key.hpp"
-#include "actors/market/category_tree.hpp"
+#include "actors/market/active_settings.hpp"
 #include "gateway/api/catalog/listing_search.hpp"
 #include "gateway/api/shared/picture_files.hpp"
 #include "gateway/api/shared/screening.hpp"
@@ -9,15 +10,20 @@
 #include "search/matcher.hpp"
 
 namespace resalehub {
+
+struct category_list {
+  std::vector<market::category> data;
+  resalehub::currency currency;  ///< the main currency of the market
+};
+RESALEHUB_DESCRIBE(category_list, data, currency)
+
 namespace {
 
-/// Refuses a category that does not exist. Accepts nullopt, which means that an edit keeps the
-/// category.
-std::optional<problem> check_category(const request_context& context,
-                                      const std::optional<std::string>& category) {
-  if (!category || context.services().options.categories->contains(*category)) return std::nullopt;
-  return invalid_field("/category", code::validation_failed,
-                       "must be the id of a category: see GET /v1/categories");
+std::optional<problem> check_during_upgrade(const request_context& context,
+                                            const listing::details& wanted) {
+  const auto& services = context.services();
+  return listing::check_for_older_nodes(wanted, *services.settings(),
+                                        services.ports.entities.cluster_format());
 }
 
 task<std::optional<problem>> check_listing_images(const request_context& context,
@@ -28,7 +34,7 @@ task<std::optional<problem>> check_listing_images(const request_context& context
 }
 
 handler_result create_listing(request_context& context, const listing::create_body& body) {
-  CO_TRY_VOID(check_category(context, body.details.category.value));
+  CO_TRY_VOID(check_during_upgrade(context, body.details));
   CO_TRY_VOID(co_await check_listing_images(context, body.details));
   CO_TRY(seller, co_await context.call(context.user(), user::read_seller_status{}));
   const listing_id id{context.user().slot, context.ulid_from_idempotency_key("listing")};
@@ -37,11 +43,7 @@ handler_result create_listing(request_context& context, const listing::create_bo
 }
 
 handler_result edit_listing(request_context& context, const listing::edit_body& body) {
-  std::optional<std::string> category;
-  body.for_each_present([&](auto member, std::uint64_t) {
-    if (member.name == "category") category = body.values.category.value;
-  });
-  CO_TRY_VOID(check_category(context, category));
+  CO_TRY_VOID(check_during_upgrade(context, body.values));
   CO_TRY_VOID(co_await check_listing_images(context, body.values));
   const auto text = listing::moderated_text(body.values);
   CO_TRY(screened, co_await screen_text(context, moderation::content_kind::listing, text));
@@ -63,9 +65,34 @@ handler_result publish_listing(request_context& context) {
   co_return co_await context.relay_to_path(publish);
 }
 
+/// A node of data format 6 could not read the command.
+template <class Command>
+handler_result relay_ad_command(request_context& context, Command command) {
+  CO_TRY_VOID(require_format(context.services().ports.entities.cluster_format(), 7));
+  co_return co_await context.relay_to_path(command);
+}
+handler_result mark_ad(request_context& context, const listing::mark_body& body) {
+  return relay_ad_command(context, listing::mark{body});
+}
+handler_result renew_ad(request_context& context) {
+  return relay_ad_command(context, listing::renew{});
+}
+
+/// Clients rely on an English name, which the owner need not write.
+void add_english_names(std::vector<market::category>& categories,
+                       const market::active_settings& settings) {
+  for (auto& one : categories) {
+    one.names.try_emplace("en", std::string{settings.translate(one.names, "en")});
+    add_english_names(one.children, settings);
+  }
+}
+
 handler_result list_categories(request_context& context) {
-  const auto& options = context.services().options;
-  auto out = json_response(200, options.categories->list(options.main_currency));
+  const auto settings = context.services().settings();
+  const auto& document = settings->document();
+  category_list list{.data = document.categories, .currency = document.currency};
+  add_english_names(list.data, *settings);
+  auto out = json_response(200, std::move(list));
   out.fields.emplace_back("Cache-Control", "public, max-age=300");
   co_return out;
 }
@@ -178,6 +205,10 @@ api_resource listing_routes() {
         "description": "Three gears, new tyres, a scratch on the frame.",
         "category": "bikes.city",
         "condition": "good",
+        "fields": {"frame-height": 54.5, "brand": "trek"},
+        "way_to_sell": "buy",
+        "classified": null,
+        "country": "DE",
         "quantity": 1,
         "status": "published",
         "published_at": "2027-03-01T12:00:00.000Z",
@@ -187,12 +218,14 @@ api_resource listing_routes() {
           {.at = {get, "/v1/categories"},
            .summary = "Returns the tree of categories.",
            .description = "Each listing belongs to one of them. The names are by language. "
+                          "Children inherit `fields`, `way_to_sell` and `retired`. "
                           "`currency` is the main currency of the market.",
            .caller = access::anonymous,
            .handler = list_categories,
            .responses = {json_response_spec<category_list>(200, "All categories.")},
            .example_values = R"({
              "id": "bikes", "names": {"en": "Bicycles", "de": "Fahrräder"}, "children": [],
+             "picture": null, "fields": [], "way_to_sell": "buy", "retired": false,
              "currency": "EUR"
            })"},
           {.at = {post, "/v1/listings"},
@@ -237,13 +270,14 @@ api_resource listing_routes() {
                .caller = access::optional_sign_in}),
           {.at = {patch, "/v1/listings/{id}"},
            .summary = "Changes a listing.",
-           .description = "Fields that you leave out stay as they are. Use stock adjustments to "
-                          "change the quantity.",
+           .description = "Members that you leave out stay as they are. `fields` is replaced as a "
+                          "whole. Use stock adjustments to change the quantity.",
            .handler = with_body<edit_listing>,
            .responses = {json_response_spec<listing::view>()},
            .problems = {code::invalid_transition, code::currency_mismatch, code::content_blocked},
            .example_values = R"({
              "title": null, "description": null, "category": null, "condition": null,
+             "fields": null,
              "price": {"amount": 3900, "currency": "EUR"}
            })"},
           api::command<listing::remove>(
@@ -278,6 +312,27 @@ api_resource listing_routes() {
                .description = "It stays visible, but cannot be put on sale again.",
                .problems = {code::invalid_transition},
                .example_values = R"({"status": "closed", "allowed_actions": ["remove"]})"}),
+          {.at = {post, "/v1/listings/{id}/mark"},
+           .summary = "Marks a classified ad as available, reserved or sold.",
+           .description = "A sold ad is `paused`. Another mark puts it on sale again.",
+           .handler = with_body<mark_ad>,
+           .responses = {json_response_spec<listing::view>()},
+           .problems = {code::invalid_transition},
+           .example_values = R"({
+             "mark": "reserved", "way_to_sell": "contact",
+             "classified": {"mark": "reserved", "expires_at": "2027-04-30T12:00:00.000Z"}
+           })"},
+          {.at = {post, "/v1/listings/{id}/renew"},
+           .summary = "Starts the time of a classified ad again.",
+           .description = "It also puts an expired, sold or paused ad on sale again. The ad keeps "
+                          "its place among the newest listings.",
+           .handler = renew_ad,
+           .responses = {json_response_spec<listing::view>()},
+           .problems = {code::invalid_transition},
+           .example_values = R"({
+             "way_to_sell": "contact",
+             "classified": {"mark": "available", "expires_at": "2027-04-30T12:00:00.000Z"}
+           })"},
           api::command<listing::adjust_stock, listing::adjust_stock_body>(
               {.at = {post, "/v1/listings/{id}/stock-adjustments"},
                .summary = "Adds to the stock of a listing, or takes from it.",

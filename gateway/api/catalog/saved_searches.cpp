@@ -1,6 +1,7 @@
 #include "actors/catalog/saved_searches.hpp"
 
 #include "gateway/routing/route_templates.hpp"
+#include "search/offered_filters.hpp"
 
 namespace resalehub {
 namespace {
@@ -8,8 +9,13 @@ namespace {
 handler_result save_search(request_context& context, const search::criteria& body) {
   saved_searches::save command{body};
   auto& criteria = command.criteria;
+  const auto settings = context.services().settings();
+  if (criteria.fields && criteria.fields->empty()) criteria.fields.reset();
+  if (const auto error = search::check_field_filters(criteria, *settings))
+    co_return problem{code::validation_failed, error->sentence}.at(
+        "/fields/" + std::to_string(error->position), code::validation_failed, error->sentence);
   if ((criteria.price_min || criteria.price_max) && !criteria.currency)
-    criteria.currency = context.services().options.main_currency;
+    criteria.currency = settings->document().currency;
   if (criteria.seller_id)
     CO_TRY_VOID(co_await context.call(*criteria.seller_id, user::read_public_profile{}));
   co_return co_await context.relay(saved_searches::derive_id(context.user()), command);
@@ -32,7 +38,9 @@ api_resource saved_search_routes() {
           "A saved search notifies you of new matches, at most once a day. To follow a "
           "seller, save a search with `seller_id` alone.",
       .path_parameters = {{"id", "The id of the saved search."}},
-      .example_values = R"({"q": "city bicycle", "category": "bikes", "followed": null})",
+      .example_values = R"({
+        "q": "city bicycle", "category": "bikes", "fields": ["brand:trek,giant"], "followed": null
+      })",
       .routes = {
           own::query<saved_searches::read>(
               {.at = {get, "/v1/me/saved-searches"},
@@ -40,10 +48,12 @@ api_resource saved_search_routes() {
                    "Lists your saved searches and the sellers that you follow, newest first."}),
           {.at = {post, "/v1/me/saved-searches"},
            .summary = "Saves a search, or follows a seller.",
+           .description = "`fields` has the values of the parameter `field` of /v1/search.",
            .handler = with_body<save_search>,
            .responses = {json_response_spec<saved_searches::view>(201),
                          json_response_spec<saved_searches::view>(200, "It was saved already.")},
-           .problems = {code::forbidden, code::not_found, code::limit_exceeded}},
+           .problems = {code::forbidden, code::not_found, code::limit_exceeded,
+                        code::invalid_transition}},
           {.at = {del, "/v1/me/saved-searches/{id}"},
            .summary = "Deletes a saved search, or stops following a seller.",
            .handler = remove_saved_search},

@@ -4,6 +4,7 @@
 #include "gateway/routing/route_templates.hpp"
 #include "search/client.hpp"
 #include "search/listing_index.hpp"
+#include "search/offered_filters.hpp"
 #include "search/words.hpp"
 
 namespace resalehub {
@@ -48,6 +49,9 @@ handler_result search_listings(request_context& context) {
     wanted.after = page.after->substr(1);
   }
   wanted.with_counts = context.query_parameters.text_value("facets") == "true";
+  const auto settings = context.services().settings();
+  if (wanted.with_counts)
+    wanted.counted_fields = search::fields_to_count(wanted.criteria, *settings);
   if (!page.after && context.query_parameters.text_value("sponsored") == "true")
     wanted.auction_seed = context.services().ports.entropy.next();
   auto found = co_await run_search(context.loop, wanted, context.deadline, &context.age);
@@ -65,6 +69,7 @@ handler_result search_listings(request_context& context) {
                          .index_seq = found->index_seq};
   if (wanted.with_counts) {
     summary.total = found->total;
+    search::remove_unknown_values(found->facets.fields, wanted.criteria, *settings);
     summary.facets = std::move(found->facets);
   }
   search_page shown{views_of_hits(std::move(found->hits)), {}, std::move(summary)};
@@ -138,19 +143,23 @@ api_resource search_routes() {
       .example_values = R"({
         "title": "City bicycle, 28 inches", "category": "bikes.city", "condition": "good",
         "display_name": "Mara", "text": "bicycle", "highlighted": true, "total": 1,
-        "facets": {"category": {"bikes": 1, "bikes.city": 1}, "condition": {"good": 1}},
+        "facets": {"category": {"bikes": 1, "bikes.city": 1}, "condition": {"good": 1},
+                   "fields": {"brand": {"trek": 1}, "frame-height": {"54.5": 1}}},
+        "fields": {"brand": "trek", "frame-height": 54.5}, "reserved": false,
         "suggestions": ["city bicycle"], "differences": [], "sponsored": false, "ad_token": null
       })",
       .routes = {
           {.at = {get, "/v1/search"},
            .summary = "Searches the published listings.",
-           .description = "A listing must have all words in its title or description, in any form "
-                          "of the word. If none has, typos and beginnings of words count too, and "
-                          "`approximate` is true.",
+           .description =
+               "A listing must have all words in its title, description or fields, in any form of "
+               "the word. If none has, typos and beginnings of words count too, and "
+               "`approximate` is true.",
            .caller = access::optional_sign_in,
            .parameters = search_filter_parameters(
                {{.name = "q", .description = "Up to ten words. Case and accents do not matter."},
                 seller_parameter,
+                field_parameter,
                 {.name = "near",
                  .description = "Latitude and longitude, such as 52.52,13.40. Only listings with "
                                 "coordinates match, and hits have `distance_m`."},
@@ -174,7 +183,8 @@ api_resource search_routes() {
                  .default_value = "false"},
                 {.name = "facets",
                  .kind = parameter_kind::choice,
-                 .description = "Whether to count all matches for `total` and `facets`.",
+                 .description = "Whether to count all matches for `total` and `facets`. A field is "
+                                "counted without its own filter.",
                  .choices = "true|false",
                  .default_value = "true"},
                 limit_parameter,
@@ -189,6 +199,7 @@ api_resource search_routes() {
            .caller = access::anonymous,
            .parameters = search_filter_parameters(
                {{.name = "q", .description = "The text so far. Its last word needs two letters."},
+                field_parameter,
                 short_limit}),
            .handler = suggest_searches,
            .responses = {json_response_spec<search_suggestions>(200, "The completed texts.")},

@@ -4,6 +4,7 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "gateway/api/shared/message_renderer.hpp"
+#include "gateway/api/shared/message_texts.hpp"
 #include "gateway/auth/base64url.hpp"
 #include "gateway/auth/web_push_crypto.hpp"
 #include "gateway/routing/entity_lists.hpp"
@@ -62,7 +63,7 @@ handler_result send_to_inbox(const request_context& context, const Command& comm
 
 // -- notifications --------------------------------------------------------------------------------
 
-notification_view view_of_notification(const inbox::notification& one, const language_texts& texts,
+notification_view view_of_notification(const inbox::notification& one, message_texts& texts,
                                        const inbox::read_status& status) {
   auto rendered = texts.render(one.notice);
   const auto mark = std::ranges::lower_bound(status.marks, one.seq, {}, &inbox::read_mark::up_to);
@@ -86,8 +87,11 @@ handler_result list_notifications(request_context& context) {
                         .descending = true,
                         .slot = context.user().slot};
   CO_TRY(page, co_await read_index_page(context, list));
-  const auto& texts = context.services().options.messages->texts.for_locale(
-      context.query_parameters.text_value("locale").value_or(overview.locale));
+  const auto settings = context.services().settings();
+  const message_reader reader{
+      .locale = context.query_parameters.text_value("locale").value_or(overview.locale),
+      .time_zone = overview.time_zone};
+  message_texts texts{context.services().options.messages->files, *settings, reader};
   notification_page shown{.data = {}, .page = {}, .unread = overview.status.unread()};
   for (const auto& row : page.rows) {
     CO_TRY(one, decode_packed<inbox::notification>(row.value));
@@ -149,7 +153,8 @@ handler_result follow_unsubscribe_link(request_context& context) {
   out.fields.emplace_back(
       "Content-Security-Policy",
       "default-src 'none'; style-src 'unsafe-inline'; img-src 'self'; frame-ancestors 'none'");
-  out.body = services.options.messages->unsubscribe_page(overview.locale, *mailing, is_post);
+  out.body = services.options.messages->unsubscribe_page(*services.settings(), overview.locale,
+                                                         *mailing, is_post);
   co_return out;
 }
 

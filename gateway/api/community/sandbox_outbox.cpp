@@ -19,10 +19,12 @@ handler_result list_sandbox_messages(request_context& context, messaging::channe
   const auto list = sandbox_messages_query(channel, context.query_parameters.text_value("to"));
   CO_TRY(page, co_await read_index_page(context, list));
   const auto& services = context.services();
+  const auto settings = services.settings();
   std::vector<document_ptr> items;
   for (const auto& row : page.rows) {
     CO_TRY(message, decode_packed<messaging::outgoing_message>(row.value));
-    items.push_back(to_document(services.options.messages->render(message, services.keys)));
+    items.push_back(
+        to_document(services.options.messages->render(message, *settings, services.keys)));
   }
   co_return list_response(context, items, page.last_key);
 }
@@ -44,7 +46,7 @@ api_resource sandbox_outbox_routes() {
   return {.name = "Sandbox outbox",
           .description = "The messages that the sandbox has kept instead of sending them.",
           .example_values = R"({
-            "type": "order.shipped", "sender_name": "Resale Hub", "to": "mara@example.org",
+            "type": "order.shipped", "sender_name": "Second Wheel", "to": "mara@example.org",
             "subject": "On its way: City bicycle", "text": "Your order was shipped with DHL.",
             "url": "https://shop.example/orders"
           })",

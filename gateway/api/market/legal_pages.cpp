@@ -1,5 +1,8 @@
+#include <algorithm>
+
 #include "actors/accounts/consents.hpp"
 #include "actors/entity/row_key.hpp"
+#include "actors/market/active_settings.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
 
@@ -24,11 +27,50 @@ handler_result read_legal_page(request_context& context) {
   auto request = make_scan_after_key(context, revisions, std::nullopt, 1);
   CO_TRY(rows, co_await context.loop.entities->scan_index(std::move(request)));
   if (rows.empty()) co_return missing;
-  co_return json_response(200, json_of_any_format<legal_pages::document>(rows.front().value));
+  CO_TRY(document, decode_any_format<legal_pages::document>(rows.front().value));
+  co_return json_response(200, document);
 }
 
-handler_result publish_legal_page(request_context& context, const legal_pages::publish& command) {
-  return context.relay(legal_pages::market_pages_id(context.parts()), command);
+struct legal_page_texts {
+  std::optional<legal_pages::page_text> en;
+  std::optional<legal_pages::page_text> de;
+  std::optional<std::map<std::string, legal_pages::page_text>> others;
+};
+struct legal_page_body {
+  legal_pages::page page;
+  legal_page_texts text;
+  bool requires_consent;
+};
+RESALEHUB_DESCRIBE(legal_page_texts, en, de, others)
+RESALEHUB_DESCRIBE(legal_page_body, page, text, requires_consent)
+
+result<legal_pages::translations> complete_translations(const legal_page_texts& sent,
+                                                        const market::market_settings& settings) {
+  auto all = sent.others.value_or(std::map<std::string, legal_pages::page_text>{});
+  for (const auto& [language, page] : all) {
+    const auto is_it = [&code = language](const auto& one) { return one.code.value == code; };
+    if (language == "en" || language == "de" || std::ranges::none_of(settings.languages, is_it))
+      return invalid_field("/text/others", code::validation_failed,
+                           "may have only languages of the market, other than en and de");
+  }
+  if (sent.de) all.emplace("de", *sent.de);
+  if (!sent.en && all.empty())
+    return invalid_field("/text/en", code::validation_failed,
+                         "is needed unless another language has a text");
+  auto english = sent.en;
+  for (const auto& language : settings.languages)
+    if (!english && all.contains(language.code.value)) english = all.at(language.code.value);
+  return legal_pages::translations{.en = english ? *english : all.begin()->second,
+                                   .de = sent.de,
+                                   .others = sent.others};
+}
+
+handler_result publish_legal_page(request_context& context, const legal_page_body& body) {
+  CO_TRY(texts, complete_translations(body.text, context.services().settings()->document()));
+  const legal_pages::publish command{.page = body.page,
+                                     .text = std::move(texts),
+                                     .requires_consent = body.requires_consent};
+  co_return co_await context.relay(legal_pages::market_pages_id(context.parts()), command);
 }
 
 handler_result give_consent(request_context& context, const consents::page_revision& subject) {
@@ -47,7 +89,9 @@ api_resource legal_page_routes() {
       .name = "Legal pages",
       .description = "The terms, the privacy notice and the imprint, and people's consent to them.",
       .path_parameters = {{"name", "The page: `terms`, `privacy` or `imprint`."}},
-      .example_values = R"({"en": "# Selling\n\nDescribe your items truthfully.", "de": null})",
+      .example_values = R"({
+        "en": "# Selling\n\nDescribe your items truthfully.", "de": null, "others": null
+      })",
       .routes = {
           {.at = {get, "/v1/legal"},
            .summary = "Lists the latest revision of each published page.",
@@ -69,7 +113,9 @@ api_resource legal_page_routes() {
           {.at = {post, "/v1/admin/legal"},
            .summary = "Publishes a new revision of a page.",
            .description = "With `requires_consent`, everybody is asked to accept it. Earlier "
-                          "revisions stay readable.",
+                          "revisions stay readable. `others` has texts by the code of a language "
+                          "of the market. Without `en`, the text in the first of the market's "
+                          "languages is stored as `en`, too.",
            .caller = access::administrator,
            .key = idempotency_key_rule::required,
            .handler = with_body<publish_legal_page>,

@@ -1,3 +1,4 @@
+#include "actors/market/active_settings.hpp"
 #include "actors/promotion/campaign.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
 #include "gateway/auth/ad_token.hpp"
@@ -16,8 +17,9 @@ namespace {
 
 campaign::terms advertising_terms(const request_context& context) {
   const auto& options = context.services().options;
-  return {.bid_min = {*options.set->ads_bid_min, options.main_currency},
-          .credit = *options.set->ads_credit};
+  return {
+      .bid_min = {*options.set->ads_bid_min, context.services().settings()->document().currency},
+      .credit = *options.set->ads_credit};
 }
 
 task<result<bool>> owns_listings(const request_context& context,

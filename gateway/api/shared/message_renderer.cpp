@@ -2,60 +2,106 @@
 
 #include "config/options.hpp"
 #include "gateway/api/shared/html.hpp"
+#include "gateway/api/shared/message_texts.hpp"
 
 namespace resalehub {
 namespace {
 
-std::string html_paragraph(std::string_view text) { return "<p>" + escape_html(text) + "</p>\n"; }
+std::string html_paragraph(std::string_view text) {
+  std::string out = "<p>";
+  for (const char c : escape_html(text)) out += c == '\n' ? "<br>\n" : std::string{c};
+  return out + "</p>\n";
+}
 
 std::string html_link(std::string_view url, std::string_view text) {
   return "<a href=\"" + escape_html(url) + "\">" + escape_html(text) + "</a>";
 }
 
-std::string html_in_layout(const message_renderer& renderer, const language_texts& words,
-                           std::string_view subject, std::string content, std::string footer) {
-  footer += html_link(renderer.site_url + "/notifications/settings", words.word("settings"));
-  return fill_placeholders(renderer.texts.layout(), {{"language", words.language},
-                                                     {"shop", escape_html(words.word("shop"))},
-                                                     {"subject", escape_html(subject)},
-                                                     {"content", std::move(content)},
-                                                     {"footer", std::move(footer)}});
+/// Returns nothing without a logo. The name follows it, so it needs no alternative text.
+std::string html_logo(const std::string& site_url, const market::market_settings& settings) {
+  if (!settings.logo) return {};
+  return "<img src=\"" + escape_html(site_url + "/v1/market/pictures/" + settings.logo->value) +
+         R"(" alt="" height="40" style="margin-right: 8px; vertical-align: middle">)";
+}
+
+struct mail_page {
+  std::string subject;  ///< plain text
+  std::string content;
+  std::string footer = {};
+};
+
+std::string html_in_layout(const message_renderer& renderer,
+                           const market::active_settings& settings, const message_texts& texts,
+                           const mail_page& page) {
+  const auto& colours = settings.palette().light;
+  // The name stands on yellow until the owner has chosen a colour.
+  const auto tint = settings.revision() == 0 ? std::string{"#ffd83d"} : colours.action_soft;
+  const auto to_settings =
+      html_link(renderer.site_url + "/notifications/settings", texts.line("mail.settings"));
+  return fill_placeholders(renderer.files.layout,
+                           {{"language", escape_html(texts.language())},
+                            {"shop", escape_html(texts.market_name())},
+                            {"logo", html_logo(renderer.site_url, settings.document())},
+                            {"action", colours.action},
+                            {"tint", tint},
+                            {"subject", escape_html(page.subject)},
+                            {"content", page.content},
+                            {"footer", page.footer + to_settings}});
 }
 
 bool is_digest(const messaging::outgoing_message& message) {
   return message.notices.size() + message.unlisted > 1;
 }
 
-/// Sets the text, the HTML and the header fields of an e-mail.
-void render_mail_body(const message_renderer& renderer, const messaging::outgoing_message& message,
-                      const secret_key& unsubscribe_key, rendered_message& out) {
-  const auto& words = renderer.texts.for_locale(message.locale);
-  std::string content, footer;
+message_arguments count_argument(std::uint64_t count) {
+  return {{"count", static_cast<std::int64_t>(count)}};
+}
+
+message_arguments secret_arguments(const secrets& keys, const messaging::outgoing_message& message,
+                                   const messaging::notice& notice) {
+  if (!notice.name.starts_with("code.")) return {};
+  return {{"code", code_in_message(keys, message.id)}};
+}
+
+/// Sets the text and the header fields of an e-mail, and returns its HTML without the layout.
+mail_page render_mail_body(const std::string& site_url, const messaging::outgoing_message& message,
+                           const secrets& keys, message_texts& texts, rendered_message& out) {
+  mail_page page{.subject = out.subject, .content = {}};
   for (const auto& notice : message.notices) {
-    const auto one = words.render(notice);
+    const auto one = texts.render(notice, secret_arguments(keys, message, notice));
     out.text += one.subject + "\n" + one.text + "\n";
-    if (is_digest(message)) content += "<h2>" + escape_html(one.subject) + "</h2>\n";
-    content += html_paragraph(one.text);
+    if (is_digest(message)) page.content += "<h2>" + escape_html(one.subject) + "</h2>\n";
+    page.content += html_paragraph(one.text);
     if (!notice.link.empty()) {
-      out.text += renderer.site_url + notice.link + "\n";
-      content += "<p>" + html_link(renderer.site_url + notice.link, words.word("open")) + "</p>\n";
+      out.text += site_url + notice.link + "\n";
+      page.content += "<p>" + html_link(site_url + notice.link, texts.line("mail.open")) + "</p>\n";
     }
     out.text += "\n";
   }
   if (message.unlisted > 0) {
-    const auto more = words.word("more", {{"count", std::to_string(message.unlisted)}});
+    const auto more = texts.line("mail.more", count_argument(message.unlisted));
     out.text += more + "\n" + out.url + "\n\n";
-    content += "<p>" + html_link(out.url, more) + "</p>\n";
+    page.content += "<p>" + html_link(out.url, more) + "</p>\n";
   }
   if (message.mailing) {
-    const auto url = renderer.site_url + "/v1/unsubscribe/" +
-                     to_signed_text(unsubscribe_key, packed(*message.mailing));
+    const auto url =
+        site_url + "/v1/unsubscribe/" + to_signed_text(keys.unsubscribe, packed(*message.mailing));
+    const auto label = texts.line("mail.unsubscribe.label");
     out.headers = {{"List-Unsubscribe", "<" + url + ">"},
                    {"List-Unsubscribe-Post", "List-Unsubscribe=One-Click"}};
-    out.text += "-- \n" + words.word("unsubscribe") + ": " + url + "\n";
-    footer = html_link(url, words.word("unsubscribe")) + " · ";
+    out.text += "-- \n" + label + ": " + url + "\n";
+    page.footer = html_link(url, label) + " · ";
   }
-  out.html = html_in_layout(renderer, words, out.subject, std::move(content), std::move(footer));
+  return page;
+}
+
+/// Sums have no-break spaces. The alphabet of SMS lacks them, and without it a part holds 70
+/// characters instead of 160.
+std::string with_plain_spaces(std::string text) {
+  for (const std::string_view space : {"\u00a0", "\u202f"})
+    for (auto at = text.find(space); at != std::string::npos; at = text.find(space, at))
+      text.replace(at, space.size(), " ");
+  return text;
 }
 
 std::string public_listener_url(const options& set) {
@@ -68,57 +114,60 @@ std::string public_listener_url(const options& set) {
 }  // namespace
 
 result<message_renderer> message_renderer::from_options(const options& set) {
-  TRY(loaded, message_texts::load(*set.messaging_texts));
+  TRY(loaded, message_files::load(*set.messaging_texts));
   auto url = set.messaging_site_url->empty() ? public_listener_url(set) : *set.messaging_site_url;
   if (!url.starts_with("https://") && !url.starts_with("http://"))
     return problem{code::validation_failed,
                    "messaging.site_url must start with https:// or http://"};
   if (url.ends_with('/')) url.pop_back();
-  return message_renderer{.texts = std::move(loaded), .site_url = std::move(url)};
+  return message_renderer{.files = std::move(loaded), .site_url = std::move(url)};
 }
 
-rendered_message message_renderer::render(messaging::outgoing_message message,
+rendered_message message_renderer::render(const messaging::outgoing_message& message,
+                                          const market::active_settings& settings,
                                           const secrets& keys) const {
-  const auto& words = texts.for_locale(message.locale);
+  message_texts texts{files, settings, {.locale = message.locale, .time_zone = message.time_zone}};
   const auto& first = message.notices.at(0);
-  placeholder_values secret;
-  if (first.name.starts_with("code.")) secret["code"] = code_in_message(keys, message.id);
-  auto shown = words.render(first, secret);
+  auto shown = texts.render(first, secret_arguments(keys, message, first));
   auto link = first.link;
   if (is_digest(message)) {
     const auto count = message.notices.size() + message.unlisted;
-    shown = {
-        .subject = words.word("digest", {{"count", std::to_string(count)}}),
-        .text = shown.subject + " " + words.word("more", {{"count", std::to_string(count - 1)}})};
+    shown = {.subject = texts.line("mail.digest", count_argument(count)),
+             .text = shown.subject + " " + texts.line("mail.more", count_argument(count - 1))};
     link = "/notifications";
   }
   rendered_message out{.id = message.id,
                        .type = is_digest(message) ? "digest" : first.name,
-                       .sender_name = words.word("shop"),
+                       .sender_name = texts.market_name(),
                        .to = message.to,
                        .subject = shown.subject,
                        .text = {},
                        .url = site_url + link,
                        .created_at = message.at};
-  if (message.channel == messaging::channel::email)
-    render_mail_body(*this, message, keys.unsubscribe, out);
-  else if (message.channel == messaging::channel::sms)
-    out.text = out.sender_name + ": " + out.subject + (link.empty() ? "" : " " + out.url);
-  else out.text = shown.text;
+  if (message.channel == messaging::channel::email) {
+    const auto page = render_mail_body(site_url, message, keys, texts, out);
+    out.html = html_in_layout(*this, settings, texts, page);
+  } else if (message.channel == messaging::channel::sms) {
+    out.text = with_plain_spaces(out.sender_name + ": " + out.subject +
+                                 (link.empty() ? "" : " " + out.url));
+  } else {
+    out.text = shown.text;
+  }
   return out;
 }
 
-std::string message_renderer::unsubscribe_page(std::string_view locale,
+std::string message_renderer::unsubscribe_page(const market::active_settings& settings,
+                                               std::string_view locale,
                                                const messaging::mailing& mailing,
                                                bool is_done) const {
-  const auto& words = texts.for_locale(locale);
-  const auto topic = words.word("topic." + (mailing.topic.empty() ? "all" : mailing.topic));
-  const auto label = words.word("unsubscribe");
-  auto content = html_paragraph(
-      words.word(is_done ? "unsubscribe.done" : "unsubscribe.question", {{"topic", topic}}));
+  const message_texts texts{files, settings, {.locale = locale}};
+  const auto topic = texts.line("mail.topic." + (mailing.topic.empty() ? "all" : mailing.topic));
+  const auto label = texts.line("mail.unsubscribe.label");
+  auto content = html_paragraph(texts.text(
+      is_done ? "mail.unsubscribe.done" : "mail.unsubscribe.question", {{"topic", topic}}));
   if (!is_done)
     content += "<form method=\"post\"><button>" + escape_html(label) + "</button></form>";
-  return html_in_layout(*this, words, label, std::move(content), {});
+  return html_in_layout(*this, settings, texts, {.subject = label, .content = content});
 }
 
 std::string code_in_message(const secrets& keys, const messaging::outgoing_id& message) {

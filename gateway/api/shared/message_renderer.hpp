@@ -2,7 +2,9 @@
 /// Turns a message of the messaging ports into what its recipient reads. The drivers and the
 /// sandbox's routes share it, so the sandbox shows what a driver would send. Any thread.
 
-#include "gateway/api/shared/message_texts.hpp"
+#include "actors/market/active_settings.hpp"
+#include "actors/ports/messaging.hpp"
+#include "gateway/api/shared/message_files.hpp"
 #include "gateway/auth/secrets.hpp"
 
 namespace resalehub {
@@ -25,16 +27,17 @@ RESALEHUB_DESCRIBE(rendered_message, id, type, sender_name, to, subject, text, u
                    created_at)
 
 struct message_renderer {
-  message_texts texts;
+  message_files files;
   std::string site_url;  ///< without a slash at its end
 
   /// The detail of an error is a sentence for the operator.
   static result<message_renderer> from_options(const options& set);
 
-  rendered_message render(messaging::outgoing_message message, const secrets& keys) const;
+  rendered_message render(const messaging::outgoing_message& message,
+                          const market::active_settings& settings, const secrets& keys) const;
   /// Returns the HTML page behind an unsubscribe link: the question, or the confirmation.
-  std::string unsubscribe_page(std::string_view locale, const messaging::mailing& mailing,
-                               bool is_done) const;
+  std::string unsubscribe_page(const market::active_settings& settings, std::string_view locale,
+                               const messaging::mailing& mailing, bool is_done) const;
 };
 
 /// Returns the six digits in a message whose template is named "code.*". They are derived when they

@@ -1,172 +1,196 @@
 #include "gateway/api/shared/message_texts.hpp"
 
 #include <algorithm>
-#include <filesystem>
-#include <fstream>
-#include <iterator>
-#include <numeric>
 
-#include "base/json.hpp"
+#include "base/format_codec.hpp"
 #include "base/text.hpp"
 
 namespace resalehub {
-
-// gateway/CMakeLists.txt generates these from config/messages/.
-extern const std::string_view built_in_english, built_in_german, built_in_mail_layout;
-
-// -- placeholders ---------------------------------------------------------------------------------
-
 namespace {
 
-/// Returns the name of the placeholder with which the text starts, or an empty one.
-std::string_view leading_placeholder(std::string_view text) {
-  if (!text.starts_with('{')) return {};
-  const auto end = text.find_first_not_of("abcdefghijklmnopqrstuvwxyz_", 1);
-  return end != std::string_view::npos && text[end] == '}' ? text.substr(1, end - 1) : "";
+template <class Map>
+const typename Map::mapped_type* find_text_entry(const Map& map, const std::string& key) {
+  const auto found = map.find(key);
+  return found != map.end() ? &found->second : nullptr;
+}
+
+template <class Names>
+bool has_arguments_for(const Names& placeholders, const message_arguments& arguments) {
+  return std::ranges::all_of(placeholders,
+                             [&](const std::string& name) { return arguments.contains(name); });
+}
+
+std::string fill_operator_text(std::string_view text, const message_arguments& arguments) {
+  placeholder_values values;
+  for (const auto& [name, value] : arguments) {
+    const auto* number = std::get_if<std::int64_t>(&value);
+    values[name] = number != nullptr ? std::to_string(*number) : std::get<std::string>(value);
+  }
+  return fill_placeholders(text, values);
+}
+
+std::string fill_utc_time(std::string_view pattern, instant at) {
+  const auto utc = to_rfc3339(at);
+  return fill_placeholders(pattern, {{"year", utc.substr(0, 4)},
+                                     {"month", utc.substr(5, 2)},
+                                     {"day", utc.substr(8, 2)},
+                                     {"time", utc.substr(11, 5)}});
 }
 
 }  // namespace
 
-std::vector<std::string> placeholders_in(std::string_view text) {
-  std::vector<std::string> names;
-  for (; !text.empty(); text.remove_prefix(1))
-    if (const auto name = leading_placeholder(text); !name.empty()) names.emplace_back(name);
-  return names;
+message_texts::message_texts(const message_files& files, const market::active_settings& settings,
+                             const message_reader& reader)
+    : settings_(settings),
+      reader_zone_(reader.time_zone),
+      market_name_(settings.document().name.value) {
+  add_language(files, reader.locale);
+  if (const auto& offered = settings.document().languages; !offered.empty())
+    add_language(files, offered.front().code.value);
+  add_language(files, "en");
+  if (settings.revision() != 0) return;
+  for (const auto& one : languages_) {
+    if (one.of_operator == nullptr || !one.of_operator->texts.contains(shop_name_key)) continue;
+    market_name_ = one.of_operator->texts.at(shop_name_key);
+    break;
+  }
 }
 
-std::string fill_placeholders(std::string_view text, const placeholder_values& values) {
-  std::string out;
-  while (!text.empty()) {
-    const auto name = leading_placeholder(text);
-    if (name.empty()) out += text.front();
-    else if (const auto found = values.find(name); found != values.end()) out += found->second;
-    text.remove_prefix(name.empty() ? 1 : name.size() + 2);
+void message_texts::add_language(const message_files& files, std::string_view tag) {
+  const auto base = lowercased(tag.substr(0, tag.find('-')));
+  sources found{.code = base,
+                .of_owner = tag.empty() ? nullptr : settings_.find_language(tag),
+                .of_operator = find_text_entry(files.languages, base),
+                .built_in = find_text_entry(built_in_messages(), base)};
+  if (found.of_owner != nullptr) found.code = found.of_owner->code.value;
+  else if (found.of_operator == nullptr && found.built_in == nullptr) return;
+  languages_.push_back(std::move(found));
+}
+
+// -- texts ----------------------------------------------------------------------------------------
+
+std::optional<std::string> message_texts::format(const std::string& key,
+                                                 const message_arguments& arguments,
+                                                 if_value_missing missing) const {
+  const auto format_icu = [&](std::string_view message, const std::string& language) {
+    const auto outline = parse_message(message);
+    if (outline && missing == if_value_missing::drop_text &&
+        !has_arguments_for(outline->placeholders, arguments))
+      return std::optional{std::string{}};
+    return format_message(message, language, arguments);
+  };
+  for (const auto& one : languages_) {
+    // The owner's text was checked when it was saved, but perhaps by another version.
+    if (one.of_owner != nullptr && one.of_owner->texts.contains(key))
+      if (auto text = format_icu(one.of_owner->texts.at(key).value, one.code)) return text;
+    if (one.of_operator != nullptr && one.of_operator->texts.contains(key))
+      return fill_operator_text(one.of_operator->texts.at(key), arguments);
+    if (one.built_in != nullptr && one.built_in->contains(key))
+      if (auto text = format_icu(one.built_in->at(key), one.code)) return text;
   }
+  return std::nullopt;
+}
+
+std::string message_texts::text(const std::string& key, message_arguments arguments) const {
+  arguments.emplace("market", market_name_);
+  return format(key, arguments, if_value_missing::leave_gap).value_or(key);
+}
+
+std::string message_texts::line(const std::string& key, message_arguments arguments) const {
+  auto out = text(key, std::move(arguments));
+  std::ranges::replace_if(
+      out, [](char c) { return c == '\n' || c == '\r' || c == '\t'; }, ' ');
   return out;
 }
 
-// -- one language ---------------------------------------------------------------------------------
+// -- values ---------------------------------------------------------------------------------------
 
-namespace {
-
-std::string format_notice_value(const language_texts&, const std::string& text) { return text; }
-
-std::string format_notice_value(const language_texts& texts, const money& amount) {
-  return to_text(amount, texts.word("decimal_separator"));
+/// Looks only in the first language, because a format does not suit another one.
+const std::string* message_texts::find_operator_word(const std::string& key) const {
+  const auto* file = languages_.front().of_operator;
+  return file != nullptr ? find_text_entry(file->texts, key) : nullptr;
 }
 
-std::string format_notice_value(const language_texts& texts, instant at) {
-  const auto text = to_rfc3339(at);
-  return texts.word("time", {{"year", text.substr(0, 4)},
-                             {"month", text.substr(5, 2)},
-                             {"day", text.substr(8, 2)},
-                             {"time", text.substr(11, 5)}});
+std::string message_texts::format_value(const money& amount, value_style style) const {
+  if (const auto* separator = find_operator_word(decimal_separator_key))
+    return to_text(amount, *separator);
+  if (style == value_style::plain) return to_text(amount, language() == "de" ? "," : ".");
+  return format_money(amount, language());
 }
 
-}  // namespace
-
-std::string language_texts::word(const std::string& name, const placeholder_values& values) const {
-  const auto found = words.find(name);
-  return found != words.end() ? fill_placeholders(found->second, values) : name;
+std::string message_texts::format_value(instant at, value_style style) {
+  // The operator's pattern gets UTC, which it may name.
+  if (const auto* pattern = find_operator_word(time_pattern_key))
+    return fill_utc_time(*pattern, at);
+  if (style == value_style::plain)
+    return fill_utc_time(language() == "de" ? "{day}.{month}.{year}, {time} Uhr (UTC)"
+                                            : "{year}-{month}-{day} {time} UTC",
+                         at);
+  if (!times_) {
+    // The reader may live elsewhere than the market, so the market's zone is named.
+    const bool has_own_zone = is_time_zone(reader_zone_);
+    times_.emplace(language(), has_own_zone ? reader_zone_ : settings_.document().time_zone.value,
+                   !has_own_zone);
+  }
+  return times_->format(at);
 }
 
-rendered_notice language_texts::render(const messaging::notice& notice,
-                                       placeholder_values values) const {
-  const auto found = templates.find(notice.name);
-  const auto fields = decode_any_format<messaging::notice_fields>(notice.values);
+// -- notices --------------------------------------------------------------------------------------
+
+/// An operator's template has no parts. So it counts as a whole, unless a source before it has any
+/// part of the text.
+const std::vector<std::string>* message_texts::find_operator_sentences(
+    const std::string& name) const {
+  const auto has_part = [&](const auto& messages) {
+    return std::ranges::any_of(template_text_parts, [&](std::string_view part) {
+      return messages.contains(template_key(name, part));
+    });
+  };
+  for (const auto& one : languages_) {
+    if (one.of_owner != nullptr && has_part(one.of_owner->texts)) break;
+    if (one.of_operator != nullptr && one.of_operator->sentences.contains(name))
+      return &one.of_operator->sentences.at(name);
+    if (one.built_in != nullptr && has_part(*one.built_in)) break;
+  }
+  return nullptr;
+}
+
+rendered_notice message_texts::render(const messaging::notice& notice,
+                                      message_arguments arguments) {
+  const auto subject_key = template_key(notice.name, "subject");
+  auto fields = decode_any_format<messaging::notice_fields>(notice.values);
   // A newer version of the program may have stored the notice.
-  if (found == templates.end() || !fields) return {.subject = notice.name, .text = {}};
+  if (!english_messages().contains(subject_key) || !fields)
+    return {.subject = notice.name, .text = {}};
+  if (fields->buyer_price) fields->amount = fields->buyer_price;
+  // The values are JSON in the data formats 5 and 6. An upgrade alone does not reword such a
+  // notice.
+  const bool is_kept_plain = is_json_object(notice.values) && settings_.revision() == 0;
+  const auto style = is_kept_plain ? value_style::plain : value_style::local;
   members_of<messaging::notice_fields>.for_each([&](auto member) {
     const auto& field = member.of(&*fields);
-    if (auto value = field ? format_notice_value(*this, *field) : ""; !value.empty())
-      values.emplace(member.name, std::move(value));
+    if (auto value = field ? format_value(*field, style) : ""; !value.empty())
+      arguments.emplace(member.name, std::move(value));
   });
-  const auto has_value = [&](const std::string& name) { return values.contains(name); };
-  const auto& lines = found->second;
-  rendered_notice out{.subject = fill_placeholders(lines.front(), values), .text = {}};
-  for (auto line = lines.begin() + 1; line != lines.end(); ++line)
-    if (std::ranges::all_of(placeholders_in(*line), has_value))
-      out.text += (out.text.empty() ? "" : " ") + fill_placeholders(*line, values);
-  return out;
-}
+  arguments.emplace("market", market_name_);
 
-// -- loading --------------------------------------------------------------------------------------
-
-namespace {
-
-struct language_file {
-  std::optional<std::map<std::string, std::string>> words;
-  std::optional<std::map<std::string, std::vector<std::string>>> templates;
-};
-RESALEHUB_DESCRIBE(language_file, words, templates)
-
-problem invalid_texts(const std::string& sentence) {
-  return {code::validation_failed, "messaging.texts: " + sentence};
-}
-
-/// Copies the words or templates of a file to `texts`. Returns what is wrong with the first invalid
-/// one, or an empty text.
-template <class Texts>
-std::string replace_texts(Texts& texts, const std::optional<Texts>& file, const Texts& original) {
-  const auto joined = [](const auto& parts) {
-    return std::accumulate(parts.begin(), parts.end(), std::string{});
+  rendered_notice out{.subject = line(subject_key, arguments), .text = {}};
+  const auto append = [&](const std::string& sentence) {
+    if (!sentence.empty()) out.text += (out.text.empty() ? "" : " ") + sentence;
   };
-  for (const auto& [name, text] : file.value_or(Texts{})) {
-    if (!original.contains(name) || text.empty()) return name + " is unknown or empty";
-    const auto known = placeholders_in(joined(original.at(name)));
-    for (const auto& used : placeholders_in(joined(text)))
-      if (std::ranges::count(known, used) == 0) return name + " has no value for {" + used + "}";
-    texts[name] = text;
+  if (const auto* sentences = find_operator_sentences(notice.name)) {
+    for (const auto& one : *sentences)
+      if (has_arguments_for(placeholders_in(one), arguments))
+        append(fill_operator_text(one, arguments));
+    return out;
   }
-  return {};
-}
-
-}  // namespace
-
-result<message_texts> message_texts::load(const std::string& folder) {
-  const auto built_in = *from_json<language_file>(built_in_english);
-  const language_texts english{.language = "en",
-                               .words = *built_in.words,
-                               .templates = *built_in.templates};
-  message_texts texts;
-  texts.languages_.emplace("en", english);
-  texts.layout_ = built_in_mail_layout;
-  TRY_VOID(texts.add_language("de", built_in_german, english));
-  if (folder.empty()) return texts;
-  std::error_code error;
-  for (const auto& entry : std::filesystem::directory_iterator{folder, error}) {
-    const auto& path = entry.path();
-    const bool is_layout = path.filename() == "layout.html";
-    if (!entry.is_regular_file() || (!is_layout && path.extension() != ".json")) continue;
-    std::ifstream file{path, std::ios::binary};
-    if (!file) return invalid_texts(path.string() + " cannot be read");
-    const std::string content{std::istreambuf_iterator<char>{file}, {}};
-    if (is_layout) texts.layout_ = content;
-    else TRY_VOID(texts.add_language(path.stem(), content, english));
+  for (const auto part : template_text_parts) {
+    const auto key = template_key(notice.name, part);
+    // A part such as the deadline needs its value even if the owner's text does not show it.
+    if (part != "text" && !has_arguments_for(placeholders_of_key(key), arguments)) continue;
+    append(format(key, arguments, if_value_missing::drop_text).value_or(""));
   }
-  if (error) return invalid_texts(folder + " cannot be read");
-  for (const std::string needed : {"{content}", "{footer}"})
-    if (texts.layout_.find(needed) == std::string::npos)
-      return invalid_texts("layout.html has no " + needed);
-  return texts;
-}
-
-result<done> message_texts::add_language(const std::string& language, std::string_view json,
-                                         const language_texts& original) {
-  const auto file = from_json<language_file>(json);
-  if (!file) return invalid_texts(language + ".json: " + file.problem().detail);
-  auto& texts = languages_.try_emplace(language, original).first->second;
-  texts.language = language;
-  auto error = replace_texts(texts.words, file->words, original.words);
-  if (error.empty()) error = replace_texts(texts.templates, file->templates, original.templates);
-  if (!error.empty()) return invalid_texts(language + ".json: " + error);
-  return done{};
-}
-
-const language_texts& message_texts::for_locale(std::string_view locale) const {
-  const auto language = lowercased(locale.substr(0, locale.find('-')));
-  const auto found = languages_.find(language);
-  return found != languages_.end() ? found->second : languages_.at("en");
+  return out;
 }
 
 }  // namespace resalehub

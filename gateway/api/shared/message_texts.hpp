@@ -1,58 +1,79 @@
 #pragma once
-/// The texts of notifications in all languages: the files in config/messages/, which are built in,
-/// and the operator's files on top of them. They are loaded at start; any thread may read them.
+/// The texts of messages for one reader. Each text comes from the reader's language, else from the
+/// market's first language, else from English. Within a language, the owner's text goes before the
+/// operator's, and that before the built-in one.
+///
+/// An object serves one message or one request on one thread. The files and the settings must
+/// outlive it.
 
-#include <map>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
+#include "actors/market/active_settings.hpp"
 #include "actors/ports/messaging.hpp"
+#include "gateway/api/shared/message_catalog.hpp"
+#include "gateway/api/shared/message_files.hpp"
+#include "gateway/api/shared/message_format.hpp"
+#include "gateway/api/shared/message_values.hpp"
 
 namespace resalehub {
 
-using placeholder_values = std::map<std::string, std::string, std::less<>>;
-
-/// Returns the names of the placeholders, such as {title}, in a text.
-std::vector<std::string> placeholders_in(std::string_view text);
-/// Replaces the placeholders; one without a value by nothing. Values are never searched for
-/// placeholders.
-std::string fill_placeholders(std::string_view text, const placeholder_values& values);
+/// What an account has chosen. Each may be empty or unknown.
+struct message_reader {
+  std::string_view locale;
+  std::string_view time_zone = {};
+};
 
 struct rendered_notice {
   std::string subject;
   std::string text;
 };
 
-/// The texts of one language.
-struct language_texts {
-  std::string language;  ///< such as "de"
-  std::map<std::string, std::string> words;
-  /// By name: the subject, followed by the sentences of the text.
-  std::map<std::string, std::vector<std::string>> templates;
-
-  /// Returns one of `words` with its placeholders filled, or its name if it is unknown.
-  std::string word(const std::string& name, const placeholder_values& values = {}) const;
-  /// Leaves out each sentence that has a placeholder without a value.
-  rendered_notice render(const messaging::notice& notice, placeholder_values values = {}) const;
-};
-
 class message_texts {
  public:
-  /// Loads the built-in texts and the files in `folder`, which may be empty. Fails if a file has a
-  /// name or a placeholder that the built-in English text does not have.
-  static result<message_texts> load(const std::string& folder);
+  message_texts(const message_files& files, const market::active_settings& settings,
+                const message_reader& reader);
 
-  /// Returns the texts for a language tag such as "de-AT", or else the English ones.
-  const language_texts& for_locale(std::string_view locale) const;
-  /// Returns the HTML around the content of an e-mail.
-  const std::string& layout() const { return layout_; }
+  /// Returns the language of sums and times: the reader's if the market, the operator or the
+  /// program has it, else the market's first one.
+  const std::string& language() const { return languages_.front().code; }
+  const std::string& market_name() const { return market_name_; }
+
+  /// Returns the text of a key such as "mail.open", or the key if it is unknown.
+  std::string text(const std::string& key, message_arguments arguments = {}) const;
+  /// Like `text`, but without line breaks.
+  std::string line(const std::string& key, message_arguments arguments = {}) const;
+  /// Leaves out each part of the text that has a placeholder without a value.
+  rendered_notice render(const messaging::notice& notice, message_arguments arguments = {});
 
  private:
-  result<done> add_language(const std::string& language, std::string_view json,
-                            const language_texts& original);
+  /// The sources of one language. Each may be null.
+  struct sources {
+    std::string code;
+    const market::market_language* of_owner;
+    const operator_texts* of_operator;
+    const messages_by_key* built_in;
+  };
+  /// `plain` is "45.00 EUR" and "2027-03-01 12:00 UTC".
+  enum class value_style { local, plain };
+  enum class if_value_missing { leave_gap, drop_text };
 
-  std::map<std::string, language_texts> languages_;
-  std::string layout_;
+  void add_language(const message_files& files, std::string_view tag);
+  const std::string* find_operator_word(const std::string& key) const;
+  std::optional<std::string> format(const std::string& key, const message_arguments& arguments,
+                                    if_value_missing missing) const;
+  const std::vector<std::string>* find_operator_sentences(const std::string& name) const;
+  std::string format_value(const std::string& text, value_style) const { return text; }
+  std::string format_value(const money& amount, value_style style) const;
+  std::string format_value(instant at, value_style style);
+
+  const market::active_settings& settings_;
+  std::string reader_zone_;
+  std::vector<sources> languages_;  ///< in the order of the fallback
+  std::string market_name_;
+  std::optional<time_format> times_;  ///< created for the first time, because that is slow
 };
 
 }  // namespace resalehub

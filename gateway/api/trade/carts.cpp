@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "actors/accounts/user.hpp"
+#include "actors/market/active_settings.hpp"
 #include "actors/trade/cart.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
 #include "gateway/auth/guest_token.hpp"
@@ -15,7 +16,10 @@ problem unknown_line_problem() { return {code::not_found, "This cart has no such
 handler_result read_priced_cart(request_context& context, cart_id id) {
   CO_TRY(contents, co_await context.send(context.request_to(id, cart::read_contents{})));
   CO_TRY(quotes, co_await fetch_quotes(context, contents.reply.lines));
-  auto shown = cart::view_at_current_prices(std::move(contents.reply), quotes);
+  const auto settings = context.services().settings();
+  const auto format = context.services().ports.entities.cluster_format();
+  auto shown = cart::view_at_current_prices(std::move(contents.reply), quotes,
+                                            settings_for_sales(settings, format));
   co_return to_http_response(contents, to_document(std::move(shown)));
 }
 
@@ -36,7 +40,7 @@ handler_result change_cart(request_context& context, const Command& command) {
 }
 
 handler_result open_cart(request_context& context) {
-  const cart::open command{.main_currency = context.services().options.main_currency,
+  const cart::open command{.main_currency = context.services().settings()->document().currency,
                            .is_of_guest = context.caller->is_guest()};
   auto id = cart::guest_cart_of(context.user());
   if (!command.is_of_guest) {
@@ -157,7 +161,8 @@ api_resource cart_routes() {
            .summary = "Adds an item to a cart.",
            .description =
                "If the cart has the listing already, the quantities are added. All items "
-               "of a cart have the same currency.",
+               "of a cart have the same currency. A classified ad, or a currency that the market "
+               "does not allow, is refused with `forbidden`.",
            .caller = access::signed_in_or_guest,
            .key = idempotency_key_rule::required,
            .handler = with_body<add_item>,

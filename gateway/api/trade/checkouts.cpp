@@ -32,11 +32,14 @@ task<result<checkout::start>> make_command_from_cart(const request_context& cont
 }
 
 task<result<checkout::start>> make_command_from_listing(const request_context& context,
-                                                        listing_id id, std::int64_t quantity) {
+                                                        listing_id id,
+                                                        const checkout::start_body& body) {
   auto quote = co_await context.call(id, listing::read_quote{});
   if (!quote && quote.problem().code != code::not_found) co_return std::move(quote).problem();
   checkout::start out;
-  out.lines.push_back(make_wanted_line(id, quote ? std::optional{*quote} : std::nullopt, quantity));
+  out.lines.push_back(
+      make_wanted_line(id, quote ? std::optional{*quote} : std::nullopt, body.quantity->value));
+  if (body.buyer_price) out.lines.back().buyer_price = body.buyer_price->value;
   co_return out;
 }
 
@@ -44,6 +47,10 @@ task<result<checkout::start>> make_command_from_offer(const request_context& con
   CO_TRY(quote, co_await context.call(id, offer::read_quote{}));
   checkout::start out{.offer = id};
   out.lines.push_back({.listing = quote, .quantity = quote.available});
+  if (has_market_settings(context.services().ports.entities.cluster_format())) {
+    CO_TRY(kept, co_await context.call(id, offer::read_fees{}));
+    out.offer_fees = kept.fees;
+  }
   co_return out;
 }
 
@@ -58,7 +65,7 @@ task<result<checkout::start>> make_start_command(const request_context& context,
     co_return co_await make_command_from_offer(context, id);
   }
   CO_TRY(id, parse_id<listing_id>(*body.listing_id));
-  co_return co_await make_command_from_listing(context, id, body.quantity->value);
+  co_return co_await make_command_from_listing(context, id, body);
 }
 
 handler_result start_checkout(request_context& context, const checkout::start_body& body) {
@@ -128,13 +135,16 @@ api_resource checkout_routes() {
            .summary = "Starts a checkout.",
            .description =
                "Send `cart_id`, `offer_id`, or `listing_id` and `quantity`. Nothing is reserved "
-               "yet.",
+               "yet. The checkout keeps the fees of this moment, or those of the offer. With "
+               "`listing_id`, "
+               "send the `buyer_price` that you have shown: another one is refused with "
+               "`price_changed`.",
            .key = idempotency_key_rule::required,
            .handler = with_body<start_checkout>,
            .responses = {json_response_spec<checkout::view>(201)},
            .problems = {code::not_found, code::forbidden, code::insufficient_stock,
                         code::currency_mismatch, code::invalid_transition, code::already_exists,
-                        code::coupon_unavailable, code::reservation_expired}},
+                        code::coupon_unavailable, code::reservation_expired, code::price_changed}},
           list_route<checkout::view>({.at = {get, "/v1/checkouts"},
                                       .summary = "Lists your checkouts, newest first.",
                                       .handler = list_checkouts}),
@@ -150,7 +160,8 @@ api_resource checkout_routes() {
                             code::invalid_transition},
                .example_values = R"({
                  "address": {"name": "Mara Example", "line1": "Harbour Street 5", "line2": null,
-                   "postal_code": "20095", "city": "Hamburg", "country": "DE", "phone": null}
+                   "postal_code": "20095", "city": "Hamburg", "country": "DE", "phone": null,
+                   "region": null}
                })"}),
           {.at = {post, "/v1/checkouts/{id}/reserve"},
            .summary = "Reserves the items of a checkout.",

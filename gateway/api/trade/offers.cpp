@@ -72,7 +72,7 @@ api_resource offer_routes() {
                .summary = "Accepts the price that the other side has proposed.",
                .description = "The items are reserved at this price until `expires_at`. If they "
                               "are not available, the offer stays pending.",
-               .problems = {code::invalid_transition, code::insufficient_stock,
+               .problems = {code::invalid_transition, code::insufficient_stock, code::forbidden,
                             code::idempotency_in_progress},
                .example_values = R"({"status": "accepted"})",
                .checks_standing = true}),
@@ -80,7 +80,7 @@ api_resource offer_routes() {
               {.at = {post, "/v1/offers/{id}/counter"},
                .summary = "Proposes another price.",
                .description = "An offer has at most five proposals.",
-               .problems = {code::invalid_transition, code::limit_exceeded,
+               .problems = {code::invalid_transition, code::limit_exceeded, code::forbidden,
                             code::currency_mismatch},
                .checks_standing = true}),
           api::command<offer::reject>(

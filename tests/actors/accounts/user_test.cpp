@@ -1,6 +1,7 @@
 #include "actors/accounts/user.hpp"
 
 #include "actors/accounts/email_claim.hpp"
+#include "actors/ports/messaging.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
 
@@ -215,6 +216,30 @@ TEST_CASE("a person changes their name, their language and their addresses") {
   g.when(ann, remove_address{"home"}).then(address_removed{"home"});
 }
 
+TEST_CASE("a new time zone reaches the inbox") {
+  const edit paris{{.time_zone = "Europe/Paris"}};
+  const auto changed = active().when(ann, paris).then(edited{paris.body});
+  CHECK(changed.state().profile.time_zone == paris.body.time_zone);
+  std::variant<messaging::update_contact> contact;
+  REQUIRE(unpack(changed.effects<send>().at(0).command, contact));
+  CHECK(std::get<0>(contact).time_zone == "Europe/Paris");
+  active().after(ann, paris).when(ann, paris).then();
+}
+
+TEST_CASE("an address needs a postal code only in a country that uses them") {
+  address abroad{.name = "Ann Lee",
+                 .line1 = "1 Nathan Road",
+                 .postal_code = "",
+                 .city = "Tsim Sha Tsui",
+                 .country = "HK",
+                 .region = "Kowloon"};
+  active().when(ann, save_address{"work", abroad}).then(address_saved{"work", abroad});
+  for (const auto* country : {"AD", "DE", "US", "ZA"}) {
+    abroad.country = country;
+    CHECK(check_address(abroad, "/address").value().errors.at(0).pointer == "/address/postal_code");
+  }
+}
+
 TEST_CASE("everybody may know a person's name and whether they sell") {
   CHECK(json_of_any_format<public_profile>(selling().ask(bob, read_public_profile{})->bytes).text ==
         R"({"id":")" + to_text(ann) +
@@ -253,14 +278,14 @@ TEST_CASE("closing a cart has an effect only on the user's current cart") {
 }
 
 TEST_CASE("the view of an account contains no secrets") {
-  CHECK(
-      selling().view_for(ann) ==
-      R"({"id":")" + to_text(ann) +
-          R"(","email":"ann@example.org","display_name":"Ann","locale":null,"capabilities":["buyer","seller"],)"
-          R"("status":"active","created_at":"2026-01-01T12:00:00.000Z","version":4,)"
-          R"("allowed_actions":[],"avatar":null,)"
-          R"("verification":{"email_verified":false,"phone_verified":false},"roles":[],)"
-          R"("standing":"good","standing_reason":null,"display_name_status":"approved"})");
+  CHECK(selling().view_for(ann) ==
+        R"({"id":")" + to_text(ann) +
+            R"(","email":"ann@example.org","display_name":"Ann","locale":null,"time_zone":null,)"
+            R"("capabilities":["buyer","seller"],)"
+            R"("status":"active","created_at":"2026-01-01T12:00:00.000Z","version":4,)"
+            R"("allowed_actions":[],"avatar":null,)"
+            R"("verification":{"email_verified":false,"phone_verified":false},"roles":[],)"
+            R"("standing":"good","standing_reason":null,"display_name_status":"approved"})");
   CHECK(active().view_for(ann).find("hash") == std::string::npos);
   credentials found;
   REQUIRE(unpack(active().ask(gateway_caller, read_credentials{})->bytes, found));

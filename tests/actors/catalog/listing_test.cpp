@@ -4,13 +4,13 @@
 #include "actors/entity/channels.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity_kinds.hpp"
+#include "tests/actors/catalog/sample_market.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
 
 namespace resalehub::listing {
 
 using namespace given_words;
-DECLARE_RULES()
 
 namespace {
 
@@ -231,12 +231,13 @@ TEST_CASE("the view of a listing contains the actions allowed to its viewer") {
           to_text(ann) +
           R"(","display_name":"","rating":null},"title":"A bicycle","description":"Red","category":"bikes","condition":"good",)"
           R"("price":{"amount":1000,"currency":"EUR"},"shipping_options":null,)"
-          R"("allow_offers":null,"language":null,"location":null,"images":null,)"
+          R"("allow_offers":null,"language":null,"location":null,"images":null,"fields":null,)"
           R"("quantity":2,"available":2,)"
           R"("status":"draft","version":1,"created_at":"2026-01-01T12:00:00.000Z",)"
           R"("updated_at":"2026-01-01T12:00:00.000Z","published_at":null,)"
-          R"("allowed_actions":["edit","publish","adjust_stock","remove"],"case_id":null})");
-  CHECK(on_sale().view_for(bob).ends_with(R"("allowed_actions":[],"case_id":null})"));
+          R"("allowed_actions":["edit","publish","adjust_stock","remove"],"case_id":null,)"
+          R"("buyer_price":{"amount":1000,"currency":"EUR"},"way_to_sell":"buy","classified":null})");
+  CHECK_THAT(on_sale().view_for(bob), Catch::Contains(R"("allowed_actions":[],"case_id":null,)"));
 }
 
 TEST_CASE("a quote contains the price and stock that a cart needs") {
@@ -248,7 +249,8 @@ TEST_CASE("a quote contains the price and stock that a cart needs") {
                     .unit_price = ten,
                     .available = 1,
                     .sale_status = sale_status::on_sale,
-                    .version = 3}));
+                    .version = 3,
+                    .category = "bikes"}));
   // Bob's own reservation is available to him.
   REQUIRE(unpack(one_held().ask(bob, read_quote{})->bytes, q));
   CHECK(q.available == 2);
@@ -308,7 +310,7 @@ TEST_CASE("every change that buyers can see is pushed to those who look at the l
 
 TEST_CASE("an event marked as not changing index rows changes none") {
   const auto sample = on_sale();
-  for (const auto& e : std::vector<event>{adjusted(5), reserved(1, 1)}) {
+  for (const auto& e : std::vector<event>{adjusted(5), reserved(1, 1), ad_renewed{noon}}) {
     auto after = sample.state();
     apply(after, e);
     CHECK(collect_index_rows(after) == sample.rows());
@@ -429,10 +431,16 @@ TEST_CASE("a listing takes every transition and no other") {
     for (const auto status : enum_values<moderation::content_status>)
       all.push_back({role::system, moderation::case_of(bike),
                      moderation::verdict{{}, {status, s.review.standing.revision}}});
+    if (s.details.category.value != "flats") return all;
+    all.push_back({role::seller, ann, mark{{ad_mark::sold}}});
+    all.push_back({role::seller, ann, renew{}});
+    all.push_back({role::system, bike, expire{}, std::chrono::days{365}});
     return all;
   };
+  const auto ad = [] { return sample_market::published_with(sample_market::details_in("flats")); };
   check_transitions<given_listing>(
-      {nothing(), given_listing{bike, {made(1), published{noon}, closed{noon}, rejected{noon}}},
+      {nothing().in_market(sample_market::settings()), ad(), ad().after(ann, pause{}),
+       given_listing{bike, {made(1), published{noon}, closed{noon}, rejected{noon}}},
        given_listing{bike, {made(1), published{noon}, reserved(1, 1), submitted{1, noon}}}},
       commands,
       {"sold_out publish", "sold_out resume", "paused pause",
@@ -472,7 +480,14 @@ TEST_CASE("golden bytes of listing events decode") {
   e.changes.set(&details::title, "Another");
   e.changes.set(&details::condition, condition::new_);
   e.changes.set(&details::price, nine);
+  auto with_fields = made(2);
+  with_fields.details.fields = sample_market::values(R"({"brand":"trek","height":54.5})");
   check_golden<event>("listing", {made(2),
+                                  with_fields,
+                                  ad_marked{ad_mark::reserved, noon},
+                                  ad_renewed{noon},
+                                  ad_expired{noon},
+                                  ad_ended{},
                                   hidden_pictures_set{{nth<picture_id>(1)}},
                                   e,
                                   published{noon},

@@ -2,6 +2,7 @@
 
 #include "actors/catalog/saved_searches.hpp"
 #include "actors/catalog/watchers.hpp"
+#include "actors/market/presets.hpp"
 #include "actors/ports/index_rows.hpp"
 #include "tests/support/every_entity.hpp"
 
@@ -50,6 +51,19 @@ TEST_CASE_METHOD(joining_wish, "repeated and late news cause no alert", "[wishes
   list.when(own_list, answer_with(reduction(5, 90))).then_a<joined>();
   list.when(bike_watchers, reduction(3, 80)).then();
   list.when(owner, reduction(6, 80)).refused(code::not_found);
+}
+
+TEST_CASE("a wish and its alerts have the price with the buyer's fee", "[wishes]") {
+  auto settings = market::default_settings();
+  settings.fees = {{.payer = market::fee_payer::buyer, .percent_bp = 1000}};
+  auto wanted = wish_for(bike);
+  wanted.alert.price_below = cents(90);
+  given<state, command, event, query> list{own_list};
+  list.in_market(settings).after(owner, wanted);
+  CHECK(list.state().wishes.at(bike).item.added_buyer_price->amount == 110);
+  list.when(bike_watchers, reduction(3, 85)).then();
+  const auto alert = list.when(bike_watchers, reduction(3, 80));
+  CHECK(std::get<alerted>(alert.then_a<alerted>().made().events[0]).buyer_price->amount == 88);
 }
 
 TEST_CASE_METHOD(joining_wish, "a wish leaves the watchers only after it has joined", "[wishes]") {

@@ -68,7 +68,7 @@ TEST_CASE("an event is one message on each wanted channel with an address", "[no
   CHECK(std::set{messages[0].id, messages[1].id, messages[2].id}.size() == 3);
   CHECK(messages[0].notices.at(0).values ==
         R"({"amount":null,"carrier":null,"deadline_at":null,"title":"Tent",)"
-        R"("tracking_number":null,"url":null})");
+        R"("tracking_number":null,"url":null,"buyer_price":null,"seller_gets":null})");
   CHECK(outcome.effects<store_row>().size() == 1);
   CHECK(with({.channels = channel_table{{"disputes", {}}}})
             .when(log, news("dispute.opened"))
@@ -85,6 +85,22 @@ TEST_CASE("an event notifies only the side that it concerns", "[notifications]")
   }
   CHECK_FALSE(notice_of(news("order.shipped").events[0], ann));
   CHECK(notice_of(news("order.shipped").events[0], bob));
+}
+
+TEST_CASE("each side of an offer gets only its own sum", "[notifications]") {
+  const feed_event accepted{.type = "offer.accepted",
+                            .data = R"({"buyer_price": {"amount": 105, "currency": "EUR"},
+                                        "seller_gets": {"amount": 90, "currency": "EUR"},
+                                        "by": "system", "seller_id": ")" +
+                                    to_text(ann) + "\"}"};
+  const auto fields_for = [&](const user_id& account) {
+    return *decode_any_format<messaging::notice_fields>(
+        notice_of(accepted, account).value().values);
+  };
+  CHECK(fields_for(ann).seller_gets.value().amount == 90);
+  CHECK_FALSE(fields_for(ann).buyer_price);
+  CHECK(fields_for(bob).buyer_price.value().amount == 105);
+  CHECK_FALSE(fields_for(bob).seller_gets);
 }
 
 TEST_CASE("an inbox refuses strangers and invalid preferences", "[notifications]") {

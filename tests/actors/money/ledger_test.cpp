@@ -35,8 +35,6 @@ TEST_CASE("a split gives the spare cents to the largest remainders", "[ledger]")
   CHECK(split(10, {14, 0, 27, 59}) == numbers{1, 0, 3, 6});
   CHECK(split(3, {0, 0}) == numbers{2, 1});
   CHECK(split(INT64_MAX, {INT64_MAX, INT64_MAX}) == numbers{INT64_MAX / 2 + 1, INT64_MAX / 2});
-  CHECK(commission_on(1005, 1000) == 100);
-  CHECK(commission_on(1006, 1000) == 101);
 }
 
 TEST_CASE("refunds of single cents take back a sale exactly, and no share grows", "[ledger]") {

@@ -15,6 +15,8 @@
 #include "actors/entity_kinds.hpp"
 #include "actors/integration/consumer.hpp"
 #include "actors/integration/webhook_endpoint.hpp"
+#include "actors/market/market.hpp"
+#include "actors/market/presets.hpp"
 #include "actors/money/payout_account.hpp"
 #include "actors/promotion/campaign.hpp"
 #include "actors/staff/approval.hpp"
@@ -234,6 +236,8 @@ class random_marketplace {
     const auto terms = legal_pages::page::terms;
     send<legal_pages::command>(legal_pages::market_pages_id({}), staff_caller,
                                legal_pages::publish{terms, {"Be fair"}, true});
+    send<market::command>(market::derive_id({}), staff_caller,
+                          market::save{market::default_settings()});
     send<consents::command>(consents::derive_id(who), who, consents::accept{{terms, 1}, 1});
   }
   void wish_and_review(const user_id& seller) {

@@ -106,6 +106,12 @@ TEST_CASE("every check of verify can fail, and names an entity", "[verify]") {
     damage done;
   };
   const std::vector<damage_case> cases{
+      {orders_paid, "ord", "the total",
+       change<order::state>("ord",
+                            [](auto& s) {
+                              s.details.lines.at(0).fees = {.buyer =
+                                                                market::fee_formula{.fixed = 1}};
+                            })},
       {ledger_balanced, "pay", "sum of a transaction",
        [](auto& f) {
          for (auto& one : f.transactions) one.entries.pop_back();

@@ -4,6 +4,8 @@
 
 #include <catch2/catch.hpp>
 
+#include "actors/trade/order.hpp"
+#include "tests/actors/market/fee_samples.hpp"
 #include "tests/support/marketplace_fixture.hpp"
 
 namespace resalehub::testing {
@@ -49,6 +51,24 @@ TEST_CASE("a purchase stays within its budget of work") {
   const auto bicycle = market.publish(market.sign_up_seller("ann"), "Bicycle", 10);
   check_work(market.node, [&] { market.buy(buyer, bicycle); },
              {.decisions = 27, .log_entries = 9, .rows = 55, .log_bytes = 6'200});
+}
+
+TEST_CASE("fee rules of both payers add at most 5 % to the budget of a purchase") {
+  auto document = market::settings_with_fees();
+  document.categories.push_back({.id = "things", .names = {{"en", "Things"}}});
+  for (auto& rule : document.fees) rule.category.reset();
+  document.fees.back().floor = 100;
+  document.fees.back().cap = 5000;
+  market::settings_copy settings{market::default_settings()};
+  settings.install(document, 1);
+  marketplace_fixture market{{.settings = &settings}};
+  const auto buyer = market.sign_up("bob");
+  const auto bicycle = market.publish(market.sign_up_seller("ann"), "Bicycle", 10);
+  order_id bought;
+  check_work(market.node, [&] { bought = market.buy(buyer, bicycle); },
+             {.decisions = 27, .log_entries = 9, .rows = 55, .log_bytes = 6'480});
+  const auto shown = market.read<order::query>(bought, buyer, order::read{});
+  CHECK(decode_any_format<order::view>((*shown)->bytes)->totals.buyer_fee.amount == 150);
 }
 
 TEST_CASE("a chat message stays within its budget of work") {

@@ -1,6 +1,8 @@
 #include "actors/trade/cart.hpp"
 
 #include "actors/entity/channels.hpp"
+#include "actors/market/active_settings.hpp"
+#include "tests/actors/market/fee_samples.hpp"
 #include "tests/support/entity_simulator.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
@@ -40,6 +42,17 @@ listing::quote in_state(listing::sale_status sale_status) {
   q.sale_status = sale_status;
   q.available = sale_status == listing::sale_status::sold_out ? 0 : q.available;
   return q;
+}
+listing::quote in_category(std::string category, money price = ten) {
+  auto q = of(bike, price);
+  q.category = std::move(category);
+  return q;
+}
+view priced_in(const market::market_settings& document, const given_cart& one,
+               const listing::quote& now) {
+  const market::active_settings settings{document, 1};
+  return view_at_current_prices(unpack_trusted<contents>(one.ask(bob, read_contents{})->bytes),
+                                {now}, &settings);
 }
 sale_line line(std::uint32_t number, const listing_id& id, std::int64_t quantity,
                const money& price = ten) {
@@ -134,7 +147,9 @@ TEST_CASE("the reply to an added item shows the prices and problems of all lines
   const auto json = to_json(d.reply_as<view>());
   CHECK(json.find(R"("code":"price_changed")") != std::string::npos);
   CHECK(json.find(R"("code":"insufficient_stock")") != std::string::npos);
-  CHECK(json.find(R"("total":{"amount":2000,"currency":"EUR"}},"version":4)") != std::string::npos);
+  CHECK(json.find(R"("total":{"amount":2000,"currency":"EUR"},)"
+                  R"("buyer_fee":{"amount":0,"currency":"EUR"}},"version":4)") !=
+        std::string::npos);
   lamps.others = {{bike, std::nullopt}};
   const auto gone = of_two().when(bob, lamps);
   CHECK(to_json(gone.reply_as<view>()).find(R"("code":"gone")") != std::string::npos);
@@ -220,8 +235,8 @@ TEST_CASE("the view of a cart contains its total") {
         R"({"id":")" + to_text(self) +
             R"(","status":"open","lines":[],"saved_for_later":[],"coupons":[],"problems":[],)"
             R"("totals":{"items":{"amount":0,"currency":"USD"},)"
-            R"("discount":{"amount":0,"currency":"USD"},"total":{"amount":0,"currency":"USD"}},)"
-            R"("version":1,)"
+            R"("discount":{"amount":0,"currency":"USD"},"total":{"amount":0,"currency":"USD"},)"
+            R"("buyer_fee":{"amount":0,"currency":"USD"}},"version":1,)"
             R"("allowed_actions":["add_item","set_quantity","accept_price","remove_item",)"
             R"("save_for_later","move_to_cart","add_coupon","remove_coupon","merge"]})");
   const auto json = of_two().view_for(bob);
@@ -229,8 +244,9 @@ TEST_CASE("the view of a cart contains its total") {
   CHECK(json.find(R"("quantity":2,"unit_price":{"amount":1000,"currency":"EUR"},)"
                   R"("seller":{"id":")" +
                   to_text(ann) +
-                  R"(","display_name":""},"line_total":{"amount":2000,"currency":"EUR"}})") !=
-        std::string::npos);
+                  R"(","display_name":""},"line_total":{"amount":2000,"currency":"EUR"},)"
+                  R"("buyer_unit_price":{"amount":1000,"currency":"EUR"},)"
+                  R"("buyer_line_total":{"amount":2000,"currency":"EUR"}})") != std::string::npos);
   CHECK(json.find(R"("totals":{"items":{"amount":3000,"currency":"EUR"},)") != std::string::npos);
 }
 
@@ -238,7 +254,7 @@ TEST_CASE("a cart is read with current prices and its problems") {
   contents s{};
   REQUIRE(unpack(of_two().ask(bob, read_contents{})->bytes, s));
   const auto now = [&](std::optional<listing::quote> first) {
-    return to_json(view_at_current_prices(s, {std::move(first), of(lamp)}));
+    return to_json(view_at_current_prices(s, {std::move(first), of(lamp)}, nullptr));
   };
   CHECK(now(of(bike)).find(R"("problems":[])") != std::string::npos);
   CHECK(now({}).find(R"("code":"gone")") != std::string::npos);
@@ -256,6 +272,43 @@ TEST_CASE("a cart is read with current prices and its problems") {
        {scarce, now({}), now(of(bike, dollars)), now(in_state(listing::sale_status::sold_out))})
     CHECK(unavailable.find(R"("totals":{"items":{"amount":1000)") != std::string::npos);
   CHECK(now(of(bike, dollars)).find(R"("code":"currency_mismatch")") != std::string::npos);
+}
+
+TEST_CASE("a cart has the buyer's fee, and reports a changed one as a changed price", "[fees]") {
+  const auto quote = in_category("bikes");
+  auto one = empty().in_market(market::settings_with_fees());
+  const auto added = one.when(bob, add_item{quote, 2}).reply_as<view>();
+  CHECK(added.lines.at(0).buyer_unit_price.amount == 1150);
+  CHECK(added.lines.at(0).buyer_line_total.amount == 2300);
+  CHECK(added.totals.buyer_fee.amount == 300);
+  CHECK(added.totals.total.amount == 2300);
+  CHECK(added.problems.empty());
+
+  one.after(bob, add_item{quote, 2});
+  one.when(bob, accept_price{1, ten, quote}).then();
+  const auto raised = market::settings_with_fees(20);
+  const auto shown = priced_in(raised, one, quote);
+  CHECK(shown.totals.total.amount == 2500);
+  CHECK(shown.problems.at(0).code == code::price_changed);
+  CHECK((shown.problems.at(0).meta == problem_meta{.old = ten,
+                                                   .new_ = ten,
+                                                   .old_buyer_price = money{1150, ten.currency},
+                                                   .new_buyer_price = money{1250, ten.currency}}));
+  one.in_market(raised).after(bob, accept_price{1, ten, quote});
+  CHECK(priced_in(raised, one, quote).problems.empty());
+}
+
+TEST_CASE("a cart refuses classified ads and currencies that the market lacks", "[fees]") {
+  const auto settings = market::settings_with_fees();
+  for (const auto& [quote, reason] :
+       {std::pair{in_category("books"), sale_obstacle::classified_ad},
+        std::pair{in_category("bikes", dollars), sale_obstacle::currency_not_allowed}}) {
+    const auto refused = empty().in_market(settings).when(bob, add_item{quote, 1});
+    CHECK(refused.refused(code::forbidden).refusal().meta == sale_obstacle_problem(reason).meta);
+    const auto added_earlier = priced_in(settings, empty().after(bob, add_item{quote, 1}), quote);
+    CHECK(added_earlier.problems.at(0).meta.reason == reason);
+    CHECK(added_earlier.totals.total.amount == 0);
+  }
 }
 
 TEST_CASE("every command in every phase of a cart is accepted or refused by name") {

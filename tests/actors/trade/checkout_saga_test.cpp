@@ -246,6 +246,7 @@ TEST_CASE("a payment is captured after its second step only if the checkout stil
   SECTION("the buyer has changed the delivery") {
     update moved{};
     moved.body.address.emplace().country = "DE";
+    moved.body.address->postal_code = "20095";
     CHECK(sent_to_payments(g.when(bob, moved)) == "cancel");
   }
 }

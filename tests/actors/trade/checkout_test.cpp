@@ -1,4 +1,6 @@
 #include "actors/entity/row_key.hpp"
+#include "actors/trade/order.hpp"
+#include "tests/actors/market/fee_samples.hpp"
 #include "tests/actors/trade/checkout_given.hpp"
 #include "tests/support/transitions.hpp"
 
@@ -156,14 +158,16 @@ TEST_CASE("only the buyer can see a checkout") {
   const auto json = open_one().view_for(bob);
   CHECK(
       json.starts_with(R"({"id":")" + to_text(self) + R"(","status":"open","lines":[{"id":"1",)"));
-  CHECK(json.ends_with(R"("totals":{"items":{"amount":3000,"currency":"EUR"},)"
-                       R"("discount":{"amount":0,"currency":"EUR"},)"
-                       R"("shipping":{"amount":0,"currency":"EUR"},)"
-                       R"("total":{"amount":3000,"currency":"EUR"}},"reservation_expires_at":null,)"
-                       R"("order_group_id":null,"order_ids":[],"payment_id":null,)"
-                       R"("created_at":"2026-01-01T12:00:00.000Z",)"
-                       R"("version":1,)"
-                       R"("allowed_actions":["reserve","complete","cancel","update"]})"));
+  CHECK(
+      json.ends_with(R"("totals":{"items":{"amount":3000,"currency":"EUR"},)"
+                     R"("discount":{"amount":0,"currency":"EUR"},)"
+                     R"("shipping":{"amount":0,"currency":"EUR"},)"
+                     R"("total":{"amount":3000,"currency":"EUR"},)"
+                     R"("buyer_fee":{"amount":0,"currency":"EUR"}},"reservation_expires_at":null,)"
+                     R"("order_group_id":null,"order_ids":[],"payment_id":null,)"
+                     R"("created_at":"2026-01-01T12:00:00.000Z",)"
+                     R"("version":1,)"
+                     R"("allowed_actions":["reserve","complete","cancel","update"]})"));
   CHECK(reserved_one().view_for(bob).find(
             R"("reservation_expires_at":"2026-01-01T12:15:00.000Z")") != std::string::npos);
   CHECK(completed_one().view_for(bob).find(R"("order_ids":[")" + to_text(nth<order_id>(1))) !=
@@ -281,6 +285,87 @@ TEST_CASE("a checkout takes every transition and no other") {
     return all;
   };
   check_transitions<given_checkout>({absent(), releasing_one()}, commands, exceptions);
+}
+
+namespace {
+
+/// Two bikes at 10.00.
+start start_in_category(std::string category, std::optional<money> seen_price = {}) {
+  auto quote = of(bike, ann);
+  quote.category = std::move(category);
+  return {.lines = {{quote, 2, seen_price}}, .terms = {.commission_bp = 1000}};
+}
+given_checkout in_market_with_fees() { return absent().in_market(market::settings_with_fees()); }
+
+}  // namespace
+
+TEST_CASE("a checkout keeps the fee rules of its start, and passes them to the order", "[fees]") {
+  auto wanted = start_in_category("bikes");
+  wanted.coupons = {{{.code = "HALF", .percent_off = 50}}};
+  auto one = in_market_with_fees().after(bob, wanted);
+  const auto frozen = one.state().purchase;
+  CHECK(frozen.lines.at(0).category == "bikes");
+  CHECK(frozen.lines.at(0).fees == market::bike_fees);
+  const auto totals = view_of(one.state(), bob).totals;
+  CHECK(totals.buyer_fee.amount == 300);
+  CHECK(totals.total.amount == 2000 + 300 - 1000);
+
+  const user::address home{.name = "Bob",
+                           .line1 = "Kai 1",
+                           .postal_code = "20095",
+                           .city = "Hamburg",
+                           .country = "DE"};
+  one.in_market(market::settings_with_fees(30), 2).after(bob, update{{.address = home}});
+  CHECK(one.state().purchase.total == totals.total);
+  const auto paying =
+      with({started{self, one.state().purchase}, reserving_for(), line_held{1}, line_held{2},
+            reserved{}, payment_started{first, "pm_card_visa"}, charging})
+          .in_market(market::settings_with_fees(30), 2);
+  const auto to_order = paying.when(charge, was_captured).effects<send>().back();
+  const auto sold =
+      std::get<order::place>(unpack_trusted<std::variant<order::place>>(to_order.command)).details;
+  CHECK((sold.lines == frozen.lines));
+  CHECK(sold.total == totals.total);
+}
+
+TEST_CASE("a checkout refuses another price than the buyer has seen", "[fees]") {
+  const money with_fee{1150, ten.currency};
+  in_market_with_fees().when(bob, start_in_category("bikes", with_fee)).then_a<started>();
+  const auto d = in_market_with_fees().when(bob, start_in_category("bikes", ten));
+  CHECK((d.refused(code::price_changed).refusal().meta.at(1) == meta_entry{"new", with_fee}));
+}
+
+TEST_CASE("the checkout of an offer has the offer's fee rules", "[fees]") {
+  auto wanted = start_in_category("bikes");
+  wanted.offer = nth<offer_id>(1);
+  CHECK(in_market_with_fees().when(bob, wanted).state().purchase.total.amount == 2000);
+  wanted.offer_fees = {.buyer = market::fee_formula{.fixed = 7}};
+  CHECK(in_market_with_fees().when(bob, wanted).state().purchase.total.amount == 2014);
+}
+
+TEST_CASE("a checkout has only the commission before format 7 and before settings are saved",
+          "[fees]") {
+  const auto unsaved = absent().in_market(market::default_settings(), 0);
+  CHECK(!unsaved.when(bob, start_in_category("bikes")).state().purchase.lines.at(0).fees);
+  auto in_format_6 = in_market_with_fees().context_of(bob);
+  in_format_6.format = 6;
+  const auto d = decide(state{}, start_in_category("bikes"), in_format_6);
+  CHECK(!std::get<started>(d->events.at(0)).purchase.lines.at(0).fees);
+}
+
+TEST_CASE("a checkout refuses ads, and currencies and countries that the market lacks", "[fees]") {
+  in_market_with_fees().when(bob, start_in_category("books")).refused(code::forbidden);
+  auto in_dollars = start_in_category("bikes");
+  in_dollars.lines[0].listing.unit_price = dollars;
+  in_market_with_fees().when(bob, in_dollars).refused(code::forbidden);
+  const user::address abroad{.name = "Bob",
+                             .line1 = "Quai 1",
+                             .postal_code = "75001",
+                             .city = "Paris",
+                             .country = "FR"};
+  const auto d =
+      open_one().in_market(market::settings_with_fees()).when(bob, update{{.address = abroad}});
+  CHECK(d.refused(code::validation_failed).refusal().errors.at(0).pointer == "/address/country");
 }
 
 TEST_CASE("golden bytes of checkout events decode") {

@@ -1,5 +1,6 @@
 #include "actors/trade/offer.hpp"
 
+#include "tests/actors/market/fee_samples.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
 
@@ -82,6 +83,30 @@ TEST_CASE("an offer does not expire while a checkout holds it", "[offer]") {
   CHECK(releases_stock(paying.when(self, due)));
 }
 
+TEST_CASE("an offer keeps the fee rules from when it was made", "[offer][fees]") {
+  auto first = offer_of(cents(800));
+  first.listing.category = "bikes";
+  auto talk = absent().in_market(market::settings_with_fees()).after(bob, first);
+  talk.in_market(market::settings_with_fees(30)).after(ann, counter{{cents(900)}});
+  const auto for_seller = view_of(talk.state(), ann);
+  CHECK(for_seller.buyer_price == cents(1040));
+  CHECK(for_seller.seller_gets == cents(855));
+  CHECK(!view_of(talk.state(), bob).seller_gets);
+  talk.after(bob, accept{}).after(self, held(1));
+  CHECK(unpack_trusted<kept_fees>(talk.ask(bob, read_fees{})->bytes).fees == market::bike_fees);
+  CHECK(view_of(pending().state(), bob).buyer_price == cents(800));
+}
+
+TEST_CASE("an offer for a classified ad is neither made nor continued", "[offer][fees]") {
+  auto first = offer_of(cents(800));
+  first.listing.category = "books";
+  absent().in_market(market::settings_with_fees()).when(bob, first).refused(code::forbidden);
+  const auto earlier = absent().after(bob, first).in_market(market::settings_with_fees());
+  earlier.when(ann, accept{}).refused(code::forbidden);
+  earlier.when(ann, counter{{cents(900)}}).refused(code::forbidden);
+  earlier.when(ann, reject{}).then_a<ended>();
+}
+
 TEST_CASE("an offer takes every transition and no other", "[offer]") {
   check_transitions<given_offer>(
       {absent()},
@@ -109,7 +134,7 @@ TEST_CASE("golden bytes of offer events decode", "[offer]") {
   const proposal first{role::buyer, cents(800), noon};
   check_golden<event>(
       "offer",
-      {made{{self, bob, bike, 1, {48h, 24h}}, first}, countered{first},
+      {made{{self, bob, bike, 1, {48h, 24h}, market::bike_fees}, first}, countered{first},
        accepting_started{nth_request(1)}, accepted{noon}, returned_to_seller{}, returned_to_buyer{},
        checkout_attached{purchase, 1}, checkout_detached{}, ended{phase::rejected, role::seller}});
 }

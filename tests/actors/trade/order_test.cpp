@@ -6,7 +6,9 @@
 #include "actors/money/earning.hpp"
 #include "actors/money/payment.hpp"
 #include "actors/trade/dispute.hpp"
+#include "actors/trade/fee_preview.hpp"
 #include "actors/trade/order_amounts.hpp"
+#include "tests/actors/market/fee_samples.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
 
@@ -48,6 +50,17 @@ details sold(shipping_method method = shipping_method::standard) {
 }
 const std::vector<chosen_line> one_cup{{"1", 1}};
 
+/// The cups have a buyer's fee of 90 each and a seller's fee of 5 %; the pot has no fees.
+details sold_with_fees() {
+  auto sale = sold();
+  sale.lines[0].category = "bikes";
+  sale.lines[0].fees = market::bike_fees;
+  sale.lines[1].category = "pots";
+  sale.lines[1].fees.emplace();
+  sale.total = cents(3500 + 270);
+  return sale;
+}
+
 given_order absent() { return {self}; }
 given_order paid() { return absent().after(purchase, place{sold()}); }
 given_order to_pick_up() { return absent().after(purchase, place{sold(shipping_method::pickup)}); }
@@ -71,6 +84,25 @@ std::int64_t restocked_by(const order_outcome& d) {
   std::int64_t sum = 0;
   for (const auto& one : sent<listing::restock>(d)) sum += one.quantity;
   return sum;
+}
+
+/// Lets the payment report that all requested refunds have reached the buyer.
+void settle_refunds(given_order& one) {
+  report_payment report{.version = one.state().reported.version + 1};
+  for (const auto& entry : one.state().history) {
+    if (!entry.refund_id) continue;
+    report.refunded += entry.amount->amount;
+    report.refunds.insert(*entry.refund_id);
+  }
+  one.after(charge, report);
+}
+ledger::sale_shares shares_in(const given_order& one) {
+  return ledger::shares_of(sale_of(one.state()));
+}
+fee_comparison preview_of(const given_order& one, std::vector<market::fee_rule> rules) {
+  fee_preview preview{std::move(rules)};
+  preview.add(unpack_trusted<state>(one.ask(operator_caller, read_amounts{})->bytes));
+  return preview.comparisons().at(0);
 }
 
 std::vector<tried_command<command>> all_commands(const state& s) {
@@ -289,6 +321,85 @@ TEST_CASE("no sequence of commands refunds or restocks more than was sold", "[or
   }
 }
 
+TEST_CASE("an order posts both fees of the rules that it keeps", "[order][fees]") {
+  const auto d = absent().when(purchase, place{sold_with_fees()});
+  // 5 % of 1200 - 150 is 52.5.
+  CHECK(sent<earning::report>(d).at(0).amount == cents(3050 - 52 + 500));
+  const auto posted = unpack_trusted<ledger::transaction>(d.effects<store_row>().at(0).value);
+  CHECK(posted.entries.back().amount == 52 + 270);
+  const auto shown = view_of(d.state(), ann);
+  CHECK(shown.commission == cents(52));
+  CHECK(shown.totals.buyer_fee == cents(270));
+  CHECK(shown.totals.discount == cents(200));
+  CHECK(shown.lines.at(0).buyer_unit_price == cents(490));
+  CHECK(shown.lines.at(0).paid == cents(1470 - 200));
+}
+
+TEST_CASE("a refunded piece returns its own buyer's fee, which the marketplace pays",
+          "[order][fees]") {
+  auto one = absent().after(purchase, place{sold_with_fees()});
+  const refund cup{{.lines = one_cup}};
+  CHECK(refunded_by(one.when(ann, cup)) == 333 + 90);
+  CHECK(shares_in(one.after(ann, cup)).buyer_fee == 270);
+  settle_refunds(one);
+  CHECK(shares_in(one).buyer_fee == 180);
+  settle_refunds(one.after(ann, refund{{.lines = std::vector<chosen_line>{{"2", 1}}}}));
+  CHECK(shares_in(one).buyer_fee == 180);
+  // A third of the 1347 that are left.
+  settle_refunds(one.after(ann, refund{{.amount = cents(449)}}));
+  CHECK(shares_in(one).buyer_fee == 120);
+  settle_refunds(one.after(ann, refund{}));
+  CHECK((shares_in(one).fees() == 0 && shares_in(one).earning == 0));
+}
+
+TEST_CASE("an order whose buyer paid only the fee is taken back in full", "[order][fees]") {
+  auto sale = sold_with_fees();
+  sale.lines.pop_back();
+  sale.discounts = {{1, {.marketplace = 1200}}};
+  sale.delivery_fee = 0;
+  sale.total = cents(270);
+  auto one = absent().after(purchase, place{sale});
+  CHECK(shares_in(one).earning == 1140);
+  CHECK(refunded_by(one.when(bob, cancel{})) == 270);
+  settle_refunds(one.after(bob, cancel{}));
+  const auto left = shares_in(one);
+  CHECK(
+      (left.paid == 0 && left.marketplace_discount == 0 && left.earning == 0 && left.fees() == 0));
+}
+
+TEST_CASE("the preview applies other rules to the pieces that the buyer has kept",
+          "[order][fees]") {
+  auto one = absent().after(purchase, place{sold_with_fees()});
+  CHECK(one.ask(ann, read_amounts{}).problem().code == code::not_found);
+  settle_refunds(one.after(ann, refund{{.lines = one_cup}}));
+  const auto other = preview_of(one, {{.payer = market::fee_payer::buyer, .percent_bp = 1000}});
+  CHECK(other.sales == 3500 - 333);
+  CHECK((other.earned == fee_income{.seller_fees = 47, .buyer_fees = 180}));
+  CHECK((other.would_earn == fee_income{.seller_fees = 0, .buyer_fees = 2 * 40 + 200}));
+}
+
+TEST_CASE("no sequence of commands unbalances the fees or the preview", "[order][fees]") {
+  std::mt19937_64 random{1};
+  for (int run = 0; run < 50; ++run) {
+    auto one = absent().after(purchase, place{sold_with_fees()}).after(ann, ship{box});
+    for (int step = 0; step < 100; ++step) {
+      auto all = all_commands(one.state());
+      all.push_back({role::seller, ann,
+                     refund{{.amount = cents(1 + static_cast<std::int64_t>(random() % 900))}}});
+      const auto& tried = all[random() % all.size()];
+      if (one.when(tried.caller, tried.command).state().version == one.state().version) continue;
+      one.after(tried.caller, tried.command);
+      if (random() % 2 == 0) settle_refunds(one);
+      const auto now = shares_in(one);
+      REQUIRE(now.paid == 3770 - one.state().reported.refunded);
+      REQUIRE(now.paid + now.marketplace_discount == now.earning + now.fees());
+      REQUIRE(std::min({now.earning, now.commission, now.buyer_fee}) >= 0);
+      const auto same = preview_of(one, market::settings_with_fees().fees);
+      REQUIRE((same.would_earn == fee_income{now.commission, now.buyer_fee}));
+    }
+  }
+}
+
 TEST_CASE("every milestone of an order is a declared public event", "[order]") {
   std::set<std::string_view> declared;
   for (const auto& type : find_entity_kind(order_id::kind)->event_types) declared.insert(type.name);
@@ -300,9 +411,10 @@ TEST_CASE("golden bytes of order events decode", "[order]") {
   const history_entry entry{milestone::refund_requested, role::seller, noon, nth<refund_id>(1),
                             cents(5)};
   check_golden<event>(
-      "order", {placed{self, purchase, sold(), "123456"}, advanced{"ship", phase::shipped, entry},
-                fully_refunded{noon}, reminded{entry}, shipment_recorded{box},
-                wrong_code_entered{"000000"}, return_changed{{{{1, 2}}, "Too small", "Used", box}},
+      "order", {placed{self, purchase, sold(), "123456"}, placed{self, purchase, sold_with_fees()},
+                advanced{"ship", phase::shipped, entry}, fully_refunded{noon}, reminded{entry},
+                shipment_recorded{box}, wrong_code_entered{"000000"},
+                return_changed{{{{1, 2}}, "Too small", "Used", box}},
                 dispute_linked{nth<dispute_id>(1)}, items_refunded{{{1, 2}}, true},
                 refund_requested{entry}, payment_reported{{1, 2, 3, 4, true, {nth<refund_id>(1)}}},
                 pickup_code_renewed{"123456"}, chargeback_opened{}});

@@ -32,7 +32,7 @@ TEST_CASE("the marketplace's coupon applies to what the seller's coupon leaves",
       {line(ann, 1000), line(ann, 1000, 2), line(eve, 999)},
       {{{.code = "ALL", .percent_off = 10}}, {{.code = "ANN", .amount_off = cents(100)}, ann}},
       {{ann, {{shipping_method::standard, cents(450)}}, shipping_method::standard}}, eur);
-  CHECK((priced.totals == totals_view{cents(3999), cents(489), cents(450), cents(3960)}));
+  CHECK((priced.totals == totals_view{cents(3999), cents(489), cents(450), cents(3960), cents(0)}));
   CHECK(priced.orders.at(ann).lines[0].seller_discount == 33);
   CHECK(priced.orders.at(ann).lines[1].seller_discount == 67);
   CHECK(priced.orders.at(eve).lines[0].seller_discount == 0);

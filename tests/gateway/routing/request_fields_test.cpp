@@ -159,6 +159,15 @@ TEST_CASE("parameters are unescaped, and missing ones get their default") {
   CHECK_FALSE(given->text_value("sort"));
 }
 
+TEST_CASE("a parameter may be repeated as often as its row allows") {
+  const parameter_specs repeated{{.name = "tag", .word_bytes_max = 2, .times_max = 2}};
+  const auto given = read_parameters("tag=bb&tag=&tag=a", repeated).value();
+  CHECK(given.text_values("tag") == std::vector<std::string_view>{"bb", "a"});
+  CHECK(given.query_with_cursor("x") == "tag=bb&tag=a&cursor=x");
+  CHECK_FALSE(read_parameters("tag=a&tag=b&tag=c", repeated).ok());
+  CHECK_FALSE(read_parameters("tag=abc", repeated).ok());
+}
+
 TEST_CASE("an empty parameter counts as missing") {
   const auto given = read_parameters("category=&sort=&limit=&price%5Bgte%5D", rows);
   REQUIRE(given.ok());

@@ -22,8 +22,16 @@ def join(market):
     return person
 
 
+def choose_rare_time_zone(person):
+    """A zone cannot be random, so this is a long name that nothing else contains."""
+    zone = "America/Argentina/ComodRivadavia"
+    person.canary["time zone"] = zone.encode()
+    person.api.patch("/v1/me", {"time_zone": zone}).expect(200)
+
+
 def address_of(person):
-    return {field: person.canary(field) for field in ("name", "line1", "city", "phone")} | {
+    fields = ("name", "line1", "city", "region", "phone")
+    return {field: person.canary(field) for field in fields} | {
         "postal_code": "20095", "country": "DE"}
 
 
@@ -48,6 +56,7 @@ def use_account(person):
     send_file(person, "title,description,category,condition,price,quantity\n"
                       f"{canary('imported title')},{canary('import')},bikes,good,5,1").expect(201)
     person.edit(person.sell(title=canary("title")), title=canary("second title"))
+    person.sell(category="books", fields={"author": canary("text field")})
 
 
 def sell_with_picture(seller):
@@ -103,6 +112,7 @@ def test_no_file_of_any_node_has_a_canary_after_a_deletion_and_a_purge(figure):
     with Cluster(3, PROMPT_DELETION | small_buffers, partitions=4) as cluster:
         cluster.wait_until_fully_replicated()
         leaving, staying = join(cluster[0].market()), join(cluster[1].market())
+        choose_rare_time_zone(leaving)
         for buyer, seller in ((staying, leaving), (leaving, staying)):
             use_account(seller)
             listing = sell_with_picture(seller)

@@ -44,7 +44,8 @@ def visit(market, person):
 
 def test_the_first_sign_in_creates_a_verified_account(market):
     api, first = market.visitor(), visit(market, "ida@example.org")
-    user = api.post(LOGIN, first).expect(201)["user"]
+    user = api.post(LOGIN, first | {"time_zone": "Europe/Oslo"}).expect(201)["user"]
+    assert user["time_zone"] == "Europe/Oslo"
     assert user["display_name"] == "Ida" and user["verification"]["email_verified"]
     api.post(LOGIN, first).expect_problem(403, "forbidden")
     assert api.post(LOGIN, visit(market, user["email"])).expect(200)["user"]["id"] == user["id"]

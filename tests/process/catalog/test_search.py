@@ -36,7 +36,7 @@ def test_words_facets_distance_suggestions_and_similar_listings(seller):
     page = search(api, q="VELO")
     assert titles(page) == ["Vélo de ville", "Zwei Velos", "Poster"] and not page["approximate"]
     assert page["facets"] == {"category": {"art": 1, "bikes": 2, "bikes.city": 1, "bikes.road": 1},
-                              "condition": {"good": 2, "new": 1}}
+                              "condition": {"good": 2, "new": 1}, "fields": {}}
     assert page["hits"][0]["seller"] == city["seller"]
     assert page["hits"][2]["snippet"][1] == {"text": "vélo", "highlighted": True}
     assert search(api, q="velo", facets="false")["total"] is None
@@ -113,3 +113,21 @@ def test_a_cluster_finds_each_listing_once_after_a_restart_and_on_a_new_node():
         assert status == 0, printed + error
         checked = [node["listings_checked"] for node in json.loads(printed).values()]
         assert len(checked) == 4 and sum(checked) >= 3 * 6
+
+
+def test_a_cluster_adds_up_the_field_counts_of_its_nodes():
+    with Cluster(nodes=3, partitions=4) as cluster:
+        cluster.wait_until_fully_replicated()
+        for brand, height in [("trek", 54), ("trek", 55.5), ("trek", 60), ("giant", 54)] * 2:
+            cluster[0].market().seller().sell(category="bikes.road",
+                                              fields={"brand": brand, "frame-height": height})
+        for member in (cluster[0], cluster[1], cluster[2]):
+            api = Client(member.http)
+            wait_until(lambda api=api: search(api, q="trek")["total"] == 6, "the brand is found")
+            wait_until(lambda api=api: search(api)["total"] == 8, "all listings are found")
+            page = api.get("/v1/search?category=bikes&field=brand:trek"
+                           "&field=frame-height:54..56").expect(200)
+            assert sorted(hit["fields"]["frame-height"] for hit in page["hits"]) == [
+                54, 54, 55.5, 55.5]
+            assert page["facets"]["fields"]["brand"] == {"giant": 2, "trek": 4}
+            assert page["facets"]["fields"]["frame-height"] == {"54": 2, "55.5": 2, "60": 2}

@@ -1,12 +1,15 @@
 """Notifications of a real node, in the inbox and in the sandbox's outbox."""
 
 import json
+from datetime import datetime, timedelta
 from urllib.parse import urlsplit
+from uuid import uuid4
 
 from harness.codes import Mailbox, confirm
+from harness.market import change_market
 from harness.node import run_program
 from harness.shims import ShiftedClock
-from harness.story import Market
+from harness.story import PASSWORD, Market, euros
 from harness.waiting import wait_until
 
 PREFERENCES = "/v1/me/notification-preferences"
@@ -44,7 +47,7 @@ def test_a_purchase_from_four_sellers_is_one_message_each_through_a_kill(start_n
         assert mails(seller, 1)[0]["subject"] == "Sold: Blue bicycle"
         assert inbox(seller, 1)[0]["channels"] == ["inbox", "email"]
     assert inbox(buyer, 1)[0]["subject"] == "Danke für deinen Einkauf"
-    assert "180,00 EUR" in mails(buyer, 1)[0]["text"]
+    assert "180,00\u00a0€" in mails(buyer, 1)[0]["text"]
 
 
 def test_the_inbox_is_read_up_to_a_position(seller, buyer):
@@ -119,3 +122,50 @@ def test_an_operator_adds_a_language_with_a_file(start_node, tmp_path):
     seller.api.patch("/v1/me", {"locale": "fi"}).expect(200)
     market.person().buy(seller.sell())
     assert mails(seller, 1)[0]["subject"] == "Myyty: Blue bicycle"
+
+
+def test_messages_follow_the_settings_and_the_time_zone_of_the_account(start_node):
+    node = start_node()
+    market = Market(node.http, node.admin)
+    seller, buyer = market.seller(), market.person()
+    french = {"code": "fr", "name": "Français",
+              "texts": {"mail.order.placed.subject": "{market} a vendu {title}"}}
+    fees = [{"payer": "seller", "percent_bp": 1000}, {"payer": "buyer", "percent_bp": 2000}]
+    change_market(node, name="Vélo & Cie", languages=[french], time_zone="Europe/Paris", fees=fees)
+    seller.api.patch("/v1/me", {"time_zone": "Asia/Tokio"}).expect(422)
+    seller.api.patch("/v1/me", {"time_zone": "Asia/Tokyo"}).expect(200)
+    checkout = buyer.buy(seller.sell())
+
+    [mail] = mails(seller, 1)
+    assert (mail["sender_name"], mail["subject"]) == ("Vélo & Cie",
+                                                      "Vélo & Cie a vendu Blue bicycle")
+    assert "a payé 54,00\u00a0€. Vous recevez 40,50\u00a0€." in mail["text"]
+    assert "Vélo &amp; Cie" in mail["html"] and "Resale Hub" not in json.dumps(mail)
+    [shown] = inbox(seller, 1)
+    deadline = datetime.fromisoformat(shown["data"]["deadline_at"]) + timedelta(hours=9)
+    assert shown["text"].endswith(f", {deadline:%H:%M}.") and shown["text"] in mail["text"]
+    assert checkout["totals"]["total"] == inbox(buyer, 1)[0]["data"]["amount"]
+
+
+def test_each_side_of_an_offer_reads_its_own_sum(start_node):
+    node = start_node()
+    market = Market(node.http, node.admin)
+    change_market(node, fees=[{"payer": "seller", "percent_bp": 1000},
+                              {"payer": "buyer", "percent_bp": 2000}])
+    seller, buyer = market.seller(), market.person()
+    listing = seller.sell(allow_offers=True)
+    offer = buyer.api.post_with_key(f"/v1/listings/{listing['id']}/offers",
+                                    {"amount": euros(4000)}).expect(201)
+    [made] = mails(seller, 1)
+    assert made["subject"].startswith("€40.00 offered") and "you get €36.00." in made["text"]
+    seller.api.post(f"/v1/offers/{offer['id']}/accept").expect(200)
+    [accepted] = mails(buyer, 1)
+    assert "agreed on €48.00." in accepted["text"] and "you get" not in accepted["text"]
+
+
+def test_a_sign_up_keeps_only_a_known_time_zone(market):
+    for zone, kept in ("Europe/Paris", "Europe/Paris"), ("Mars/Olympus", None):
+        body = {"email": f"{uuid4().hex}@example.org", "password": PASSWORD, "display_name": "Zoe",
+                "time_zone": zone}
+        session = market.visitor().post_with_key("/v1/auth/signup", body).expect(201)
+        assert session["user"]["time_zone"] == kept

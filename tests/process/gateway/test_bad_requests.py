@@ -50,7 +50,7 @@ class Prober:
         given = {"id": f"{PREFIX.get(kind, 'lst')}_{UNKNOWN}", "line_id": "1",
                  "message_id": f"msg_{UNKNOWN}", "name": "n9", "listing_id": f"lst_{UNKNOWN}",
                  "provider": "nobody", "hash": f"pic_{UNKNOWN}",
-                 "token": "forged",
+                 "token": "forged", "revision": "99", "language": "xx",
                  "number": "99", "code": "no_such_code"} | (path_variables or {})
         for place in operation.path_variables:
             path = path.replace(f"{{{place}}}", given[place])
@@ -152,7 +152,7 @@ def test_other_users_resources_are_not_found(prober, market, roles):
         "api-keys": owner.create_key("orders:read"),
         "campaigns": {"id": advertise(owner, thing).split("/")[-1]},
         "jobs": {"id": send_file(owner, "title,price\nLamp,5").expect(201)["id"]},
-        "legal": {},
+        "legal": {}, "market": {},
         "hooks": {},
         "media": {}, "uploads": {},  # test_pictures.py tries those of other people
         "unsubscribe": {},
@@ -309,7 +309,8 @@ def test_every_route_refuses_a_missing_required_body(prober):
 
 
 def test_every_route_without_a_body_refuses_one(prober):
-    raw = ("POST /v1/imports", "POST /v1/hooks/", "POST /v1/unsubscribe/", "PUT /v1/uploads/")
+    raw = ("POST /v1/imports", "POST /v1/hooks/", "POST /v1/unsubscribe/", "PUT /v1/uploads/",
+           "POST /v1/admin/market/pictures", "POST /admin/market/pictures")
     for one in prober.operations(lambda one: one.body is None and not str(one).startswith(raw)):
         prober.expect(one, prober.call(one, body=b"{}"), 400, "unexpected_body")
 

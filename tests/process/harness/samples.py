@@ -9,6 +9,7 @@ SAMPLES = {
     "listing_ids": [],
     "payment_method": "pm_card_visa", "client_msg_id": "sample-1",
     "price": {"amount": 100, "currency": "EUR"}, "currency": "EUR", "country": "DE",
+    "currencies": ["EUR"],
 }
 
 

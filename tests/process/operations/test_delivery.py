@@ -574,6 +574,7 @@ def test_the_package_runs_the_demo_without_the_checkout(unpacked, tmp_path):
         demo.terminate()
         status = demo.wait(60)
     assert status == 0
+    assert "/setup#" not in log.read_text()
     assert set(unpacked.rglob("*")) == before
 
 

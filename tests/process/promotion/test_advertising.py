@@ -47,6 +47,8 @@ def test_winners_pay_the_next_bid_once(market, seller, buyer):
     first, second = advertise(seller, own, 50), advertise(rival, other, 20)
     advertise(rival, rival.sell(title="Piano"), 90)
     hits = sponsored(buyer.api, "q=kayak", 2)
+    assert all(hit["buyer_price"] == hit["price"] and hit["way_to_sell"] == "buy"
+               for hit in hits.values())
     assert {place: hit["id"] for place, hit in hits.items()} == {0: own["id"], 5: other["id"]}
     again = sponsored(buyer.api, "q=kayak&limit=9", 1)[0]
     for hit in hits[0], hits[0], again, hits[5]:

@@ -2,6 +2,9 @@
 // sandbox, then cancelled, shipped, returned or disputed, while refunds, chargebacks, payouts and
 // bank returns interfere. `verify` must find no violation, during the faults or after them. In the
 // end the ledger must agree to the cent with what the providers have taken in and paid out.
+//
+// The workload "fees" does the same under changing fee rules (changing_fees.hpp), with shipping and
+// refunds of single pieces. The two have the same people, so a run has only one of them.
 
 #include <deque>
 
@@ -15,6 +18,7 @@
 #include "actors/trade/dispute.hpp"
 #include "actors/trade/order.hpp"
 #include "base/json.hpp"
+#include "tests/simulation/workloads/changing_fees.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
 #include "tests/support/market_facts.hpp"
@@ -24,23 +28,32 @@ namespace {
 
 class history_workload final : public client_workload {
  public:
-  explicit history_workload(simulated_cluster& cluster)
-      : client_workload(cluster, {.name = "histories", .pause_ms = 1000, .actions_max = 4}) {}
+  history_workload(simulated_cluster& cluster, const std::string& name)
+      : client_workload(cluster, {.name = name, .pause_ms = 1000, .actions_max = 4}) {
+    if (name == "fees") fees_.emplace(cluster, currencies_);
+  }
+
+  void stop() override {
+    client_workload::stop();
+    if (fees_) fees_->stop();
+  }
 
   void start() override {
+    if (fees_) fees_->start();
     script setup;
     for (const auto& seller : sellers_)
       for (const auto& unit : currencies_) {
-        const listing::quote quote{{seller.slot, derive_ulid(fresh_key())},
-                                   seller,
-                                   "A thing",
-                                   {random_.between(1000, 9999), unit},
-                                   1000,
-                                   listing::sale_status::on_sale,
-                                   2};
-        const listing::create what{
+        listing::quote quote{{seller.slot, derive_ulid(fresh_key())},
+                             seller,
+                             "A thing",
+                             {random_.between(1000, 9999), unit},
+                             1000,
+                             listing::sale_status::on_sale,
+                             2};
+        listing::create what{
             {{"A thing", "", "shop", listing::condition::good, quote.unit_price}, 1000},
             {seller, true}};
+        if (fees_) fees_->describe(quote, what.body.details);
         setup.push_back(step(quote.listing_id, seller, what));
         setup.push_back(step(quote.listing_id, seller, listing::publish{}));
         quotes_[unit].push_back(quote);
@@ -132,12 +145,16 @@ class history_workload final : public client_workload {
     const auto pay = step(id, buyer,
                           checkout::complete{"pm_sandbox_" + std::string{resalehub::name_of(how)},
                                              2 * some_seconds()});
-    play({step(id, buyer, wanted)}, [=, this] {
+    if (fees_) fees_->read_cards(id, wanted);
+    script before_paying{step(id, buyer, wanted)};
+    if (fees_) before_paying.push_back(step(id, buyer, checkout::update{{.address = address_}}));
+    play(before_paying, [=, this] {
       if (stopped()) return;
       send(pay, [=, this](const client_response& response) {
         schedule_next(client);
         if (!response || !*response) return play({step(id, buyer, checkout::cancel{})}, [] {});
         const auto paid = *decode_any_format<checkout::view>((*response)->bytes);
+        if (fees_) fees_->check_paid(paid);
         for (const auto& ordered : paid.order_ids) continue_order(buyer, ordered, how);
       });
     });
@@ -192,6 +209,10 @@ class history_workload final : public client_workload {
     using enum sandbox_bank::behaviour;
     using enum psp::chargeback_status;
     const auto charge = sandbox_charge::derive_id(to_text(*o.payment_id));
+    if (fees_ && one_in(2)) {
+      const std::vector<order::chosen_line> piece{{random_.one_of(o.lines).id, 1}};
+      return {step(o.id, o.seller_id, order::refund{{.order_id = to_text(o.id), .lines = piece}})};
+    }
     switch (random_.below(may_provider_act ? 5 : 3)) {
       case 0: return {step(o.id, o.seller_id, order::refund{{to_text(o.id), some_of(o)}})};
       case 1: return {choose_bank(o.seller_id, returns), choose_bank(o.seller_id, pays)};
@@ -358,6 +379,7 @@ class history_workload final : public client_workload {
         return "the provider holds " + std::to_string(held[unit]) + " and connected accounts " +
                std::to_string(connected[unit]) + ", but the ledger is " + to_json(books);
     }
+    if (fees_) fees_->check_orders(reader->facts());
     for (const auto& [what, count] : ends) cluster_.counts()["histories: " + what] += count;
     return {};
   }
@@ -370,12 +392,22 @@ class history_workload final : public client_workload {
   const std::vector<coupon::terms> coupons_{{{.code = "SELLER", .percent_off = 13}, sellers_[0]},
                                             {{.code = "MARKET", .percent_off = 17}, std::nullopt}};
   std::map<currency, std::vector<listing::quote>> quotes_;
+  const user::address address_{.name = "Bob",
+                               .line1 = "Seestrasse 1",
+                               .postal_code = "8002",
+                               .city = "Zürich",
+                               .country = "CH"};
+  std::optional<changing_fees> fees_;
 };
 
 }  // namespace
 
 std::unique_ptr<workload> make_history_workload(simulated_cluster& cluster) {
-  return std::make_unique<history_workload>(cluster);
+  return std::make_unique<history_workload>(cluster, "histories");
+}
+
+std::unique_ptr<workload> make_fee_workload(simulated_cluster& cluster) {
+  return std::make_unique<history_workload>(cluster, "fees");
 }
 
 }  // namespace resalehub::simulation

@@ -1,6 +1,7 @@
 // The workload "searches": sellers create, edit, pause and remove listings. Checks that a search
 // with the commit token of a change shows it. At the end, searches must equal a scan of the
 // entities, and the index of every node must equal its stored rows.
+// In the workload "fields", the listings also have fields, which the searches filter and count.
 
 #include <cstdlib>
 
@@ -8,6 +9,7 @@
 #include "search/client.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
+#include "tests/support/field_samples.hpp"
 #include "tests/support/search_samples.hpp"
 
 namespace resalehub::simulation {
@@ -15,13 +17,15 @@ namespace {
 
 class search_workload final : public client_workload {
  public:
-  search_workload(simulated_cluster& cluster, bool is_full_size)
+  search_workload(simulated_cluster& cluster, bool is_full_size,
+                  std::optional<testing::field_samples> fields)
       : client_workload(cluster,
-                        {.name = "searches",
+                        {.name = fields ? "fields" : "searches",
                          .pause_ms = is_full_size ? 10 : 300,
                          .actions_max = is_full_size ? 20'000 / cluster.options().clients : 20}),
         is_full_size_(is_full_size),
-        samples_(cluster.options().seed, is_full_size ? 2000 : 50) {}
+        samples_(cluster.options().seed, is_full_size ? 2000 : 50),
+        fields_(fields) {}
 
   void start() override {
     for (int parallel = is_full_size_ ? 64 : 1; parallel > 0; --parallel) client_workload::start();
@@ -37,6 +41,7 @@ class search_workload final : public client_workload {
 
   void act(std::uint32_t client) override {
     auto details = samples_.next_details();
+    if (fields_) details.fields = fields_->next_values();
     if (idle_.empty() || random_.chance(200'000)) {
       ids_.emplace_back(derive_slot(std::to_string(random_.below(16))), derive_ulid(fresh_key()));
       return change(client, ids_.back(),
@@ -53,6 +58,7 @@ class search_workload final : public client_workload {
     edit.body.set(&listing::details::title, details.title);
     edit.body.set(&listing::details::category, details.category);
     edit.body.set(&listing::details::price, details.price);
+    if (fields_) edit.body.set(&listing::details::fields, details.fields);
     change(client, id, edit);
   }
 
@@ -68,10 +74,10 @@ class search_workload final : public client_workload {
   }
 
   void search_for_change(std::uint32_t client, const listing::view& now, commit_token commit) {
-    const search::request wanted{
-        .criteria = {.q = now.details.title.value, .seller_id = now.seller_id},
-        .limit = all_rows,
-        .min_commits = {commit}};
+    search::request wanted{.criteria = {.q = now.details.title.value, .seller_id = now.seller_id},
+                           .limit = all_rows,
+                           .min_commits = {commit}};
+    if (fields_) wanted.criteria.fields = fields_->next_filters(*now.details.fields, 5);
     auto request = search::make_scan(wanted);
     request.accepts_stale =
         cluster_.options().has_regions() &&
@@ -99,10 +105,15 @@ class search_workload final : public client_workload {
       if (now->status == listing::phase::published) published[id] = search::make_document(*now);
     }
     auto samples = samples_;  // each attempt makes the same searches
+    auto fields = fields_;
     for (std::uint32_t query = 0; query < (is_full_size_ ? 1000 : 10) && !published.empty();
          ++query) {
-      auto wanted = samples.next_request(
-          std::next(published.begin(), samples.below(published.size()))->second.card);
+      const auto& like = std::next(published.begin(), samples.below(published.size()))->second.card;
+      auto wanted = samples.next_request(like);
+      if (fields) {
+        wanted.criteria.fields = fields->next_filters(search::fields_of(like), fields->below(3));
+        wanted.counted_fields = fields->field_ids();
+      }
       // No other workload uses this category.
       if (!wanted.criteria.category) wanted.criteria.category = samples.categories.front();
       auto found = search::merge_results(
@@ -129,6 +140,7 @@ class search_workload final : public client_workload {
 
   const bool is_full_size_;
   testing::search_samples samples_;
+  std::optional<testing::field_samples> fields_;
   std::vector<listing_id> ids_;
   /// The listings whose state is known, and that no client is changing or searching for.
   std::vector<std::pair<listing_id, listing::phase>> idle_;
@@ -137,7 +149,13 @@ class search_workload final : public client_workload {
 }  // namespace
 
 std::unique_ptr<workload> make_search_workload(simulated_cluster& cluster) {
-  return std::make_unique<search_workload>(cluster, std::getenv("RESALEHUB_FULL_SIZE") != nullptr);
+  return std::make_unique<search_workload>(cluster, std::getenv("RESALEHUB_FULL_SIZE") != nullptr,
+                                           std::nullopt);
+}
+
+std::unique_ptr<workload> make_field_search_workload(simulated_cluster& cluster) {
+  return std::make_unique<search_workload>(cluster, std::getenv("RESALEHUB_FULL_SIZE") != nullptr,
+                                           testing::field_samples{cluster.options().seed});
 }
 
 }  // namespace resalehub::simulation

@@ -25,11 +25,13 @@ std::unique_ptr<workload> make_seller_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_list_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_region_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_search_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_field_search_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_bicycle_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_bargain_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_purchase_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_money_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_history_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_fee_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_erasure_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_feed_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_notification_workload(simulated_cluster& cluster);
@@ -43,10 +45,13 @@ struct workload_row {
   std::string_view name;
   std::unique_ptr<workload> (*make)(simulated_cluster& cluster);
 };
+/// No seed draws the first rows: `--splits` adds one of them, and `--workloads` chooses the others.
+inline constexpr std::size_t undrawn_workloads = 4;
 inline constexpr std::array workload_rows{
-    // No seed draws the first two: `--splits` adds one, `--workloads deadlines` chooses the other.
     workload_row{"splits", make_split_workload},
     workload_row{"deadlines", make_deadline_workload},
+    workload_row{"fees", make_fee_workload},
+    workload_row{"fields", make_field_search_workload},
     workload_row{"registers", make_register_workload},
     workload_row{"emails", make_email_workload},
     workload_row{"outbox", make_outbox_workload},

@@ -1,100 +1,167 @@
 #include <catch2/catch.hpp>
-#include <nlohmann/json.hpp>
 
-#include "actors/community/notification_rules.hpp"
-#include "actors/entity_kinds.hpp"
-#include "gateway/api/shared/message_renderer.hpp"
-#include "gateway/routing/openapi_examples.hpp"
+#include "base/format_codec.hpp"
+#include "tests/gateway/api/shared/message_samples.hpp"
 
-namespace resalehub {
-namespace {
+namespace resalehub::message_samples {
 
-const event_type& event_type_named(std::string_view name) {
-  for (const auto& kind : entity_kinds())
-    if (const auto* found = kind.find_event_type(name)) return *found;
-  fail("a notification's event is declared");
+TEST_CASE_METHOD(sample_market, "each language has its own plural rules", "[notifications]") {
+  const auto digest = [&](std::string_view locale, std::int64_t count) {
+    return text("mail.digest", locale, {{"count", count}});
+  };
+  CHECK(digest("en", 1) == "You have 1 new notification");
+  CHECK(digest("en", 0) == "You have 0 new notifications");
+  CHECK(digest("fr", 0) == "Vous avez 0 nouvelle notification");
+  CHECK(digest("de", 1200) == "Du hast 1.200 neue Mitteilungen");
+  document.languages.push_back(
+      {.code = "pl",
+       .name = "Polski",
+       .texts = {{"mail.digest", "{count, plural, one {# kot} few {# koty} other {# kotów}}"}}});
+  CHECK(digest("pl", 22) == "22 koty");
+  CHECK(digest("pl", 12) == "12 kotów");
+
+  // In Russian 21 is singular, but the text falls back to English.
+  document.languages.push_back({.code = "ru", .name = "Русский"});
+  CHECK(digest("ru", 21) == "You have 21 new notifications");
 }
 
-/// Returns the example of the API document for the data of this type of event.
-nlohmann::json example_of_event_data(std::string_view type) {
-  schema_registry schemas;
-  return nlohmann::json::parse(
-      example_for(event_type_named(type).data_schema(schemas), schemas, {}));
+TEST_CASE("sums read as in the shop, with the decimals of ISO 4217", "[notifications]") {
+  const auto sum = [](std::int64_t amount, std::string_view unit, const std::string& language) {
+    return format_money({amount, *currency::from_text(unit)}, language);
+  };
+  CHECK(sum(125005, "EUR", "en") == "€1,250.05");
+  CHECK(sum(125005, "EUR", "de") == "1.250,05\u00a0€");
+  CHECK(sum(125005, "EUR", "fr") == "1\u202f250,05\u00a0€");
+  CHECK(sum(5, "EUR", "es") == "0,05\u00a0€");
+  CHECK(sum(1200, "JPY", "en") == "¥1,200");
+  CHECK(sum(1500, "IQD", "en") == "IQD\u00a01.500");  // ICU's own table has no decimals for it
+  CHECK(sum(money_amount_max - 1, "USD", "en") == "$9,999,999,999.99");
 }
 
-}  // namespace
-
-TEST_CASE("each notification has texts in both languages that its event fills", "[notifications]") {
-  const auto texts = *message_texts::load("");
-  const auto &english = texts.for_locale("fi"), &german = texts.for_locale("DE-at");
-  for (const auto& rule : notification_rules()) {
-    const std::string type{rule.event_type}, topic{rule.topic};
-    CAPTURE(type);
-    CHECK(default_channels().contains(topic));
-    CHECK(german.word("topic." + topic) != english.word("topic." + topic));
-    CHECK(german.templates.at(type) != english.templates.at(type));
-    auto data = example_of_event_data(type);
-    CHECK(data.is_object());
-    if (!data.is_object()) continue;
-    if (rule.to == audience::counterparty) CHECK(data.contains("by"));
-    if (rule.to == audience::counterparty || rule.to == audience::seller)
-      CHECK(data.contains("seller_id"));
-    // The example has null for an optional field, and a notice leaves those out.
-    if (data.contains("deadline_at")) data["deadline_at"] = "2026-01-01T12:00:00.000Z";
-    if (data.contains("title")) data["title"] = "Red bicycle";
-    // A packed event is read by the names of its members, so their types must be those of notices.
-    const auto fields = decode_any_format<messaging::notice_fields>(data.dump()).value();
-    const auto written = nlohmann::json::parse(to_json(fields));
-    for (const auto& [name, value] : written.items())
-      if (data.contains(name)) CHECK(value == data[name]);
-    if (data.contains("by")) CHECK_FALSE(entity_id_from_text(data["by"].get<std::string>()));
-    for (const auto& name : placeholders_in(rule.link))
-      CHECK((name == "id" || data.contains(name)));
-    const user_id recipient{1, ulid{1}};
-    data["by"] = "system";
-    data["seller_id"] = rule.to == audience::seller ? to_text(recipient) : "";
-    const auto notice = notice_of({.type = type, .data = data.dump()}, recipient).value();
-    for (const auto& line : english.templates.at(type))
-      for (const auto& name : placeholders_in(line))
-        CHECK_THAT(notice.values, Catch::Contains('"' + name + "\":"));
-  }
+TEST_CASE_METHOD(sample_market, "times are in the reader's zone, else in the market's",
+                 "[notifications]") {
+  const auto ends = [&](const message_reader& reader, const std::string& time) {
+    CHECK_THAT(render(sold, reader).text, Catch::EndsWith(time + "."));
+  };
+  ends({"en"}, "Mar 1, 2027, 12:00 PM (UTC)");
+  ends({"en", "Pacific/Auckland"}, "Mar 2, 2027, 1:00 AM");
+  ends({"fr", "Europe/Paris"}, "1 mars 2027, 13:00");
+  document.time_zone = "Europe/Berlin";
+  ends({"de"}, "01.03.2027, 13:00 (MEZ)");
+  ends({"de", "Mars/Olympus"}, "01.03.2027, 13:00 (MEZ)");
+  CHECK(time_format{"de", "Europe/Berlin", false}.format(*from_rfc3339("2027-07-01T12:00:00Z")) ==
+        "01.07.2027, 14:00");
 }
 
-TEST_CASE("the ids that notifications read in packed events have one kind", "[notifications]") {
-  const std::map<std::string, std::string> prefixes{{"seller_id", "usr_"},
-                                                    {"checkout_id", "chk_"},
-                                                    {"order_id", "ord_"},
-                                                    {"listing_id", "lst_"}};
-  schema_registry schemas;
-  for (const auto& rule : notification_rules())
-    event_type_named(rule.event_type).data_schema(schemas);
-  for (const auto& [component, schema] : schemas.components()) {
-    CAPTURE(component);
-    const auto fields = nlohmann::json::parse(to_json(schema)).at("properties");
-    for (const auto& [name, prefix] : prefixes)
-      if (fields.contains(name)) CHECK_THAT(fields[name].dump(), Catch::Contains(prefix));
-  }
+TEST_CASE_METHOD(sample_market, "a text falls back to the market's first language, then English",
+                 "[notifications]") {
+  CHECK(render(sold, {"DE-at"}).subject == "Verkauft: Tent");
+  document.languages = {{.code = "es", .name = "Español"},
+                        {.code = "pt-BR",
+                         .name = "Português",
+                         .texts = {{"mail.order.placed.subject", "Vendeu: {title}"}}}};
+  for (const auto* unknown : {"", "fi", "-", "../en"})
+    CHECK(render(sold, {unknown}).subject == "Vendido: Tent");
+  CHECK(render(sold, {"de"}).subject == "Verkauft: Tent");
+  CHECK(render(sold, {"pt"}).subject == "Vendeu: Tent");
+  CHECK_THAT(render(sold, {"pt"}).text,
+             Catch::StartsWith("El comprador ha pagado €\u00a01.250,05."));
+  document.languages.erase(document.languages.begin());
+  CHECK(render(sold, {"fi"}).subject == "Vendeu: Tent");
+  CHECK(render(untracked, {"fi"}).subject == "On its way: Lamp");
 }
 
-TEST_CASE("values are formatted for the language and cannot inject anything", "[notifications]") {
-  const message_renderer renderer{*message_texts::load(""), "https://shop.example"};
-  const messaging::notice sold{
-      .name = "order.placed",
-      .values = R"({"title": "<b>{footer}", "amount": {"amount": 5, "currency": "EUR"},
-                    "deadline_at": "2027-03-01T12:00:00.000Z"})"};
-  CHECK(renderer.texts.for_locale("de").render(sold).text ==
-        "Die Bestellung über 0,05 EUR ist bezahlt. "
+TEST_CASE_METHOD(sample_market, "a notice of format 6 stays plain until the settings are saved",
+                 "[notifications]") {
+  const auto local = render(sold, {"en"}).text;
+  revision = 0;
+  CHECK(render(sold, {"en", "Asia/Tokyo"}).text ==
+        "The buyer paid 1250.05 EUR. Please ship or hand over the order by 2027-03-01 12:00 UTC.");
+  CHECK(render(sold, {"de"}).text ==
+        "Die Bestellung über 1250,05 EUR ist bezahlt. "
         "Bitte verschicke oder übergib sie bis 01.03.2027, 12:00 Uhr (UTC).");
-  const messaging::notice untracked{.name = "order.shipped",
-                                    .values = R"({"carrier": "DHL", "tracking_number": null})"};
-  CHECK(renderer.texts.for_locale("en").render(untracked).text ==
-        "Your order was shipped with DHL.");
-  const auto digest = renderer.render(
-      {.channel = messaging::channel::email, .notices = {sold, untracked}, .unlisted = 3}, {});
-  CHECK(digest.subject == "You have 5 new notifications");
-  CHECK_THAT(digest.html.value(),
-             Catch::Contains("Sold: &lt;b&gt;{footer}") && Catch::Contains("and 3 more"));
-  CHECK(digest.headers.empty());
+  auto of_format_7 = sold;
+  of_format_7.values = packed(*decode_any_format<messaging::notice_fields>(sold.values));
+  CHECK(render(of_format_7, {"en"}).text == local);
 }
 
-}  // namespace resalehub
+TEST_CASE_METHOD(sample_market, "a sentence without its value is left out", "[notifications]") {
+  CHECK(render(untracked, {"en"}).text == "Your order was shipped with DHL.");
+  document.languages[0].texts = {{"mail.order.shipped.tracking", "You can track it."}};
+  CHECK(render(untracked, {"en"}).text == "Your order was shipped with DHL.");
+  CHECK(render({.name = "order.shipped", .values = R"({"tracking_number": "7"})"}, {"en"}).text ==
+        "You can track it.");
+  CHECK(render({.name = "order.teleported", .values = "{}"}, {"en"}).subject == "order.teleported");
+}
+
+TEST_CASE_METHOD(sample_market, "a buyer reads the price with the fee, a seller what they get",
+                 "[notifications]") {
+  const auto countered = [&](const std::string& own_sum) {
+    return render(
+        {.name = "offer.countered",
+         .values = R"({"title": "Tent", "amount": {"amount": 100, "currency": "EUR"}, ")" +
+                   own_sum + R"(": {"amount": 7, "currency": "EUR"}})"},
+        {"en"});
+  };
+  CHECK(countered("buyer_price").subject == "Counter-offer: €0.07 for “Tent”");
+  CHECK(countered("buyer_price").text == "It is your turn to answer.");
+  CHECK(countered("seller_gets").subject == "Counter-offer: €1.00 for “Tent”");
+  CHECK(countered("seller_gets").text ==
+        "It is your turn to answer. At this price, you get €0.07.");
+}
+
+TEST_CASE_METHOD(sample_market, "an owner's text that cannot be formatted is passed over",
+                 "[notifications]") {
+  for (const auto* broken :
+       {"Sold {title", "{title, plural, other {#}}", "{title, number, ::.000}"}) {
+    document.languages[0].texts = {{"mail.order.placed.subject", broken}};
+    CHECK(render(sold, {"en"}).subject == "Sold: Tent");
+  }
+}
+
+TEST_CASE_METHOD(sample_market, "an operator's text is no ICU message", "[notifications]") {
+  add_file("fr", R"({"words": {"unsubscribe": "L'arrêt", "more": "+{count}"}, "templates": {
+    "order.shipped": ["L'{title} {0} {} '' {Title} }{", "Suivi {tracking_number}.", "#1 d'{carrier}."],
+    "order.placed": ["Vendu"]}})");
+  CHECK(render(untracked, {"fr"}).subject == "L'Lamp {0} {} '' {Title} }{");
+  CHECK(render(untracked, {"fr"}).text == "#1 d'DHL.");
+  CHECK(render(sold, {"fr"}).text.empty());
+  CHECK(text("mail.unsubscribe.label", "fr") == "L'arrêt");
+  CHECK(text("mail.more", "fr", {{"count", 1200}}) == "+1200");
+  CHECK(text("mail.open", "fr") == "Ouvrir dans la boutique");
+}
+
+TEST_CASE_METHOD(sample_market, "an operator's formats count in their language",
+                 "[notifications]") {
+  add_file("en",
+           R"({"words": {"decimal_separator": "·", "time": "{day}/{month}/{year} {time} UTC"}})");
+  CHECK(render(sold, {"en", "Asia/Tokyo"}).text ==
+        "The buyer paid 1250·05 EUR. Please ship or hand over the order by 01/03/2027 12:00 UTC.");
+  CHECK_THAT(render(sold, {"de"}).text, Catch::Contains("1.250,05\u00a0€"));
+}
+
+TEST_CASE("an operator's file has only known names and placeholders", "[notifications]") {
+  const auto refusal = [](std::string_view json) {
+    return read_operator_texts(json).problem().detail;
+  };
+  CHECK(refusal(R"({"words": {"shut": "x"}})") == "shut is unknown or empty");
+  CHECK(refusal(R"({"words": {"time": "{week}"}})") == "time has no value for {week}");
+  CHECK(refusal(R"({"templates": {"order.placed": []}})") == "order.placed is unknown or empty");
+  CHECK(refusal(R"({"templates": {"order.placed": ["x", "{code}"]}})") ==
+        "order.placed has no value for {code}");
+  CHECK(read_operator_texts(R"({"templates": {"order.placed": ["{deadline_at}", "{title}"]}})"));
+}
+
+TEST_CASE_METHOD(sample_market, "the owner's texts go before the operator's", "[notifications]") {
+  add_file("en", R"({"templates": {"order.shipped": ["Coming: {title}", "By {carrier}."]}})");
+  document.name = "Second Wheel";
+  auto& texts = document.languages[0].texts;
+  texts["mail.order.shipped.subject"] = "{market} sends {title}";
+  CHECK(render(untracked, {"en"}).subject == "Second Wheel sends Lamp");
+  CHECK(render(untracked, {"en"}).text == "By DHL.");
+  texts["mail.order.shipped.text"] = "Ask {carrier}.";
+  CHECK(render(untracked, {"en"}).text == "Ask DHL.");
+  CHECK(render(untracked, {"de"}).subject == "Unterwegs: Lamp");
+}
+
+}  // namespace resalehub::message_samples

@@ -1,0 +1,53 @@
+#pragma once
+/// The types of a classified ad: a listing in a category whose way to sell is `contact`. The rules
+/// are in listing_ads.hpp. Values, any thread.
+
+#include <optional>
+
+#include "base/described.hpp"
+#include "base/time.hpp"
+
+namespace resalehub::listing {
+
+/// A sold ad is paused.
+BOOST_DEFINE_ENUM_CLASS(ad_mark, available, reserved, sold)
+
+struct classified_ad {
+  ad_mark mark = ad_mark::available;
+  /// Empty if the listing has not been put on sale, edited or renewed since it became an ad.
+  std::optional<instant> expires_at = {};
+};
+RESALEHUB_DESCRIBE(classified_ad, mark, expires_at)
+
+// -- commands -------------------------------------------------------------------------------------
+
+struct mark_body {
+  ad_mark mark;
+};
+struct mark {  ///< Sent by the seller.
+  mark_body body;
+};
+struct renew {};   ///< Sent by the seller. It also puts a paused ad on sale again.
+struct expire {};  ///< Sent by a timer.
+RESALEHUB_DESCRIBE(mark_body, mark)
+RESALEHUB_DESCRIBE(mark, body)
+
+// -- events ---------------------------------------------------------------------------------------
+
+struct ad_marked {
+  ad_mark mark;
+  instant at;
+};
+struct ad_renewed {
+  instant expires_at;
+  static constexpr bool changes_index_rows = false;
+};
+struct ad_expired {  ///< the phase changes from published to paused
+  instant at;
+};
+struct ad_ended {};  ///< the listing is in a category with a checkout now
+RESALEHUB_DESCRIBE(ad_marked, mark, at)
+RESALEHUB_DESCRIBE(ad_renewed, expires_at)
+RESALEHUB_DESCRIBE(ad_expired, at)
+
+}  // namespace resalehub::listing

@@ -1,0 +1,130 @@
+#include "actors/catalog/listing_check.hpp"
+
+#include "actors/market/field_check.hpp"
+
+namespace resalehub::listing {
+namespace {
+
+using field_errors = std::vector<field_problem>;
+
+std::optional<problem> refusal_for(field_errors errors) {
+  if (errors.empty()) return std::nullopt;
+  problem refusal{code::validation_failed, "some fields are wrong"};
+  refusal.errors = std::move(errors);
+  return refusal;
+}
+
+field_problem unknown_category_error() {
+  return {"/category", code::validation_failed,
+          "must be the id of a category: see GET /v1/categories"};
+}
+
+std::optional<problem> check_images(const details& of) {
+  if (!of.images) return std::nullopt;
+  if (of.images->size() > images_max)
+    return invalid_field("/images", code::out_of_range, "must have at most 12 pictures");
+  if (std::set(of.images->begin(), of.images->end()).size() != of.images->size())
+    return invalid_field("/images", code::validation_failed, "must have each picture only once");
+  return std::nullopt;
+}
+
+/// Express shipping needs standard shipping, so that any listings of a seller can be sent or picked
+/// up together.
+std::optional<problem> check_shipping_options(const details& of) {
+  const auto invalid = [](const char* why) {
+    return invalid_field("/shipping_options", code::validation_failed, why);
+  };
+  std::set<shipping_method> methods;
+  for (const auto& option : of.shipping_options.value_or(shipping_options{})) {
+    if (!methods.insert(option.method).second) return invalid("must have each method only once");
+    if (option.price.value.currency != of.price.value.currency)
+      return invalid("must have the currency of the price");
+  }
+  if (methods.contains(shipping_method::express) && !methods.contains(shipping_method::standard))
+    return invalid("must have standard shipping if they have express shipping");
+  return std::nullopt;
+}
+
+std::string_view country_of(const details& of) {
+  if (!of.location || !of.location->country) return {};
+  return of.location->country->value;
+}
+
+std::optional<problem> check_format(const details& of, std::uint32_t format) {
+  if ((!of.fields || of.fields->empty()) && country_of(of).empty()) return std::nullopt;
+  return require_format(format, 7);
+}
+
+void check_currency_and_country(const details& wanted, const details* before,
+                                const market::active_settings& settings, field_errors& errors) {
+  const auto unit = wanted.price.value.currency;
+  if ((before == nullptr || before->price.value.currency != unit) &&
+      !settings.allows_currency(unit))
+    errors.push_back(
+        {"/price/currency", code::validation_failed, "must be a currency of this market"});
+  const auto country = country_of(wanted);
+  if (country.empty() || (before != nullptr && country_of(*before) == country)) return;
+  if (!std::ranges::all_of(country, [](char c) { return c >= 'A' && c <= 'Z'; }) ||
+      !settings.allows_country(country))
+    errors.push_back({"/location/country", code::validation_failed,
+                      "must be the code of a country of this market"});
+}
+
+market::field_values values_of(const details* of) {
+  return of != nullptr && of->fields ? of->fields->unmarked() : market::field_values{};
+}
+
+void check_category_and_fields(details& wanted, const details* before, const context& ctx,
+                               field_errors& errors) {
+  const bool enters = before == nullptr || before->category != wanted.category;
+  const auto* category = ctx.settings->find_category(wanted.category.value);
+  if (enters && category == nullptr) return errors.push_back(unknown_category_error());
+  if (enters && category->is_retired)
+    return errors.push_back({"/category", code::validation_failed, "takes no new listings"});
+  if (!has_market_settings(ctx.format)) return;  // so no field is required yet
+  const market::resolved_category deleted;
+  const auto old = values_of(before);
+  auto stored = market::check_field_values({.category = category != nullptr ? *category : deleted,
+                                            .before = old,
+                                            .wanted = values_of(&wanted),
+                                            .enters_category = enters},
+                                           errors);
+  wanted.fields = std::move(stored);
+}
+
+}  // namespace
+
+result<details> check_details(details wanted, const details* before, const context& ctx) {
+  TRY_VOID(check_images(wanted));
+  TRY_VOID(check_shipping_options(wanted));
+  if (before == nullptr || (values_of(before).empty() && country_of(*before).empty()))
+    TRY_VOID(check_format(wanted, ctx.format));
+  if (ctx.settings) {
+    field_errors errors;
+    check_category_and_fields(wanted, before, ctx, errors);
+    check_currency_and_country(wanted, before, *ctx.settings, errors);
+    TRY_VOID(refusal_for(std::move(errors)));
+  }
+  // An edit cannot store null, so a listing that had values keeps an empty object.
+  if (wanted.fields && wanted.fields->empty() && (before == nullptr || !before->fields))
+    wanted.fields.reset();
+  return wanted;
+}
+
+std::optional<problem> check_publication(const details& draft, const context& ctx) {
+  field_errors errors;
+  if (ctx.settings) check_currency_and_country(draft, nullptr, *ctx.settings, errors);
+  return refusal_for(std::move(errors));
+}
+
+std::optional<problem> check_for_older_nodes(const details& wanted,
+                                             const market::active_settings& settings,
+                                             std::uint32_t format) {
+  if (has_market_settings(format)) return std::nullopt;
+  const auto& category = wanted.category.value;
+  if (!category.empty() && settings.find_category(category) == nullptr)
+    return refusal_for({unknown_category_error()});
+  return check_format(wanted, format);
+}
+
+}  // namespace resalehub::listing

@@ -1,0 +1,79 @@
+#pragma once
+/// One revision of the settings, with what rules and handlers look up in it. Rules get it from
+/// `context::settings`, handlers from `gateway_services::settings()`. Immutable, so any thread may
+/// use it.
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "actors/market/palette.hpp"
+#include "actors/market/settings.hpp"
+
+namespace resalehub::market {
+
+/// A category with what it inherits.
+struct resolved_category {
+  const category* own = nullptr;
+  std::vector<const category_field*> fields =
+      {};  ///< those of the parents first; also retired ones
+  market::way_to_sell way_to_sell = way_to_sell::buy;
+  bool is_retired = false;
+
+  /// Returns null if the category has no such field.
+  const category_field* find_field(std::string_view id) const;
+};
+
+class active_settings {
+ public:
+  /// The document must have passed `check_settings`. Revision 0 stands for the defaults from the
+  /// options, in a market that has never saved its settings. Without a payment provider, all
+  /// categories have the way `contact`, whatever the document says.
+  active_settings(market_settings document, std::uint64_t revision, bool has_payments = true);
+  active_settings(const active_settings&) = delete;
+  active_settings& operator=(const active_settings&) = delete;
+
+  const market_settings& document() const { return document_; }
+  std::uint64_t revision() const { return revision_; }
+  bool has_payments() const { return has_payments_; }
+  const market::palette& palette() const { return palette_; }
+
+  /// Returns null for an unknown id. A listing may name a category that was deleted.
+  const resolved_category* find_category(std::string_view id) const;
+  const std::map<std::string, resolved_category, std::less<>>& categories() const {
+    return categories_;
+  }
+  /// An unknown category has the way of its nearest known parent, or else `buy`.
+  market::way_to_sell way_to_sell_in(std::string_view category) const;
+  /// Returns true if a category that is not retired has the way `buy`.
+  bool has_checkout() const;
+
+  bool allows_country(std::string_view code) const;
+  bool allows_currency(const currency& unit) const;
+
+  /// Returns the language for a tag such as "de-AT", or null if the market does not have it.
+  const market_language* find_language(std::string_view tag) const;
+  /// Returns the text in the language of `tag`, else in the default language, else in English, else
+  /// in any language. Without texts, it is empty.
+  std::string_view translate(const translated_line& texts, std::string_view tag) const;
+
+ private:
+  void add_categories(const std::vector<category>& siblings, const resolved_category& parent);
+
+  market_settings document_;
+  std::uint64_t revision_;
+  bool has_payments_;
+  market::palette palette_;
+  std::map<std::string, resolved_category, std::less<>> categories_;
+};
+
+/// Returns true if `id` is `ancestor` or one of its subcategories.
+constexpr bool is_within_category(std::string_view id, std::string_view ancestor) {
+  return id.starts_with(ancestor) && (id.size() == ancestor.size() || id[ancestor.size()] == '.');
+}
+
+}  // namespace resalehub::market

@@ -1,0 +1,77 @@
+#include "actors/market/market.hpp"
+
+#include "actors/entity/row_key.hpp"
+#include "actors/entity/typed_entity.hpp"
+#include "actors/market/settings_check.hpp"
+
+namespace resalehub::market {
+namespace {
+
+constexpr auto table = make_state_machine<phase>({
+    {phase::active, action<save>, role::staff, phase::active},
+    {phase::active, action<add_picture>, role::staff, phase::active},
+    {phase::active, action<claim_ownership>, role::system, phase::active},
+});
+
+std::string revision_key(std::uint64_t revision, const context& ctx) {
+  return row_key::ascending(revision) + row_key::of_id(ctx.self);
+}
+
+result<decision<event>> handle(const state& s, const save& c, const context& ctx) {
+  auto errors = check_settings(c.document);
+  for (auto& one : find_missing_pictures(c.document, s.pictures)) errors.push_back(std::move(one));
+  TRY_VOID(refuse_settings(std::move(errors)));
+  const revision_summary summary{.revision = s.version_for_clients + 1,
+                                 .at = ctx.now,
+                                 .author = c.author,
+                                 .changed = c.changed,
+                                 .restored = c.restored};
+  const auto key = revision_key(summary.revision, ctx);
+  decision<event> d{
+      .events = {saved{summary}},
+      .reply = {.content = reply_value{summary}},
+      .effects = {
+          store_row{.index = std::string{documents_index}, .key = key, .value = packed(c.document)},
+          store_row{.index = std::string{history_index}, .key = key, .value = packed(summary)},
+          push{.channel = std::string{settings_channel}, .type = "market.saved", .body = "{}"}}};
+  if (summary.revision > revisions_kept)
+    for (const auto index : {documents_index, history_index})
+      d.effects.emplace_back(
+          erase_row{.index = std::string{index},
+                    .key = revision_key(summary.revision - revisions_kept, ctx)});
+  return d;
+}
+
+result<decision<event>> handle(const state& s, const add_picture& c, const context& ctx) {
+  if (s.pictures.contains(c.hash)) return decision<event>{};
+  if (s.pictures.size() >= pictures_max)
+    return problem{code::limit_exceeded, "this market has too many pictures"}.with(
+        "max", std::int64_t{pictures_max});
+  return decision<event>{.events = {picture_added{c.hash}},
+                         .effects = {store_row{.index = std::string{pictures_index},
+                                               .key = c.hash + row_key::of_id(ctx.self),
+                                               .value = packed(c.picture)}}};
+}
+
+result<decision<event>> handle(const state& s, const claim_ownership& c, const context&) {
+  if (s.first_owner == c.owner) return decision<event>{};
+  if (s.first_owner) return problem{code::gone, "This market has an owner already."};
+  return decision<event>{.events = {ownership_claimed{c.owner}}};
+}
+
+void apply_event(state& s, const saved& e) { s.version_for_clients = e.summary.revision; }
+void apply_event(state& s, const picture_added& e) { s.pictures.insert(e.hash); }
+void apply_event(state& s, const ownership_claimed& e) { s.first_owner = e.owner; }
+
+}  // namespace
+
+RESALEHUB_SENDERS(sent<save, add_picture>{sent_by::staff_or_operator},
+                  sent<claim_ownership>{sent_by::gateway})
+RESALEHUB_DECIDE_BY_HANDLE()
+RESALEHUB_APPLY_BY_EVENT()
+
+RESALEHUB_ENTITY_KIND("market", .transitions = table.describe(),
+                      .personal_data = personal_data_use::none,
+                      .indexes = {{"market", row_slot::id_ends_key}})
+
+}  // namespace resalehub::market

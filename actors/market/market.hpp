@@ -1,0 +1,113 @@
+#pragma once
+/// The entity that numbers and stores the revisions of the settings, their pictures, and who has
+/// become the first owner. A market has one. Documents and pictures are rows, not part of its
+/// state: every node reads the newest document into its `settings_copy`, so no purchase and no
+/// page asks this entity.
+
+#include <optional>
+#include <set>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "actors/entity/entity.hpp"
+#include "actors/market/settings.hpp"
+
+namespace resalehub::market {
+
+using market_id = id<kind_prefix{"mkt"}.packed>;
+inline market_id derive_id(market_parts parts) {
+  return {parts.trade_slot(derive_slot("market")), derive_ulid("market")};
+}
+
+inline constexpr std::uint64_t revisions_kept = 200;
+inline constexpr std::size_t pictures_max = 3000;
+inline constexpr std::size_t picture_bytes_max = 512 << 10;
+
+/// Each saved revision is announced to all nodes by a push on this channel, which no client can
+/// subscribe to.
+inline constexpr std::string_view settings_channel = "market";
+
+// -- rows: each key is followed by the id of the entity -------------------------------------------
+
+/// By `row_key::ascending(revision)`: packed `market_settings`, and a packed `revision_summary`.
+inline constexpr std::string_view documents_index = "market/documents";
+inline constexpr std::string_view history_index = "market/history";
+/// By hash: a packed `market_picture`.
+inline constexpr std::string_view pictures_index = "market/pictures";
+
+struct revision_summary {
+  std::uint64_t revision = 0;
+  instant at = {};
+  std::optional<user_id> author = {};          ///< empty: an operator
+  std::vector<std::string> changed = {};       ///< see `changed_members`
+  std::optional<std::uint64_t> restored = {};  ///< the earlier revision that this one repeats
+};
+RESALEHUB_DESCRIBE(revision_summary, revision, at, author, changed, restored)
+
+struct market_picture {
+  std::string content_type;
+  std::string bytes;
+};
+RESALEHUB_DESCRIBE(market_picture, content_type, bytes)
+
+// -- state ----------------------------------------------------------------------------------------
+
+BOOST_DEFINE_ENUM_CLASS(phase, active)
+
+struct state {
+  std::uint64_t version_for_clients = 0;  ///< the newest revision
+  std::set<std::string> pictures;
+  std::optional<user_id> first_owner;
+  std::uint64_t version = 0;
+};
+RESALEHUB_DESCRIBE(state, version_for_clients, pictures, first_owner, version)
+
+// -- commands -------------------------------------------------------------------------------------
+
+/// Sent by an administrator or an operator, with the revision that `changed` refers to as the
+/// expected version. The reply is the `revision_summary`.
+struct save {
+  market_settings document;
+  std::optional<user_id> author = {};
+  std::vector<std::string> changed = {};
+  std::optional<std::uint64_t> restored = {};
+};
+/// Sent by an administrator or an operator, after the gateway has decoded the picture.
+struct add_picture {
+  std::string hash;
+  market_picture picture;
+};
+/// Sent by the gateway, after it has checked the link. Refused with `gone` if another person has
+/// used a link before.
+struct claim_ownership {
+  user_id owner;
+};
+RESALEHUB_DESCRIBE(save, document, author, changed, restored)
+RESALEHUB_DESCRIBE(add_picture, hash, picture)
+RESALEHUB_DESCRIBE(claim_ownership, owner)
+
+// -- events ---------------------------------------------------------------------------------------
+
+struct saved {
+  revision_summary summary;
+  static constexpr std::string_view audit_action = "market.saved";
+  std::string audit_detail() const { return "revision " + std::to_string(summary.revision); }
+};
+struct picture_added {
+  std::string hash;
+};
+struct ownership_claimed {
+  user_id owner;
+  static constexpr std::string_view audit_action = "market.ownership_claimed";
+};
+using event = std::variant<saved, picture_added, ownership_claimed>;
+RESALEHUB_DESCRIBE(saved, summary)
+RESALEHUB_DESCRIBE(picture_added, hash)
+RESALEHUB_DESCRIBE(ownership_claimed, owner)
+
+RESALEHUB_PROTOCOL(
+    market_id, void,
+    command_list<internal_reply<revision_summary, save>, no_reply<add_picture, claim_ownership>>)
+
+}  // namespace resalehub::market

@@ -1,0 +1,53 @@
+#include "actors/market/presets.hpp"
+
+#include <array>
+
+#include "actors/market/settings_check.hpp"
+#include "base/check.hpp"
+#include "base/json.hpp"
+
+namespace resalehub::market {
+
+/// The name and the content of each file. The definition is generated: see actors/CMakeLists.txt.
+extern const std::array<std::array<std::string_view, 2>, 4> preset_files;
+
+struct category_file {
+  std::vector<category> data;
+};
+RESALEHUB_DESCRIBE(category_file, data)
+
+const std::vector<preset>& presets() {
+  static const auto all = [] {
+    std::vector<preset> read;
+    for (const auto& [id, json] : preset_files) {
+      auto categories = read_category_file(json);
+      check(categories.ok(), "the files in config/presets/ are valid");
+      read.push_back({.id = std::string{id}, .categories = *std::move(categories)});
+    }
+    return read;
+  }();
+  return all;
+}
+
+result<std::vector<category>> read_category_file(std::string_view json) {
+  auto file = from_json<category_file>(json);
+  auto errors = file ? check_categories(file->data, "/data") : file.problem().errors;
+  // The limits of the settings are newer than this kind of file, so they do not refuse one.
+  if (file) std::erase_if(errors, [](const auto& one) { return one.code == code::out_of_range; });
+  if (file && errors.empty()) return std::move(file->data);
+  auto detail = file ? "The categories have mistakes." : file.problem().detail;
+  for (const auto& one : errors) detail += ' ' + one.pointer + ' ' + one.detail + '.';
+  return problem{code::validation_failed, std::move(detail)};
+}
+
+market_settings default_settings() {
+  return {.name = "Resale Hub",
+          .languages = {{.code = "en", .name = "English"},
+                        {.code = "de", .name = "Deutsch"},
+                        {.code = "fr", .name = "Français"},
+                        {.code = "es", .name = "Español"}},
+          .currency = *currency::from_text("EUR"),
+          .categories = presets().front().categories};
+}
+
+}  // namespace resalehub::market

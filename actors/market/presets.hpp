@@ -1,0 +1,30 @@
+#pragma once
+/// What a market starts with: the trees of categories in config/presets/, which are built in, and
+/// the default settings. Any thread.
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "actors/market/settings.hpp"
+#include "base/result.hpp"
+
+namespace resalehub::market {
+
+struct preset {
+  std::string id;
+  std::vector<category> categories;
+};
+RESALEHUB_DESCRIBE(preset, id, categories)
+
+/// The first one is the default.
+const std::vector<preset>& presets();
+
+/// Reads a file such as those in config/presets/. The detail of an error is a sentence for the
+/// operator.
+result<std::vector<category>> read_category_file(std::string_view json);
+
+/// Returns the settings of a market whose options all have their defaults, but without fees.
+market_settings default_settings();
+
+}  // namespace resalehub::market

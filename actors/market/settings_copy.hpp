@@ -1,0 +1,42 @@
+#pragma once
+/// A node's copy of the settings. It starts with the defaults from the options, and then follows
+/// the `market` entity (cluster/node/settings_follower.hpp). Any thread may use it.
+
+#include <atomic>
+#include <memory>
+#include <utility>
+
+#include "actors/entity/settings_source.hpp"
+#include "actors/market/active_settings.hpp"
+
+namespace resalehub::market {
+
+class settings_copy final : public settings_source {
+ public:
+  explicit settings_copy(market_settings defaults, bool has_payments = true)
+      : defaults_(std::make_shared<const active_settings>(std::move(defaults), 0, has_payments)),
+        latest_(defaults_) {}
+
+  settings_pointer current() const override { return std::atomic_load(&latest_); }
+  bool is_loaded() const override { return is_loaded_; }
+  const settings_pointer& defaults() const { return defaults_; }
+
+  /// A follower clears this before the node starts, and sets it after its first read.
+  void set_loaded(bool is_loaded) { is_loaded_ = is_loaded; }
+
+  /// Does nothing unless the revision is newer than the current one.
+  void install(market_settings document, std::uint64_t revision) {
+    const auto next = std::make_shared<const active_settings>(std::move(document), revision,
+                                                              defaults_->has_payments());
+    auto seen = current();
+    while (revision > seen->revision())
+      if (std::atomic_compare_exchange_strong(&latest_, &seen, next)) return;
+  }
+
+ private:
+  const settings_pointer defaults_;
+  settings_pointer latest_;
+  std::atomic<bool> is_loaded_{true};
+};
+
+}  // namespace resalehub::market

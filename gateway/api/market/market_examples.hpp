@@ -1,0 +1,22 @@
+#pragma once
+/// Values for the examples of the market's settings in the API document.
+
+#include <string_view>
+
+namespace resalehub {
+
+inline constexpr std::string_view market_example_values = R"({
+  "name": "Second Gear", "slogan": {"en": "Good bicycles, once more"}, "colour": "#1d4ed8",
+  "logo": null, "icon": null, "front_page": [], "footer_links": [], "pages": [],
+  "code": "en", "id": "general", "display_name": "Mara",
+  "time_zone": "Europe/Paris", "countries": ["FR"], "currency": "EUR", "currencies": ["EUR"],
+  "categories": [{"id": "bikes", "names": {"en": "Bicycles"}, "children": [], "picture": null,
+                  "fields": [], "way_to_sell": null, "retired": false}],
+  "classified_days": 60, "fees": [], "changed": ["/name"], "restored": null,
+  "action": "#1d4ed8", "action_hover": "#1840b1", "on_action": "#ffffff", "action_soft": "#e8edfb",
+  "language": "en", "texts": {"nav.sell": "List a bicycle"}, "title": {"en": "About us"},
+  "text": {"en": "We ride what others have ridden."}, "missing": [],
+  "hash": "9f86d081884c7d659a2feaa0c55ad015", "token": "gapzZXR1cF9saW5r"
+})";
+
+}  // namespace resalehub

@@ -1,0 +1,212 @@
+// Routes with which administrators and operators change the settings, and go back to earlier ones.
+
+#include "actors/entity/row_key.hpp"
+#include "actors/market/market.hpp"
+#include "actors/market/presets.hpp"
+#include "actors/market/settings_check.hpp"
+#include "actors/market/settings_copy.hpp"
+#include "base/text.hpp"
+#include "gateway/api/market/market_examples.hpp"
+#include "gateway/api/market/storefront.hpp"
+#include "gateway/api/shared/message_checks.hpp"
+#include "gateway/routing/route_templates.hpp"
+
+namespace resalehub {
+namespace {
+
+struct revision_view {
+  std::uint64_t revision;
+  instant at;
+  std::optional<person> author;
+  std::vector<std::string> changed;
+  std::optional<std::uint64_t> restored;
+};
+struct preset_list {
+  std::vector<market::preset> data;
+};
+RESALEHUB_DESCRIBE(revision_view, revision, at, author, changed, restored)
+RESALEHUB_DESCRIBE(preset_list, data)
+
+struct numbered_settings {
+  std::uint64_t revision;
+  market::market_settings document;
+};
+
+http_response settings_response(numbered_settings shown) {
+  auto out = json_response(200, std::move(shown.document));
+  out.fields.emplace_back("ETag", "\"v" + std::to_string(shown.revision) + '"');
+  return out;
+}
+
+/// Reads a stored revision, or the newest one. Unlike the node's copy, this is never out of date.
+task<result<numbered_settings>> read_revision(const request_context& context,
+                                              std::optional<std::uint64_t> revision) {
+  scan wanted{.index = std::string{market::documents_index},
+              .descending = true,
+              .limit = 1,
+              .slot = market::derive_id(context.parts()).slot};
+  if (revision) {
+    wanted.from = row_key::ascending(*revision);
+    wanted.to = row_key::ascending(*revision + 1);
+  }
+  CO_TRY(rows, co_await context.read_rows(std::move(wanted)));
+  if (rows.empty() && revision.value_or(0) > 0)
+    co_return problem{code::not_found, "This revision does not exist, or is no longer kept."};
+  if (rows.empty())
+    co_return numbered_settings{0, context.services().ports.settings.defaults()->document()};
+  CO_TRY(document, decode_packed<market::market_settings>(rows.front().value));
+  co_return numbered_settings{row_key::leading_number(rows.front().key).value_or(0),
+                              std::move(document)};
+}
+
+task<result<numbered_settings>> read_revision_in_path(const request_context& context) {
+  const auto revision = parse_number<std::uint32_t>(context.path_parameters.at(0));
+  if (!revision) co_return no_resource_problem();
+  co_return co_await read_revision(context, *revision);
+}
+
+std::optional<problem> check_whole_document(const market::market_settings& document) {
+  auto errors = market::check_settings(document);
+  for (auto& one : check_texts_and_zone(document)) errors.push_back(std::move(one));
+  return market::refuse_settings(std::move(errors));
+}
+
+/// An operator may leave out If-Match, because `market apply` replaces whatever there is.
+handler_result save_settings(request_context& context, const market::market_settings& document,
+                             std::optional<std::uint64_t> restored) {
+  auto& ports = context.services().ports;
+  const bool is_operator = context.row.served_on == listener::admin;
+  if (!has_market_settings(ports.entities.cluster_format()))
+    co_return *require_format(ports.entities.cluster_format(), data_format);
+  if (!is_operator && !context.request.field("if-match"))
+    co_return problem{code::version_required, "Send the ETag of GET /v1/market as If-Match."};
+  if (auto refusal = check_whole_document(document)) co_return *std::move(refusal);
+  CO_TRY(latest, co_await read_revision(context, std::nullopt));
+  if (context.expected_version.value_or(latest.revision) != latest.revision)
+    co_return version_conflict(latest.revision);
+  market::save command{.document = document,
+                       .changed = market::changed_members(latest.document, document),
+                       .restored = restored};
+  if (command.changed.empty() && latest.revision > 0)
+    co_return settings_response(std::move(latest));
+  if (!is_operator) command.author = context.user();
+  context.expected_version = latest.revision;
+  CO_TRY(saved, co_await context.call(market::derive_id(context.parts()), command));
+  ports.settings.install(document, saved.revision);
+  co_return settings_response({saved.revision, document});
+}
+
+handler_result replace_settings(request_context& context, const market::market_settings& document) {
+  return save_settings(context, document, std::nullopt);
+}
+
+handler_result restore_settings(request_context& context) {
+  CO_TRY(earlier, co_await read_revision_in_path(context));
+  co_return co_await save_settings(context, earlier.document, earlier.revision);
+}
+
+handler_result preview_settings(request_context& context, const market::market_settings& document) {
+  if (auto refusal = check_whole_document(document)) co_return *std::move(refusal);
+  const auto current = context.services().settings();
+  const market::active_settings draft{document, current->revision(), current->has_payments()};
+  co_return json_response(200, market::storefront_of(draft));
+}
+
+handler_result read_newest_settings(request_context& context) {
+  CO_TRY(latest, co_await read_revision(context, std::nullopt));
+  co_return settings_response(std::move(latest));
+}
+
+handler_result read_earlier_settings(request_context& context) {
+  CO_TRY(earlier, co_await read_revision_in_path(context));
+  co_return settings_response(std::move(earlier));
+}
+
+result<document_ptr> revision_of_row(listed_row& row) {
+  TRY(summary, decode_packed<market::revision_summary>(row.value));
+  revision_view shown{.revision = summary.revision,
+                      .at = summary.at,
+                      .author = {},
+                      .changed = std::move(summary.changed),
+                      .restored = summary.restored};
+  if (summary.author) shown.author = person{.id = *summary.author};
+  return to_document(std::move(shown));
+}
+
+handler_result list_revisions(request_context& context) {
+  return respond_with_index_rows(context,
+                                 {.index = std::string{market::history_index},
+                                  .descending = true,
+                                  .slot = market::derive_id(context.parts()).slot},
+                                 revision_of_row);
+}
+
+handler_result list_presets(request_context&) {
+  co_return json_response(200, preset_list{market::presets()});
+}
+
+route replace_route(std::string_view pattern, std::vector<code> problems) {
+  return {.at = {http_method::put, pattern},
+          .summary = "Saves the settings as a new revision.",
+          .description =
+              "A wrong document changes nothing, and `errors` names each wrong field. "
+              "An unchanged one makes no new revision.",
+          .caller = access::administrator,
+          .handler = with_body<replace_settings>,
+          .responses = {json_response_spec<market::market_settings>()},
+          .problems = std::move(problems),
+          .has_version = true};
+}
+
+route preview_route(std::string_view pattern) {
+  return {.at = {http_method::post, pattern},
+          .summary = "Checks settings, and returns their storefront without saving them.",
+          .caller = access::administrator,
+          .handler = with_body<preview_settings>,
+          .responses = {json_response_spec<market::storefront>()}};
+}
+
+}  // namespace
+
+api_resource market_routes() {
+  using enum http_method;
+  return {.name = "Market settings",
+          .description =
+              "Changes of the settings, and their history. A change on the public listener "
+              "needs the ETag of `GET /v1/market` as If-Match.",
+          .path_parameters = {{"revision", "The number of a revision. 0 stands for the defaults."}},
+          .example_values = market_example_values,
+          .routes = {
+              replace_route("/v1/admin/market", {code::version_required, code::invalid_transition}),
+              preview_route("/v1/admin/market/preview"),
+              list_route<revision_view>({.at = {get, "/v1/admin/market/revisions"},
+                                         .summary = "Lists who has changed what, newest first.",
+                                         .description = "`author` is null for an operator.",
+                                         .caller = access::administrator,
+                                         .handler = list_revisions}),
+              {.at = {get, "/v1/admin/market/revisions/{revision}"},
+               .summary = "Returns the settings of a revision.",
+               .caller = access::administrator,
+               .handler = read_earlier_settings,
+               .responses = {json_response_spec<market::market_settings>()}},
+              {.at = {post, "/v1/admin/market/revisions/{revision}/restore"},
+               .summary = "Saves the settings of an earlier revision as a new one.",
+               .caller = access::administrator,
+               .handler = restore_settings,
+               .responses = {json_response_spec<market::market_settings>()},
+               .problems = {code::version_required, code::invalid_transition}},
+              {.at = {get, "/v1/admin/market/presets"},
+               .summary = "Lists the built-in trees of categories.",
+               .caller = access::administrator,
+               .handler = list_presets,
+               .responses = {json_response_spec<preset_list>()}},
+              admin_route({.at = {get, "/admin/market"},
+                           .summary = "Returns the newest settings of the market.",
+                           .handler = read_newest_settings,
+                           .responses = {json_response_spec<market::market_settings>()}}),
+              admin_route(replace_route("/admin/market", {code::invalid_transition})),
+              admin_route(preview_route("/admin/market/preview")),
+          }};
+}
+
+}  // namespace resalehub

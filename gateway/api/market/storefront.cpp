@@ -1,0 +1,42 @@
+#include "gateway/api/market/storefront.hpp"
+
+namespace resalehub::market {
+
+static void make_classified(std::vector<category>& siblings) {
+  for (auto& one : siblings) {
+    one.way_to_sell = way_to_sell::contact;
+    make_classified(one.children);
+  }
+}
+
+storefront storefront_of(const active_settings& settings) {
+  const auto& document = settings.document();
+  storefront out{.revision = settings.revision(),
+                 .name = document.name.value,
+                 .slogan = document.slogan,
+                 .colour = document.colour.value,
+                 .palette = settings.palette(),
+                 .logo = document.logo,
+                 .icon = document.icon,
+                 .front_page = document.front_page,
+                 .pages = {},
+                 .footer_links = document.footer_links,
+                 .languages = {},
+                 .time_zone = document.time_zone.value,
+                 .countries = document.countries,
+                 .currency = document.currency,
+                 .currencies = document.currencies,
+                 .categories = document.categories,
+                 .classified_days = document.classified_days.value,
+                 .fees = document.fees,
+                 .has_checkout = settings.has_checkout()};
+  for (const auto& page : document.pages) out.pages.push_back({page.id, page.title});
+  for (const auto& language : document.languages)
+    out.languages.push_back({.code = language.code.value,
+                             .name = language.name.value,
+                             .has_texts = !language.texts.empty()});
+  if (!settings.has_payments()) make_classified(out.categories);
+  return out;
+}
+
+}  // namespace resalehub::market

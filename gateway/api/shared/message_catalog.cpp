@@ -1,0 +1,35 @@
+#include "gateway/api/shared/message_catalog.hpp"
+
+#include "base/json.hpp"
+#include "gateway/api/shared/message_format.hpp"
+
+namespace resalehub {
+
+/// Returns the JSON of each language. gateway/CMakeLists.txt generates this function.
+std::map<std::string, std::string_view> built_in_message_files();
+
+std::string template_key(std::string_view name, std::string_view part) {
+  return "mail." + std::string{name} + "." + std::string{part};
+}
+
+const std::map<std::string, messages_by_key>& built_in_messages() {
+  static const auto all = [] {
+    std::map<std::string, messages_by_key> read;
+    for (const auto& [language, json] : built_in_message_files())
+      read.emplace(language, *from_json<messages_by_key>(json));
+    return read;
+  }();
+  return all;
+}
+
+const messages_by_key& english_messages() { return built_in_messages().at("en"); }
+
+std::set<std::string> placeholders_of_key(const std::string& key) {
+  std::set<std::string> names;
+  if (const auto found = english_messages().find(key); found != english_messages().end())
+    names = parse_message(found->second)->placeholders;
+  names.insert("market");
+  return names;
+}
+
+}  // namespace resalehub

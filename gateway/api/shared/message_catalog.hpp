@@ -1,0 +1,29 @@
+#pragma once
+/// The built-in texts of messages: config/texts/<language>/messages.json. They are read at the
+/// first use. Any thread.
+///
+/// The template of a notice has the key `mail.<name>.subject`, and a key for each part of its text.
+
+#include <functional>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+
+namespace resalehub {
+
+/// The parts of a template's text, in their order. Each but the first is a sentence about a value
+/// that a notice may lack.
+inline constexpr std::string_view template_text_parts[] = {"text", "seller_gets", "tracking",
+                                                           "deadline"};
+std::string template_key(std::string_view name, std::string_view part);
+
+using messages_by_key = std::map<std::string, std::string>;
+const std::map<std::string, messages_by_key>& built_in_messages();  ///< by language
+const messages_by_key& english_messages();
+
+/// Returns the placeholders that a text for this key may use: those of the English one, and
+/// `market`.
+std::set<std::string> placeholders_of_key(const std::string& key);
+
+}  // namespace resalehub

@@ -1,0 +1,34 @@
+#pragma once
+/// Sums and times as the shop writes them (web/src/texts/format.ts), whose `Intl` is ICU, too.
+
+#include <memory>
+#include <string>
+#include <string_view>
+
+#include "base/money.hpp"
+#include "base/time.hpp"
+
+namespace resalehub {
+
+/// Returns true for a name from the IANA database, such as "Europe/Paris". Any thread.
+bool is_time_zone(std::string_view name);
+
+/// Returns for example "€1,250.00" or "1.250,00 €", with the decimals of ISO 4217. Any thread.
+std::string format_money(const money& amount, const std::string& language);
+
+/// Only one thread may use an object at a time.
+class time_format {
+ public:
+  /// An unknown zone counts as UTC. With `names_zone`, each time ends with the zone in brackets.
+  time_format(const std::string& language, std::string_view zone, bool names_zone);
+  ~time_format();
+
+  /// Returns for example "Mar 1, 2027, 1:00 PM" or "01.03.2027, 13:00".
+  std::string format(instant at) const;
+
+ private:
+  struct formatters;
+  std::unique_ptr<formatters> icu_;
+};
+
+}  // namespace resalehub

@@ -1,0 +1,123 @@
+#include "gateway/pages/market_look.hpp"
+
+#include "base/json.hpp"
+#include "base/text.hpp"
+#include "gateway/api/market/storefront.hpp"
+#include "gateway/api/shared/html.hpp"
+#include "gateway/auth/digest.hpp"
+
+namespace resalehub {
+namespace {
+
+struct manifest_icon {
+  std::string src;
+  std::string sizes = "any";
+};
+struct web_app_manifest {
+  std::string name;
+  std::string description;
+  std::string lang;
+  std::string start_url = "/";
+  std::string display = "standalone";
+  std::string theme_color;
+  std::string background_color = "#ffffff";
+  std::vector<manifest_icon> icons;
+};
+RESALEHUB_DESCRIBE(manifest_icon, src, sizes)
+RESALEHUB_DESCRIBE(web_app_manifest, name, description, lang, start_url, display, theme_color,
+                   background_color, icons)
+
+/// Removes the first item of a header's list, and returns it.
+std::string_view take_header_item(std::string_view& list, char separator) {
+  const auto item = list.substr(0, list.find(separator));
+  list.remove_prefix(std::min(item.size() + 1, list.size()));
+  return trimmed(item);
+}
+
+std::string icon_path_of(const market::active_settings& settings) {
+  const auto& icon = settings.document().icon;
+  if (icon) return market::picture_path(*icon);
+  return std::string{default_icon_path} + "?revision=" + std::to_string(settings.revision());
+}
+
+/// The doubled selector wins over the default colours, wherever their style sheet is.
+std::string palette_css(const market::active_settings& settings) {
+  const auto& palette = settings.palette();
+  std::string css = ":root:root{";
+  members_of<market::colour_scheme>.for_each([&](auto member) {
+    std::string name{member.name};
+    std::ranges::replace(name, '_', '-');
+    css += "--" + name + ":light-dark(" + member.of(&palette.light) + ',' +
+           member.of(&palette.dark) + ");";
+  });
+  return css + '}';
+}
+
+/// Only `<` can end a script element, and JSON has it only in strings.
+std::string json_element(std::string_view id, std::string_view json) {
+  auto element = R"(<script type="application/json" id=")" + std::string{id} + "\">";
+  for (const char c : json)
+    if (c == '<') element += "\\u003c";
+    else element += c;
+  return element + "</script>";
+}
+
+}  // namespace
+
+const market::market_language& choose_page_language(const market::active_settings& settings,
+                                                    const http_request& request) {
+  constexpr std::string_view cookie_start = "language=";
+  for (auto cookies = request.field("cookie").value_or(""); !cookies.empty();)
+    if (const auto cookie = take_header_item(cookies, ';'); cookie.starts_with(cookie_start))
+      if (const auto* found = settings.find_language(cookie.substr(cookie_start.size())))
+        return *found;
+  // Browsers send the languages in the order of their weights.
+  for (auto accepted = request.field("accept-language").value_or(""); !accepted.empty();) {
+    auto range = take_header_item(accepted, ',');
+    if (const auto* found = settings.find_language(take_header_item(range, ';'))) return *found;
+  }
+  return settings.document().languages.front();
+}
+
+std::string palette_style_source(const market::active_settings& settings) {
+  return "'sha256-" + to_padded_base64(sha256_digest(palette_css(settings))) + '\'';
+}
+
+std::string market_elements(const market::active_settings& settings,
+                            const market::market_language& language) {
+  const auto icon = escape_html(icon_path_of(settings));
+  auto elements = R"(<link rel="icon" href=")" + icon + "\">";
+  if (settings.document().icon) elements += R"(<link rel="apple-touch-icon" href=")" + icon + "\">";
+  elements += R"(<link rel="manifest" href=")" + std::string{manifest_path} + "\">";
+  elements += R"(<style id="palette">)" + palette_css(settings) + "</style>";
+  elements += json_element("market", to_json(market::storefront_of(settings)));
+  return elements + json_element("market-texts",
+                                 to_json(market::own_texts{language.code.value, language.texts}));
+}
+
+std::string manifest_json(const market::active_settings& settings,
+                          const market::market_language& language) {
+  const auto& document = settings.document();
+  return to_json(web_app_manifest{
+      .name = document.name.value,
+      .description = std::string{settings.translate(document.slogan, language.code.value)},
+      .lang = language.code.value,
+      .theme_color = settings.palette().light.action,
+      .icons = {{.src = icon_path_of(settings)}}});
+}
+
+std::string default_icon_svg(const market::active_settings& settings) {
+  const auto& name = settings.document().name.value;
+  const auto is_continuation = [](char c) { return (c & 0xc0) == 0x80; };
+  const std::string letter(name.begin(),
+                           std::find_if_not(name.begin() + 1, name.end(), is_continuation));
+  const auto& colours = settings.palette().light;
+  return R"(<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 64 64">)"
+         R"(<rect width="64" height="64" rx="14" fill=")" +
+         colours.action +
+         R"("/><text x="32" y="46" font-family="sans-serif" font-size="40" font-weight="700" )"
+         R"(text-anchor="middle" fill=")" +
+         colours.on_action + "\">" + escape_html(letter) + "</text></svg>";
+}
+
+}  // namespace resalehub

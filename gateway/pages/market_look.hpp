@@ -1,0 +1,31 @@
+#pragma once
+/// What the pages take from the settings of the market: the elements of their head, the web app
+/// manifest and the default icon. The owner's texts are escaped here. Pure functions, any thread.
+
+#include <string>
+
+#include "actors/market/active_settings.hpp"
+#include "gateway/server/http_message.hpp"
+
+namespace resalehub {
+
+inline constexpr std::string_view manifest_path = "/manifest.webmanifest";
+inline constexpr std::string_view default_icon_path = "/icon.svg";
+
+/// Returns the language of the cookie `language`, else of Accept-Language, else the market's first.
+const market::market_language& choose_page_language(const market::active_settings& settings,
+                                                    const http_request& request);
+
+/// Returns the source of the content security policy that allows the style in `market_elements`.
+std::string palette_style_source(const market::active_settings& settings);
+/// Returns icon, manifest, colours, and the settings for the shop, which so needs no request for
+/// them.
+std::string market_elements(const market::active_settings& settings,
+                            const market::market_language& language);
+
+std::string manifest_json(const market::active_settings& settings,
+                          const market::market_language& language);
+/// Returns the first letter of the market's name on its colour.
+std::string default_icon_svg(const market::active_settings& settings);
+
+}  // namespace resalehub

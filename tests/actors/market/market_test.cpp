@@ -1,0 +1,101 @@
+#include "actors/market/market.hpp"
+
+#include "actors/entity/row_key.hpp"
+#include "actors/market/presets.hpp"
+#include "tests/support/every_entity.hpp"
+
+namespace resalehub::market {
+
+using namespace given_words;
+DECLARE_RULES()
+
+namespace {
+
+using given_market = given<state, command, event, query>;
+
+const std::string logo_hash(32, 'a');
+const add_picture add_logo{logo_hash, {"image/png", "pixels"}};
+
+save save_with_logo() {
+  auto document = default_settings();
+  document.categories = {{.id = "bikes", .names = {{"en", "Bicycles"}}}};
+  document.logo = logo_hash;
+  return {.document = document, .author = nth<user_id>(1), .changed = {"/logo"}};
+}
+
+}  // namespace
+
+TEST_CASE("a saved revision is stored with its author and announced to all nodes") {
+  given_market market{derive_id({})};
+  const auto saving = market.after(staff_caller, add_logo).when(staff_caller, save_with_logo());
+  saving.then(saved{{.revision = 1, .at = noon, .author = nth<user_id>(1), .changed = {"/logo"}}});
+  CHECK(saving.effects<store_row>().at(0).value == packed(save_with_logo().document));
+  CHECK(saving.effects<push>().at(0).channel == settings_channel);
+  CHECK(saving.effects<erase_row>().empty());
+}
+
+TEST_CASE("wrong settings and missing pictures are refused together") {
+  auto wrong = save_with_logo();
+  wrong.document.colour = "crimson";
+  const auto refused = given_market{derive_id({})}.when(operator_caller, wrong);
+  refused.refused(code::validation_failed);
+  REQUIRE(refused.refusal().errors.size() == 2);
+  CHECK(refused.refusal().errors[1].pointer == "/logo");
+}
+
+TEST_CASE("the oldest revision is erased when one too many is saved") {
+  const given_market market{derive_id({}),
+                            {picture_added{logo_hash}, saved{{.revision = revisions_kept}}}};
+  const auto erased = market.when(staff_caller, save_with_logo()).effects<erase_row>();
+  REQUIRE(erased.size() == 2);
+  CHECK(row_key::leading_number(erased[0].key) == 1);
+}
+
+TEST_CASE("a market has a limited number of pictures") {
+  std::vector<event> full;
+  for (std::size_t n = 0; n < pictures_max; ++n)
+    full.emplace_back(picture_added{std::to_string(n)});
+  given_market{derive_id({}), full}.when(staff_caller, add_logo).refused(code::limit_exceeded);
+}
+
+TEST_CASE("all commands of the market in all phases") {
+  const auto id = derive_id({});
+  CHECK(matrix<given_market, command>(
+            {{"new", given_market{id}},
+             {"owned",
+              given_market{id, {picture_added{logo_hash}, ownership_claimed{nth<user_id>(1)}}}}},
+            {{staff_caller, save_with_logo()},
+             {nth<user_id>(1), save_with_logo()},
+             {staff_caller, add_logo},
+             {gateway_caller, claim_ownership{nth<user_id>(1)}},
+             {gateway_caller, claim_ownership{nth<user_id>(2)}},
+             {nth<user_id>(2), claim_ownership{nth<user_id>(2)}}}) ==
+        "save: validation_failed ok\n"
+        "save: not_found not_found\n"
+        "add_picture: ok -\n"
+        "claim_ownership: ok -\n"
+        "claim_ownership: ok gone\n"
+        "claim_ownership: not_found not_found\n");
+}
+
+TEST_CASE("random commands never change the first owner, and count each revision once") {
+  const std::vector<std::pair<entity_id, command>> commands{
+      {staff_caller, save_with_logo()},
+      {staff_caller, add_logo},
+      {gateway_caller, claim_ownership{nth<user_id>(1)}},
+      {gateway_caller, claim_ownership{nth<user_id>(2)}}};
+  const auto accepted = walk(
+      given_market{derive_id({})}, 1,
+      [&](auto& random, const state&) { return commands[random() % commands.size()]; },
+      [](const state& s) {
+        CHECK(s.version == s.version_for_clients + s.pictures.size() + s.first_owner.has_value());
+      });
+  CHECK(accepted > 100);
+}
+
+TEST_CASE("golden bytes of market events decode") {
+  check_golden<event>("market", {saved{{2, noon, nth<user_id>(1), {"/name"}, 1}},
+                                 picture_added{logo_hash}, ownership_claimed{nth<user_id>(1)}});
+}
+
+}  // namespace resalehub::market

@@ -1,0 +1,83 @@
+#include "gateway/api/shared/message_renderer.hpp"
+
+#include <catch2/catch.hpp>
+
+#include "tests/gateway/api/shared/message_samples.hpp"
+
+namespace resalehub::message_samples {
+namespace {
+
+using Catch::Contains;
+
+struct sending_market : sample_market {
+  rendered_message send(const messaging::outgoing_message& message) const {
+    return message_renderer{files, "https://shop.example"}.render(message, {document, revision},
+                                                                  {});
+  }
+  rendered_message mail(const messaging::notice& notice) const {
+    return send({.channel = messaging::channel::email, .notices = {notice}});
+  }
+};
+
+}  // namespace
+
+TEST_CASE_METHOD(sending_market, "a mail has the market's name, logo and colour",
+                 "[notifications]") {
+  CHECK_THAT(mail(sold).html.value(), !Contains("<img"));
+  document.name = "Vélo Vert";
+  document.colour = "#7a1fa2";
+  document.logo = std::string(32, 'a');
+  const auto sent = mail(sold);
+  CHECK(sent.sender_name == "Vélo Vert");
+  CHECK_THAT(sent.html.value(),
+             Contains(">Vélo Vert<") && !Contains("Resale Hub") &&
+                 Contains("a { color: " + market::derive_palette("#7a1fa2").light.action) &&
+                 Contains("src=\"https://shop.example/v1/market/pictures/" + document.logo->value));
+}
+
+TEST_CASE_METHOD(sending_market, "the operator names the market until the owner has saved",
+                 "[notifications]") {
+  add_file("en", R"({"words": {"shop": "Tom's Shop"}})");
+  document.name = "Second Wheel";
+  CHECK(mail(sold).sender_name == "Second Wheel");
+  revision = 0;
+  CHECK(mail(sold).sender_name == "Tom's Shop");
+}
+
+TEST_CASE_METHOD(sending_market, "the values of a digest cannot inject anything",
+                 "[notifications]") {
+  const messaging::notice hostile{.name = "order.placed",
+                                  .values = R"({"title": "<b>'{footer}' #"})"};
+  const auto digest =
+      send({.channel = messaging::channel::email, .notices = {hostile, untracked}, .unlisted = 3});
+  CHECK(digest.subject == "You have 5 new notifications");
+  CHECK_THAT(digest.html.value(),
+             Contains("Sold: &lt;b&gt;'{footer}' #") && Contains("and 3 more"));
+  CHECK(digest.headers.empty());
+}
+
+TEST_CASE_METHOD(sending_market, "the owner's name and texts stay text", "[notifications]") {
+  document.name = "<script>\"{content}";
+  for (const auto* key : {"order.placed.subject", "order.placed.text", "open", "settings",
+                          "unsubscribe.label", "unsubscribe.question", "topic.all"})
+    document.languages[0].texts[std::string{"mail."} + key] = "<script>\nBcc: {market}";
+  auto linked = sold;
+  linked.link = "/orders";
+  const auto sent = send(
+      {.channel = messaging::channel::email, .notices = {linked}, .mailing = messaging::mailing{}});
+  CHECK(sent.subject == "<script> Bcc: <script>\"{content}");
+  const auto page = message_renderer{files, ""}.unsubscribe_page({document, 1}, "en", {}, false);
+  for (const auto& html : {sent.html.value(), page})
+    CHECK_THAT(html, !Contains("<script") &&
+                         Contains("<p>&lt;script&gt;<br>\nBcc: &lt;script&gt;&quot;{content}"));
+}
+
+TEST_CASE_METHOD(sending_market, "an SMS has plain spaces in its sums", "[notifications]") {
+  document.name = "Vélo";
+  const messaging::notice paid{.name = "payout.paid",
+                               .values = R"({"amount": {"amount": 125000, "currency": "EUR"}})"};
+  CHECK(send({.channel = messaging::channel::sms, .locale = "fr", .notices = {paid}}).text ==
+        "Vélo: Versement de 1 250,00 € effectué");
+}
+
+}  // namespace resalehub::message_samples
