@@ -8,9 +8,11 @@ set(RESALEHUB_WEB_DIR ${CMAKE_BINARY_DIR}/web CACHE PATH
 set(web ${CMAKE_SOURCE_DIR}/web)
 set(installed ${web}/node_modules/.package-lock.json)
 set(embedded ${RESALEHUB_WEB_DIR}/web_files.cpp)
-file(GLOB_RECURSE web_sources CONFIGURE_DEPENDS ${web}/src/* ${web}/public/*)
+file(GLOB_RECURSE web_sources CONFIGURE_DEPENDS ${web}/src/* ${web}/public/*
+     ${CMAKE_SOURCE_DIR}/config/texts/*.json)
+list(FILTER web_sources EXCLUDE REGEX "/keys\\.d\\.ts$")  # `npm run check` writes it
 list(APPEND web_sources ${web}/index.html ${web}/package.json ${web}/tsconfig.json
-     ${web}/vite.config.ts ${web}/console.html)
+     ${web}/vite.config.ts ${web}/compile_texts.ts ${web}/console.html)
 
 add_custom_command(
   OUTPUT ${installed}

@@ -1,6 +1,8 @@
 import optimizeLocales from '@react-aria/optimize-locales-plugin';
 import { defineConfig } from 'vite';
 
+import { compileTexts } from './compile_texts';
+
 const node = process.env.RESALEHUB_URL ?? 'http://127.0.0.1:8080';
 const proxy = { '/v1': { target: node, ws: true, changeOrigin: false } };
 
@@ -10,8 +12,11 @@ const contentSecurityPolicy =
   "frame-ancestors 'none'; base-uri 'self'";
 
 export default defineConfig({
-  plugins: [{ ...optimizeLocales.vite({ locales: ['en-US', 'de-DE'] }), enforce: 'pre' }],
-  server: { proxy },
+  plugins: [
+    { ...optimizeLocales.vite({ locales: ['en-US', 'de-DE', 'fr-FR', 'es-ES'] }), enforce: 'pre' },
+    compileTexts,
+  ],
+  server: { proxy, fs: { allow: ['.', '../config/texts'] } },
   preview: { proxy, headers: { 'Content-Security-Policy': contentSecurityPolicy } },
   build: {
     target: 'es2022',

@@ -77,7 +77,7 @@ status=0
 [ ${#shell[@]} = 0 ] || shellcheck --external-sources "${shell[@]}" || status=1
 if [ ${#scripts[@]} != 0 ]; then
   $npm_tools/eslint --config web/eslint.config.js --max-warnings 0 "${scripts[@]}" || status=1
-  $npm_tools/tsc --project web || status=1
+  npm run --silent --prefix web check || status=1
 fi
 [ $((${#scripts[@]} + ${#styles[@]})) = 0 ] ||
   $npm_tools/prettier $prettier_mode --log-level warn --config web/package.json \

@@ -2,11 +2,24 @@
 
 self.addEventListener('install', () => self.skipWaiting());
 
-self.addEventListener('push', (event) => {
-  const { id, title, body, url } = event.data.json();
+const iconWaitMs = 2000;
+
+/** The owner can change the icon, so it comes from the manifest. A message must also be shown without it. */
+async function findIcon() {
+  try {
+    const response = await fetch('/manifest.webmanifest', { signal: AbortSignal.timeout(iconWaitMs) });
+    return (await response.json()).icons[0].src;
+  } catch {
+    return undefined;
+  }
+}
+
+async function show({ id, title, body, url }) {
   // A repeated message has the same tag, so it replaces the first one silently.
-  event.waitUntil(self.registration.showNotification(title, { body, tag: id, data: url }));
-});
+  await self.registration.showNotification(title, { body, tag: id, data: url, icon: await findIcon() });
+}
+
+self.addEventListener('push', (event) => event.waitUntil(show(event.data.json())));
 
 async function openPage(url) {
   const tabs = await self.clients.matchAll({ type: 'window', includeUncontrolled: true });

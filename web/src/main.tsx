@@ -4,19 +4,23 @@ import './styles/base.css';
 import { createRoot } from 'react-dom/client';
 
 import { filtersOf } from './catalog/filters';
-import { categoriesQuery, meQuery, queryClient, searchQuery } from './api/queries';
+import { meQuery, queryClient, searchQuery } from './api/queries';
 import { App } from './app';
-import { preferredLanguage, setLanguage } from './texts/language';
+import { loadStorefront, storefront } from './market/storefront';
+import { loadTexts } from './texts/language';
 import { applyScheme } from './ui/scheme';
 
-// The first requests are sent before the page is drawn.
-void queryClient.prefetchQuery(meQuery);
-if (location.pathname === '/') {
-  const filters = filtersOf(new URLSearchParams(location.search));
-  if (filters) void queryClient.prefetchInfiniteQuery(searchQuery(filters));
-  void queryClient.prefetchQuery(categoriesQuery);
+/** Sends the first search before the page is drawn. */
+function prefetchListings() {
+  if (location.pathname !== '/') return;
+  const filters = filtersOf(new URLSearchParams(location.search), storefront().currency);
+  void queryClient.prefetchInfiniteQuery(searchQuery(filters));
 }
 
+void queryClient.prefetchQuery(meQuery);
 applyScheme();
 // With a top-level await, Rollup would split the first page into many files, which compress worse.
-void setLanguage(preferredLanguage()).then(() => createRoot(document.getElementById('root')!).render(<App />));
+void loadStorefront()
+  .then(prefetchListings)
+  .then(loadTexts)
+  .then(() => createRoot(document.getElementById('root')!).render(<App />));

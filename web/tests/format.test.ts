@@ -1,6 +1,9 @@
+import { readFileSync } from 'node:fs';
+
 import { expect, test } from 'vitest';
 
-import { formatCountdown, formatMoney, parseMoney } from '../src/texts/format';
+import { allCurrencies } from '../src/market/currencies';
+import { digitsOf, formatCountdown, formatMoney, moneyForField, parseMoney } from '../src/texts/format';
 
 test.each([
   ['12.50', 1250],
@@ -19,6 +22,25 @@ test.each(['', 'free', '-5'])('"%s" is no amount', (typed) => {
 test('a currency without cents has no decimals', () => {
   expect(parseMoney('1500', 'JPY')).toEqual({ amount: 1500, currency: 'JPY' });
   expect(formatMoney({ amount: 1500, currency: 'JPY' })).toBe('¥1,500');
+});
+
+test('currencies and their decimals are those of the server', () => {
+  const source = readFileSync(new URL('../../base/money.cpp', import.meta.url), 'utf8');
+  const table = source.match(/currency_row currencies\[\] = ([^;]+);/)![1]!;
+  const ofServer = [...table.matchAll(/"([A-Z]{3})", (\d)/g)].map(([, code, digits]) => [code, Number(digits)]);
+  expect(allCurrencies.map((code) => [code, digitsOf(code)])).toEqual(ofServer);
+});
+
+test.each(['HUF', 'IDR'])('%s has two decimals, although Intl has none', (currency) => {
+  expect(parseMoney('1500', currency)).toEqual({ amount: 150000, currency });
+  expect(formatMoney({ amount: 150050, currency })).toBe(`${currency}\u00a01,500.50`);
+  expect(formatMoney({ amount: 150000, currency }, 'short')).toBe(`${currency}\u00a01,500`);
+});
+
+test('an amount with three decimals is read back from its field', () => {
+  const price = { amount: 1250, currency: 'KWD' };
+  expect(moneyForField(price)).toBe('1.250');
+  expect(parseMoney('1.250', 'KWD')).toEqual(price);
 });
 
 test('a price sticker leaves out empty cents', () => {

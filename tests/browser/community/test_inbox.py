@@ -69,10 +69,10 @@ def test_push_is_offered_after_a_purchase_and_ends_with_signing_out(browse, mark
 
     message = json.dumps({"id": "out_1", "title": "On its way", "body": "DHL", "url": "/orders"})
     shown = started.value.evaluate("""(data) => new Promise((resolve) => {
-        registration.showNotification = async (title, {tag}) => resolve([title, tag]);
+        registration.showNotification = async (title, {tag, icon}) => resolve([title, tag, icon]);
         dispatchEvent(new PushEvent('push', {data}));
     })""", message)
-    assert shown == ["On its way", "out_1"]
+    assert shown == ["On its way", "out_1", "/icon.svg?revision=0"]
 
     page.goto("/account")
     page.get_by_role("button", name="Sign out").first.click()

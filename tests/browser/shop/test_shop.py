@@ -298,7 +298,7 @@ def test_account_can_be_changed(browse, market):
     button(page, "Add an address").click()
     fill(page, {"Name on the parcel": "A. King", "Street and number": "Ring 1",
                 "Postal code": "1010", "City": "Vienna"})
-    page.get_by_role("button", name="Country").press("a")
+    page.get_by_role("button", name="Country").press_sequentially("Austri")
     button(addresses, "Save").click()
     expect(addresses).to_contain_text("1010 Vienna, Austria")
 

@@ -9,7 +9,8 @@ import { disablePush } from '../api/push';
 import { useMe } from '../api/queries';
 import { endSession } from '../api/session';
 import { settingsQuery } from '../api/sign_in';
-import { countryName, formatDate } from '../texts/format';
+import { addressInOneLine } from '../market/address_format';
+import { formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
 import { addressesQuery, AddressForm } from '../ui/forms/address_form';
@@ -21,6 +22,7 @@ import { ModerationNote } from '../ui/moderation';
 import { notify } from '../ui/notices';
 import { Load, Page, PageHeading } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
+import { LanguageAndTime } from './account_language';
 import { ProfilePicture } from './account_picture';
 
 export default function Account() {
@@ -49,6 +51,7 @@ export default function Account() {
       <Name name={me.display_name} />
       <ModerationNote status={me.display_name_status} />
       <ProfilePicture />
+      <LanguageAndTime />
       <Addresses />
       <Password />
       <Sessions />
@@ -165,10 +168,7 @@ function Addresses() {
                   <div className="row">
                     <address className="row-text">
                       <strong>{address.name}</strong>
-                      <span>{[address.line1, address.line2].filter(Boolean).join(', ')}</span>
-                      <span>
-                        {address.postal_code} {address.city}, {countryName(address.country)}
-                      </span>
+                      <span>{addressInOneLine(address)}</span>
                     </address>
                     <Button kind="plain" onPress={() => setEdited(address.id)}>
                       {t.actions.edit}
@@ -232,9 +232,9 @@ function Sessions() {
                   <span className="quiet">
                     {session.current
                       ? t.account.thisSession
-                      : t.account.lastUsed(
-                          formatDate(session.last_used_at, { dateStyle: 'medium', timeStyle: 'short' }),
-                        )}
+                      : t.account.lastUsed({
+                          time: formatDate(session.last_used_at, { dateStyle: 'medium', timeStyle: 'short' }),
+                        })}
                   </span>
                 </span>
                 {!session.current && (

@@ -64,7 +64,7 @@ function Deletion() {
       <Load query={query}>
         {({ due_at }) => (
           <Form submit={due_at ? t.keep : t.delete} isSecondary={!due_at} onSubmit={toggle}>
-            <p role="status">{due_at ? <strong>{t.scheduled(formatDate(due_at))}</strong> : t.erased}</p>
+            <p role="status">{due_at ? <strong>{t.scheduled({ date: formatDate(due_at) })}</strong> : t.erased}</p>
             <p className="quiet">{due_at ? t.meanwhile : `${t.kept} ${t.grace}`}</p>
             {!due_at && <Checkbox required>{t.understood}</Checkbox>}
           </Form>

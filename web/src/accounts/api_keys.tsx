@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 
 import { api, bodyOf, keyed, Problem, serverNow } from '../api/client';
-import { useTexts } from '../texts/language';
+import { useToolTexts } from '../texts/tool_texts';
 import { Checkboxes, formatMoment } from '../ui/access';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
@@ -13,7 +13,7 @@ import { ProblemNote } from '../ui/problem';
 import { Secret } from '../ui/webhook';
 
 export default function ApiKeys() {
-  const { apiKeys: t, nav } = useTexts();
+  const { apiKeys: t, nav } = useToolTexts();
   const [secret, setSecret] = useState<string>();
   const query = useQuery({ queryKey: ['api keys'], queryFn: () => bodyOf(api.GET('/v1/api-keys')), staleTime: 0 });
   const rotate = useAction(async (id: string) => {
@@ -45,9 +45,11 @@ export default function ApiKeys() {
                   <li key={key.id} className="row">
                     <span className="row-text">
                       <strong>{key.for_support ? t.support : key.name}</strong>
-                      <span>{key.expires_at ? t.until(formatMoment(key.expires_at)) : key.scopes.join(', ')}</span>
+                      <span>
+                        {key.expires_at ? t.until({ time: formatMoment(key.expires_at) }) : key.scopes.join(', ')}
+                      </span>
                       <span className="quiet">
-                        {key.last_used_at ? t.lastUsed(formatMoment(key.last_used_at)) : t.neverUsed}
+                        {key.last_used_at ? t.lastUsed({ time: formatMoment(key.last_used_at) }) : t.neverUsed}
                       </span>
                     </span>
                     {!key.for_support && (

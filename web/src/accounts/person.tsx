@@ -30,7 +30,9 @@ export default function Person() {
               <Avatar id={id} name={display_name} />
               <div>
                 <PageHeading>{display_name}</PageHeading>
-                <p className="quiet">{t.person.since(formatDate(created_at, { month: 'long', year: 'numeric' }))}</p>
+                <p className="quiet">
+                  {t.person.since({ date: formatDate(created_at, { month: 'long', year: 'numeric' }) })}
+                </p>
                 <Verified {...verification} />
                 {me?.id !== id && (
                   <div className="buttons">
@@ -58,7 +60,7 @@ export default function Person() {
             >
               {(data) =>
                 data.length === 0 ? (
-                  <p className="quiet">{t.person.sellsNothing(display_name)}</p>
+                  <p className="quiet">{t.person.sellsNothing({ name: display_name })}</p>
                 ) : (
                   <ul className="cards">
                     {data.map((listing) => (

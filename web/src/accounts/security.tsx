@@ -146,7 +146,7 @@ function Passkeys({ passkeys }: Settings) {
         <div key={id} className="row">
           <span className="row-text">
             <strong>{name}</strong>
-            <span className="quiet">{account.lastUsed(formatDate(last_used_at ?? created_at))}</span>
+            <span className="quiet">{account.lastUsed({ time: formatDate(last_used_at ?? created_at) })}</span>
           </span>
           <ActionButton
             kind="plain"
@@ -175,7 +175,7 @@ function Provider({ has_provider, has_password }: Settings) {
   const name = useMethods().provider_name;
   if (!name) return null;
   return (
-    <Section title={name} hint={has_provider ? t.linked(name) : t.notLinked(name)}>
+    <Section title={name} hint={has_provider ? t.linked({ name }) : t.notLinked({ name })}>
       {!has_provider ? (
         <ActionButton action={() => visitProvider({ next: location.pathname, links: true })}>{t.link}</ActionButton>
       ) : has_password ? (

@@ -84,7 +84,9 @@ export default function SignIn() {
           <ActionButton action={() => signInWithPasskey().then(leave)}>{t.security.usePasskey}</ActionButton>
         )}
         {provider_name && (
-          <ActionButton action={() => visitProvider({ next })}>{t.security.continueWith(provider_name)}</ActionButton>
+          <ActionButton action={() => visitProvider({ next })}>
+            {t.security.continueWith({ name: provider_name })}
+          </ActionButton>
         )}
       </div>
       <p className="quiet">

@@ -12,6 +12,7 @@ import {
   takeProviderVisit,
 } from '../api/sign_in';
 import { currentLanguage, useTexts } from '../texts/language';
+import { deviceTimeZone } from '../texts/time_zones';
 import { CodeForm } from '../ui/forms/code_form';
 import { BackLink, Loading, Page } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
@@ -32,7 +33,8 @@ async function finishVisit(): Promise<Outcome> {
     );
     return { next };
   }
-  const body = { flow, code, state, invitation, locale: currentLanguage(), ...sessionChoices() };
+  const profile = { locale: currentLanguage(), time_zone: deviceTimeZone() };
+  const body = { flow, code, state, invitation, ...profile, ...sessionChoices() };
   const response = await bodyOf(api.POST('/v1/auth/login/oidc', { body })).catch(
     renameProblem('already_exists', 'link_first'),
   );

@@ -15,6 +15,7 @@ import {
   visitProvider,
 } from '../api/sign_in';
 import { currentLanguage, useTexts } from '../texts/language';
+import { deviceTimeZone } from '../texts/time_zones';
 import { ActionButton } from '../ui/action_button';
 import { Checkbox } from '../ui/forms/checkbox';
 import { CodeForm } from '../ui/forms/code_form';
@@ -32,15 +33,25 @@ function showWeakPasswordAsNote(error: unknown): never {
 
 export default function SignUp() {
   const t = useTexts();
+  return (
+    <Page title={t.signUp.title} width="narrow" above={<Welcome />}>
+      <SignUpForm next={useNext()} />
+    </Page>
+  );
+}
+
+/** Leads to the address `next` afterwards. */
+export function SignUpForm({ next }: { next: string }) {
+  const t = useTexts();
   const navigate = useNavigate();
-  const next = useNext();
   const toAccept = useRequiredPages();
   const methods = useMethods();
   const invitation = useSearchParams()[0].get('invitation') ?? undefined;
   const [step, setStep] = useState<{ values: Record<string, string>; sent: SentCode }>();
   const locale = currentLanguage();
   async function signUp({ email = '', password = '', display_name = '' }: Record<string, string>, entry?: CodeEntry) {
-    const body = { email: email.trim(), password, display_name, locale, invitation, ...entry, ...sessionChoices() };
+    const profile = { email: email.trim(), display_name, locale, time_zone: deviceTimeZone() };
+    const body = { ...profile, password, invitation, ...entry, ...sessionChoices() };
     const call = api.POST('/v1/auth/signup', { params: { header: keyed }, body });
     enterSession(await bodyOf(call).catch(renameProblem('already_exists', 'email_taken')));
     await giveConsent(toAccept).catch(() => undefined); // if this fails, the next page asks again
@@ -51,7 +62,7 @@ export default function SignUp() {
     setStep({ values, sent: await requestCode({ purpose: 'sign_up', email: values.email, locale }) });
   }
   return (
-    <Page title={t.signUp.title} width="narrow" above={<Welcome />}>
+    <>
       {step && (
         <CodeForm
           sent={step.sent}
@@ -91,13 +102,13 @@ export default function SignUp() {
       <div className="buttons other-ways">
         {methods.provider_name && (
           <ActionButton action={() => visitProvider({ next, invitation })}>
-            {t.security.continueWith(methods.provider_name)}
+            {t.security.continueWith({ name: methods.provider_name })}
           </ActionButton>
         )}
       </div>
       <p className="quiet">
         {t.signUp.isKnown} <Link to={`/sign-in?next=${encodeURIComponent(next)}`}>{t.signIn.title}</Link>
       </p>
-    </Page>
+    </>
   );
 }

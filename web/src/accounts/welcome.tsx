@@ -1,11 +1,14 @@
-import { Picture } from '../ui/listing';
+import { CategoryPicture } from '../catalog/category_picture';
+import { mainCategories } from '../catalog/category';
+import { useStorefront } from '../market/storefront';
 
-/** Some drawings above the forms for signing in and up. */
+/** The pictures of the first categories, above the forms for signing in and up. */
 export function Welcome() {
+  const categories = mainCategories(useStorefront().categories).slice(0, 4);
   return (
     <div className="welcome">
-      {['bikes', 'kids', 'music', 'garden'].map((category) => (
-        <Picture key={category} category={category} id={category} />
+      {categories.map(({ id }) => (
+        <CategoryPicture key={id} id={id} />
       ))}
     </div>
   );

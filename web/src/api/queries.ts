@@ -59,13 +59,6 @@ export function showCart(cart: Cart) {
 
 export const vacationQuery = { queryKey: ['vacation'], queryFn: () => bodyOf(api.GET('/v1/me/seller/vacation')) };
 
-/** The categories and the market's main currency. */
-export const categoriesQuery = {
-  queryKey: ['categories'],
-  queryFn: () => bodyOf(api.GET('/v1/categories')),
-  staleTime: Infinity,
-};
-
 /** Pages of published listings. */
 export function listingsQuery(filters: Filters) {
   return {
@@ -81,7 +74,7 @@ export function listingsQuery(filters: Filters) {
 /** Pages of the hits on the front page. */
 export function searchQuery(filters: SearchFilters) {
   // Counting the whole market is slow and says little.
-  const isCounted = !!(filters.q || filters.category || filters.near);
+  const isCounted = !!(filters.q || filters.category || filters.field || filters.near);
   return {
     queryKey: ['listings', 'hits', filters],
     queryFn: ({ pageParam }: { pageParam: string }): Promise<SearchPage> => {

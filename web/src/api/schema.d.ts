@@ -256,6 +256,150 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/admin/market": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put: operations["put_v1_admin_market"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/market/checklist": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_market_checklist"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/market/fee-preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_admin_market_fee_preview"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/market/pictures": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_admin_market_pictures"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/market/presets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_market_presets"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/market/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_admin_market_preview"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/market/revisions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_market_revisions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/market/revisions/{revision}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_market_revisions_revision"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/market/revisions/{revision}/restore": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_admin_market_revisions_revision_restore"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/admin/orders/{id}": {
         parameters: {
             query?: never;
@@ -1632,6 +1776,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/listings/{id}/mark": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_listings_id_mark"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/listings/{id}/offers": {
         parameters: {
             query?: never;
@@ -1696,6 +1856,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/listings/{id}/renew": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_listings_id_renew"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/listings/{id}/resume": {
         parameters: {
             query?: never;
@@ -1754,6 +1930,118 @@ export interface paths {
         get?: never;
         put?: never;
         post: operations["post_v1_listings_id_stock_adjustments"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/market": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_market"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/market/fee-quote": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_market_fee_quote"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/market/owner": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_market_owner"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/market/pages/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_market_pages_name"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/market/pictures/{hash}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_market_pictures_hash"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/market/storefront": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_market_storefront"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/market/texts/{language}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_market_texts_language"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -3482,6 +3770,9 @@ export interface components {
             token: string;
             type: "impression" | "click";
         };
+        added_market_picture: {
+            hash: string;
+        };
         api_key_body_request: {
             name: string;
             scopes: string[];
@@ -3628,11 +3919,15 @@ export interface components {
             available: number | null;
             old: components["schemas"]["money"] | null;
             new: components["schemas"]["money"] | null;
+            old_buyer_price: components["schemas"]["money"] | null;
+            new_buyer_price: components["schemas"]["money"] | null;
+            reason: ("classified_ad" | "currency_not_allowed") | null;
         };
         cart_totals_view: {
             items: components["schemas"]["money"];
             discount: components["schemas"]["money"];
             total: components["schemas"]["money"];
+            buyer_fee: components["schemas"]["money"];
         };
         cart_view: {
             id: string;
@@ -3645,16 +3940,17 @@ export interface components {
             version: number;
             allowed_actions: string[];
         };
-        category: {
-            id: string;
-            names: {
-                [key: string]: string;
-            };
-            children: components["schemas"]["category"][];
-        };
         category_list: {
-            data: components["schemas"]["category"][];
+            data: components["schemas"]["market_category"][];
             currency: string;
+        };
+        checklist: {
+            data: components["schemas"]["checklist_item"][];
+        };
+        checklist_item: {
+            item: "settings" | "legal_pages" | "mail" | "payments" | "backups";
+            status: "done" | "open" | "not_needed";
+            missing: string[];
         };
         checkout_complete_body_request: {
             payment_method?: string | null;
@@ -3669,6 +3965,7 @@ export interface components {
             quantity?: number | null;
             offer_id?: string | null;
             coupon_codes?: string[] | null;
+            buyer_price?: components["schemas"]["price"] | null;
         };
         checkout_update_body_request: {
             address?: components["schemas"]["user_address_request"] | null;
@@ -3859,6 +4156,18 @@ export interface components {
             entity: components["schemas"]["event_source"];
             data: unknown;
         };
+        fee_preview_body_request: {
+            fees: components["schemas"]["market_fee_rule_request"][];
+        };
+        fee_preview_view: {
+            since: string;
+            orders: number;
+            is_complete: boolean;
+            data: components["schemas"]["order_fee_comparison"][];
+        };
+        first_owner_body_request: {
+            token: string;
+        };
         forgot_password_body_request: {
             email: string;
         };
@@ -3932,10 +4241,12 @@ export interface components {
         item_location: {
             place: string;
             coordinates: components["schemas"]["coordinates"] | null;
+            country: string | null;
         };
         item_location_request: {
             place: string;
             coordinates?: components["schemas"]["coordinates_request"] | null;
+            country?: string | null;
         };
         itemized_payout: {
             id: string;
@@ -3962,17 +4273,24 @@ export interface components {
             kid: string;
             x: string;
         };
+        legal_page_body_request: {
+            page: "terms" | "privacy" | "imprint";
+            text: components["schemas"]["legal_page_texts_request"];
+            requires_consent: boolean;
+        };
+        legal_page_texts_request: {
+            en?: string | null;
+            de?: string | null;
+            others?: {
+                [key: string]: string;
+            } | null;
+        };
         legal_pages_document: {
             page: "terms" | "privacy" | "imprint";
             revision: number;
             required_revision: number;
             published_at: string;
             text: components["schemas"]["legal_pages_translations"];
-        };
-        legal_pages_publish_request: {
-            page: "terms" | "privacy" | "imprint";
-            text: components["schemas"]["legal_pages_translations_request"];
-            requires_consent: boolean;
         };
         legal_pages_summary: {
             page: "terms" | "privacy" | "imprint";
@@ -3983,10 +4301,9 @@ export interface components {
         legal_pages_translations: {
             en: string;
             de: string | null;
-        };
-        legal_pages_translations_request: {
-            en: string;
-            de?: string | null;
+            others: {
+                [key: string]: string;
+            } | null;
         };
         legal_pages_view: {
             data: components["schemas"]["legal_pages_summary"][];
@@ -4000,11 +4317,17 @@ export interface components {
             unit_price: components["schemas"]["money"];
             seller: components["schemas"]["person"];
             line_total: components["schemas"]["money"];
+            buyer_unit_price: components["schemas"]["money"];
+            buyer_line_total: components["schemas"]["money"];
         };
         listing_adjust_stock_body_request: {
             delta: number;
             reason?: string | null;
             expected_quantity?: number | null;
+        };
+        listing_classified_ad: {
+            mark: "available" | "reserved" | "sold";
+            expires_at: string | null;
         };
         listing_create_body_request: {
             title: string;
@@ -4017,6 +4340,9 @@ export interface components {
             language?: ("en" | "de" | "fr" | "es") | null;
             location?: components["schemas"]["item_location_request"] | null;
             images?: string[] | null;
+            fields?: {
+                [key: string]: unknown;
+            } | null;
             quantity: number;
         };
         listing_edit_body_request: {
@@ -4030,6 +4356,12 @@ export interface components {
             language?: (("en" | "de" | "fr" | "es") | null) | null;
             location?: (components["schemas"]["item_location_request"] | null) | null;
             images?: (string[] | null) | null;
+            fields?: ({
+                [key: string]: unknown;
+            } | null) | null;
+        };
+        listing_mark_body_request: {
+            mark: "available" | "reserved" | "sold";
         };
         listing_view: {
             id: string;
@@ -4045,6 +4377,9 @@ export interface components {
             language: ("en" | "de" | "fr" | "es") | null;
             location: components["schemas"]["item_location"] | null;
             images: string[] | null;
+            fields: {
+                [key: string]: unknown;
+            } | null;
             quantity: number;
             available: number;
             status: "absent" | "draft" | "published" | "paused" | "sold_out" | "closed" | "removed" | "pending_review" | "changes_requested" | "rejected";
@@ -4054,6 +4389,9 @@ export interface components {
             published_at: string | null;
             allowed_actions: string[];
             case_id: string | null;
+            buyer_price: components["schemas"]["money"];
+            way_to_sell: "buy" | "contact";
+            classified: components["schemas"]["listing_classified_ad"] | null;
         };
         login_body_request: {
             email: string;
@@ -4067,6 +4405,267 @@ export interface components {
             code: string;
             cookie?: boolean | null;
             guest_token?: string | null;
+        };
+        market_category: {
+            id: string;
+            names: {
+                [key: string]: string;
+            };
+            children: components["schemas"]["market_category"][];
+            picture: string | null;
+            fields: components["schemas"]["market_category_field"][];
+            way_to_sell: ("buy" | "contact") | null;
+            retired: boolean;
+        };
+        market_category_field: {
+            id: string;
+            names: {
+                [key: string]: string;
+            };
+            kind: "choice" | "choices" | "number" | "yes_no" | "text";
+            options: components["schemas"]["market_field_option"][];
+            unit: string | null;
+            min: number | null;
+            max: number | null;
+            required: boolean;
+            filter: boolean;
+            on_card: boolean;
+            retired: boolean;
+        };
+        market_category_field_request: {
+            id?: string;
+            names?: {
+                [key: string]: string;
+            };
+            kind?: "choice" | "choices" | "number" | "yes_no" | "text";
+            options?: components["schemas"]["market_field_option_request"][];
+            unit?: string | null;
+            min?: number | null;
+            max?: number | null;
+            required?: boolean;
+            filter?: boolean;
+            on_card?: boolean;
+            retired?: boolean;
+        };
+        market_category_request: {
+            id?: string;
+            names?: {
+                [key: string]: string;
+            };
+            children?: components["schemas"]["market_category_request"][];
+            picture?: string | null;
+            fields?: components["schemas"]["market_category_field_request"][];
+            way_to_sell?: ("buy" | "contact") | null;
+            retired?: boolean;
+        };
+        market_colour_scheme: {
+            action: string;
+            action_hover: string;
+            on_action: string;
+            action_soft: string;
+        };
+        market_fee_quote: {
+            price: components["schemas"]["money"];
+            buyer_fee: components["schemas"]["money"];
+            buyer_price: components["schemas"]["money"];
+            seller_fee: components["schemas"]["money"];
+            seller_gets: components["schemas"]["money"];
+        };
+        market_fee_rule: {
+            payer: "seller" | "buyer";
+            category: string | null;
+            currency: string | null;
+            percent_bp: number;
+            fixed: number;
+            floor: number;
+            cap: number | null;
+        };
+        market_fee_rule_request: {
+            payer?: "seller" | "buyer";
+            category?: string | null;
+            currency?: string | null;
+            percent_bp?: number;
+            fixed?: number;
+            floor?: number;
+            cap?: number | null;
+        };
+        market_field_option: {
+            id: string;
+            names: {
+                [key: string]: string;
+            };
+            retired: boolean;
+        };
+        market_field_option_request: {
+            id?: string;
+            names?: {
+                [key: string]: string;
+            };
+            retired?: boolean;
+        };
+        market_footer_link: {
+            title: {
+                [key: string]: string;
+            };
+            link: string;
+        };
+        market_footer_link_request: {
+            title: {
+                [key: string]: string;
+            };
+            link: string;
+        };
+        market_market_language: {
+            code: string;
+            name: string;
+            texts: {
+                [key: string]: string;
+            };
+        };
+        market_market_language_request: {
+            code?: string;
+            name?: string;
+            texts?: {
+                [key: string]: string;
+            };
+        };
+        market_market_settings: {
+            name: string;
+            slogan: {
+                [key: string]: string;
+            };
+            colour: string;
+            logo: string | null;
+            icon: string | null;
+            front_page: components["schemas"]["market_page_section"][];
+            pages: components["schemas"]["market_own_page"][];
+            footer_links: components["schemas"]["market_footer_link"][];
+            languages: components["schemas"]["market_market_language"][];
+            time_zone: string;
+            countries: string[];
+            currency: string;
+            currencies: string[];
+            categories: components["schemas"]["market_category"][];
+            classified_days: number;
+            fees: components["schemas"]["market_fee_rule"][];
+        };
+        market_market_settings_request: {
+            name: string;
+            slogan: {
+                [key: string]: string;
+            };
+            colour: string;
+            logo?: string | null;
+            icon?: string | null;
+            front_page: components["schemas"]["market_page_section_request"][];
+            pages: components["schemas"]["market_own_page_request"][];
+            footer_links: components["schemas"]["market_footer_link_request"][];
+            languages: components["schemas"]["market_market_language_request"][];
+            time_zone: string;
+            countries: string[];
+            currency: string;
+            currencies: string[];
+            categories: components["schemas"]["market_category_request"][];
+            classified_days: number;
+            fees: components["schemas"]["market_fee_rule_request"][];
+        };
+        market_offered_language: {
+            code: string;
+            name: string;
+            has_texts: boolean;
+        };
+        market_own_page: {
+            id: string;
+            title: {
+                [key: string]: string;
+            };
+            text: {
+                [key: string]: string;
+            };
+        };
+        market_own_page_request: {
+            id: string;
+            title: {
+                [key: string]: string;
+            };
+            text: {
+                [key: string]: string;
+            };
+        };
+        market_own_texts: {
+            language: string;
+            texts: {
+                [key: string]: string;
+            };
+        };
+        market_page_section: {
+            kind: "picture" | "categories" | "chosen_listings" | "newest_listings" | "text";
+            title: {
+                [key: string]: string;
+            };
+            text: {
+                [key: string]: string;
+            };
+            picture: string | null;
+            button: {
+                [key: string]: string;
+            };
+            link: string | null;
+            categories: string[];
+            listings: string[];
+        };
+        market_page_section_request: {
+            kind?: "picture" | "categories" | "chosen_listings" | "newest_listings" | "text";
+            title?: {
+                [key: string]: string;
+            };
+            text?: {
+                [key: string]: string;
+            };
+            picture?: string | null;
+            button?: {
+                [key: string]: string;
+            };
+            link?: string | null;
+            categories?: string[];
+            listings?: string[];
+        };
+        market_page_title: {
+            id: string;
+            title: {
+                [key: string]: string;
+            };
+        };
+        market_palette: {
+            light: components["schemas"]["market_colour_scheme"];
+            dark: components["schemas"]["market_colour_scheme"];
+        };
+        market_preset: {
+            id: string;
+            categories: components["schemas"]["market_category"][];
+        };
+        market_storefront: {
+            revision: number;
+            name: string;
+            slogan: {
+                [key: string]: string;
+            };
+            colour: string;
+            palette: components["schemas"]["market_palette"];
+            logo: string | null;
+            icon: string | null;
+            front_page: components["schemas"]["market_page_section"][];
+            pages: components["schemas"]["market_page_title"][];
+            footer_links: components["schemas"]["market_footer_link"][];
+            languages: components["schemas"]["market_offered_language"][];
+            time_zone: string;
+            countries: string[];
+            currency: string;
+            currencies: string[];
+            categories: components["schemas"]["market_category"][];
+            classified_days: number;
+            fees: components["schemas"]["market_fee_rule"][];
+            has_checkout: boolean;
         };
         messaging_push_keys_request: {
             p256dh: string;
@@ -4200,6 +4799,8 @@ export interface components {
             checkout_id: string | null;
             version: number;
             allowed_actions: string[];
+            buyer_price: components["schemas"]["money"];
+            seller_gets: components["schemas"]["money"] | null;
         };
         oidc_callback_request: {
             flow: string;
@@ -4214,6 +4815,7 @@ export interface components {
             guest_token?: string | null;
             invitation?: string | null;
             locale?: string | null;
+            time_zone?: string | null;
         };
         oidc_start_view: {
             url: string;
@@ -4225,6 +4827,17 @@ export interface components {
         order_chosen_line_request: {
             line_id: string;
             quantity: number;
+        };
+        order_fee_comparison: {
+            currency: string;
+            orders: number;
+            sales: number;
+            earned: components["schemas"]["order_fee_income"];
+            would_earn: components["schemas"]["order_fee_income"];
+        };
+        order_fee_income: {
+            seller_fees: number;
+            buyer_fees: number;
         };
         order_fulfilment_view: {
             method: "standard" | "express" | "pickup";
@@ -4292,6 +4905,8 @@ export interface components {
             unit_price: components["schemas"]["money"];
             seller: components["schemas"]["person"];
             line_total: components["schemas"]["money"];
+            buyer_unit_price: components["schemas"]["money"];
+            buyer_line_total: components["schemas"]["money"];
             paid: components["schemas"]["money"];
             refunded_quantity: number;
             return_quantity: number;
@@ -4307,6 +4922,7 @@ export interface components {
             total: components["schemas"]["money"];
             refunded: components["schemas"]["money"];
             refundable: components["schemas"]["money"];
+            buyer_fee: components["schemas"]["money"];
         };
         order_view: {
             id: string;
@@ -4431,6 +5047,9 @@ export interface components {
             sha256: string;
             status: "approved" | "pending" | "changes_requested" | "rejected";
         };
+        preset_list: {
+            data: components["schemas"]["market_preset"][];
+        };
         price: {
             amount: number;
             currency: string;
@@ -4449,6 +5068,7 @@ export interface components {
             discount: components["schemas"]["money"];
             shipping: components["schemas"]["money"];
             total: components["schemas"]["money"];
+            buyer_fee: components["schemas"]["money"];
         };
         question_text_body_request: {
             text: string;
@@ -4515,6 +5135,13 @@ export interface components {
             reply: components["schemas"]["review_shown_reply"] | null;
             version: number;
             allowed_actions: string[];
+        };
+        revision_view: {
+            revision: number;
+            at: string;
+            author: components["schemas"]["person"] | null;
+            changed: string[];
+            restored: number | null;
         };
         room_context_view: {
             listing_id: string | null;
@@ -4632,6 +5259,7 @@ export interface components {
             price_max: number | null;
             near: components["schemas"]["coordinates"] | null;
             radius_km: number | null;
+            fields: string[] | null;
         };
         search_criteria_request: {
             q?: string | null;
@@ -4643,6 +5271,7 @@ export interface components {
             price_max?: number | null;
             near?: components["schemas"]["coordinates_request"] | null;
             radius_km?: number | null;
+            fields?: string[] | null;
         };
         search_facet_counts: {
             category: {
@@ -4650,6 +5279,11 @@ export interface components {
             };
             condition: {
                 [key: string]: number;
+            };
+            fields: {
+                [key: string]: {
+                    [key: string]: number;
+                };
             };
         };
         search_hit_view: {
@@ -4662,11 +5296,17 @@ export interface components {
             location: components["schemas"]["item_location"] | null;
             images: string[];
             published_at: string;
+            fields: {
+                [key: string]: unknown;
+            } | null;
+            reserved: boolean;
             seller: components["schemas"]["rated_seller"];
             snippet: components["schemas"]["search_snippet_part"][];
             distance_m: number | null;
             sponsored: boolean;
             ad_token: string | null;
+            buyer_price: components["schemas"]["money"];
+            way_to_sell: "buy" | "contact";
         };
         search_page: {
             hits: components["schemas"]["search_hit_view"][];
@@ -4715,6 +5355,7 @@ export interface components {
             email: string;
             display_name: string;
             locale?: string | null;
+            time_zone?: string | null;
             password: string;
             cookie?: boolean | null;
             guest_token?: string | null;
@@ -4789,6 +5430,7 @@ export interface components {
             city: string;
             country: string;
             phone: string | null;
+            region: string | null;
         };
         user_address_body_request: {
             name: string;
@@ -4798,6 +5440,7 @@ export interface components {
             city: string;
             country: string;
             phone?: string | null;
+            region?: string | null;
         };
         user_address_list: {
             data: components["schemas"]["user_address_view"][];
@@ -4810,6 +5453,7 @@ export interface components {
             city: string;
             country: string;
             phone?: string | null;
+            region?: string | null;
         };
         user_address_view: {
             id: string;
@@ -4820,10 +5464,12 @@ export interface components {
             city: string;
             country: string;
             phone: string | null;
+            region: string | null;
         };
         user_edit_body_request: {
             display_name?: string | null;
             locale?: string | null;
+            time_zone?: string | null;
         };
         user_key_summary: {
             id: string;
@@ -4887,6 +5533,7 @@ export interface components {
             email: string;
             display_name: string;
             locale: string | null;
+            time_zone: string | null;
             capabilities: string[];
             status: "absent" | "registering" | "active" | "anonymized";
             created_at: string;
@@ -4968,6 +5615,7 @@ export interface components {
             added_price: components["schemas"]["money"];
             added_at: string;
             alert: components["schemas"]["wishlist_alert_settings"];
+            added_buyer_price: components["schemas"]["money"] | null;
             listing: components["schemas"]["listing_view"] | null;
         };
         wishlist_add_body_request: {
@@ -4985,6 +5633,7 @@ export interface components {
             added_price: components["schemas"]["money"];
             added_at: string;
             alert: components["schemas"]["wishlist_alert_settings"];
+            added_buyer_price: components["schemas"]["money"] | null;
         };
     };
     responses: never;
@@ -5572,7 +6221,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["legal_pages_publish_request"];
+                "application/json": components["schemas"]["legal_page_body_request"];
             };
         };
         responses: {
@@ -5582,6 +6231,282 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["legal_pages_document"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    put_v1_admin_market: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-Match"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["market_market_settings_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["market_market_settings"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_market_checklist: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["checklist"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_admin_market_fee_preview: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["fee_preview_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["fee_preview_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_admin_market_pictures: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["added_market_picture"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_market_presets: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["preset_list"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_admin_market_preview: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["market_market_settings_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["market_storefront"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_market_revisions: {
+        parameters: {
+            query?: {
+                limit?: number;
+                cursor?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["revision_view"][];
+                        page: {
+                            next_cursor: string | null;
+                            has_more: boolean;
+                        };
+                    };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_market_revisions_revision: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                revision: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["market_market_settings"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_admin_market_revisions_revision_restore: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-Match"?: string;
+            };
+            path: {
+                revision: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["empty_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["market_market_settings"];
                 };
             };
             400: {
@@ -9101,6 +10026,41 @@ export interface operations {
             };
         };
     };
+    post_v1_listings_id_mark: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["listing_mark_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["listing_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     post_v1_listings_id_offers: {
         parameters: {
             query?: never;
@@ -9281,6 +10241,41 @@ export interface operations {
             };
         };
     };
+    post_v1_listings_id_renew: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["empty_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["listing_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     post_v1_listings_id_resume: {
         parameters: {
             query?: never;
@@ -9412,6 +10407,231 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["listing_view"];
                 };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_market: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-None-Match"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["market_market_settings"];
+                };
+            };
+            304: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_market_fee_quote: {
+        parameters: {
+            query?: {
+                amount?: number;
+                category?: string;
+                currency?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["market_fee_quote"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_market_owner: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["first_owner_body_request"];
+            };
+        };
+        responses: {
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_market_pages_name: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-None-Match"?: string;
+            };
+            path: {
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["market_own_page"];
+                };
+            };
+            304: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_market_pictures_hash: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                hash: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/*": string;
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_market_storefront: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["market_storefront"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_market_texts_language: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-None-Match"?: string;
+            };
+            path: {
+                language: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["market_own_texts"];
+                };
+            };
+            304: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             400: {
                 headers: {
@@ -12842,6 +14062,7 @@ export interface operations {
                 "price[lte]"?: number;
                 q?: string;
                 seller_id?: string;
+                field?: string[];
                 near?: string;
                 radius_km?: number;
                 sort?: "relevance" | "-published_at" | "-created_at" | "price" | "-price" | "distance";
@@ -12885,6 +14106,7 @@ export interface operations {
                 "price[gte]"?: number;
                 "price[lte]"?: number;
                 q?: string;
+                field?: string[];
                 limit?: number;
             };
             header?: {

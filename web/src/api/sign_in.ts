@@ -1,6 +1,7 @@
 /** The ways to sign in: one-time codes, passkeys and the OpenID Connect provider. */
 import { useQuery } from '@tanstack/react-query';
 
+import { storefront } from '../market/storefront';
 import { api, bodyOf, Problem } from './client';
 import { queryClient } from './queries';
 import type { components } from './schema';
@@ -65,7 +66,7 @@ export async function addPasskey(me: Schemas['user_view'], name: string) {
     navigator.credentials.create({
       publicKey: {
         challenge: fromBase64Url(challenge),
-        rp: { id: rp_id, name: rp_id },
+        rp: { id: rp_id, name: storefront().name },
         user: { id: new TextEncoder().encode(me.id), name: me.email, displayName: me.display_name },
         pubKeyCredParams: Object.values(algorithms).map((alg) => ({ type: 'public-key', alg })),
         excludeCredentials: exclude_credentials.map((id) => ({ type: 'public-key', id: fromBase64Url(id) })),

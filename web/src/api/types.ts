@@ -13,7 +13,6 @@ export type Case = Schemas['moderation_case_view'];
 export type Policy = Case['reports'][number]['reason'];
 export type Rule = Schemas['rule_book_rule'];
 export type SupportTicket = Schemas['support_ticket_state'];
-export type Category = Schemas['category'];
 export type Checkout = Schemas['checkout_view'];
 export type CheckoutUpdate = Schemas['checkout_update_body_request'];
 export type Coordinates = Schemas['coordinates'];

@@ -6,15 +6,10 @@ import { api, bodyOf } from '../api/client';
 import { useTexts } from '../texts/language';
 import { Button } from '../ui/button';
 import { Icon } from '../ui/icons';
-
-const typingPauseMs = 120;
+import { useAfterPause } from '../ui/typing_pause';
 
 function useSuggestions(typed: string, category?: string): string[] {
-  const [q, setQ] = useState('');
-  useEffect(() => {
-    const timer = setTimeout(() => setQ(typed), typingPauseMs);
-    return () => clearTimeout(timer);
-  }, [typed]);
+  const q = useAfterPause(typed);
   const { data } = useQuery({
     queryKey: ['suggestions', q, category],
     queryFn: () =>

@@ -1,6 +1,7 @@
 import { conditions } from '../market/market';
 import { moneyForField, parseMoney } from '../texts/format';
 import type { Coordinates, Criteria, SearchFilters } from '../api/types';
+import { validFilters } from './field_filters';
 
 /** The ways to sort the front page; '' is the best match first, and without words the newest. */
 export const sortingsOf = (address: URLSearchParams) =>
@@ -10,20 +11,19 @@ export const sortingsOf = (address: URLSearchParams) =>
 
 export const nearOf = (at: Coordinates) => `${at.latitude_e6 / 1e6},${at.longitude_e6 / 1e6}`;
 
-/**
- * The filters of the API from the address of the front page, where prices are written as people write them.
- * Returns undefined if the address has a price and the market's main currency is not known yet.
- */
-export function filtersOf(address: URLSearchParams, currency?: string): SearchFilters | undefined {
-  if (!currency && (address.get('from') || address.get('to'))) return undefined;
-  const priceOf = (name: string) => (currency ? parseMoney(address.get(name) ?? '', currency)?.amount : undefined);
+/** The filters of the API from the address of the front page, where prices are written as people write them. */
+export function filtersOf(address: URLSearchParams, currency: string): SearchFilters {
+  const priceOf = (name: string) => parseMoney(address.get(name) ?? '', currency)?.amount;
+  const category = address.get('category') || undefined;
+  const fields = validFilters(address.getAll('field'), category);
   const sort = sortingsOf(address).find((one) => one === address.get('sort')) || undefined;
   const near = address.get('near') || undefined;
   return {
     q: address.get('q') || undefined,
     near,
     radius_km: (near && Number(address.get('radius'))) || undefined,
-    category: address.get('category') || undefined,
+    category,
+    field: fields.length > 0 ? fields : undefined,
     condition: conditions.find((one) => one === address.get('condition')),
     sort,
     'price[gte]': priceOf('from'),
@@ -31,12 +31,16 @@ export function filtersOf(address: URLSearchParams, currency?: string): SearchFi
   };
 }
 
+export const isNarrowed = (filters: SearchFilters) =>
+  Object.entries(filters).some(([name, value]) => name !== 'sort' && value !== undefined);
+
 /** The filters as the body of a saved search. */
-export function criteriaOf({ q, category, condition, near, radius_km, ...prices }: SearchFilters): Criteria {
+export function criteriaOf({ q, category, field, condition, near, radius_km, ...prices }: SearchFilters): Criteria {
   const [latitude_e6 = 0, longitude_e6 = 0] = near?.split(',').map((one) => Math.round(Number(one) * 1e6)) ?? [];
   return {
     q,
     category,
+    fields: field,
     condition,
     price_min: prices['price[gte]'],
     price_max: prices['price[lte]'],
@@ -46,7 +50,8 @@ export function criteriaOf({ q, category, condition, near, radius_km, ...prices 
 }
 
 /** The address that shows the matches of a saved search, newest first. */
-export function addressOf({ q, category, condition, currency, price_min, price_max, near, radius_km }: Criteria) {
+export function addressOf(criteria: Criteria) {
+  const { q, category, fields, condition, currency, price_min, price_max, near, radius_km } = criteria;
   const price = (amount?: number | null) =>
     currency && typeof amount === 'number' && moneyForField({ amount, currency });
   const values = {
@@ -59,5 +64,6 @@ export function addressOf({ q, category, condition, currency, price_min, price_m
     radius: radius_km,
     sort: q && '-published_at',
   };
-  return `/?${new URLSearchParams(Object.entries(values).flatMap(([name, value]) => (value ? [[name, `${value}`]] : [])))}`;
+  const pairs = [...Object.entries(values), ...(fields ?? []).map((filter) => ['field', filter] as const)];
+  return `/?${new URLSearchParams(pairs.flatMap(([name, value]) => (value ? [[name, `${value}`]] : [])))}`;
 }

@@ -2,32 +2,30 @@
 import './listing.css';
 
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
-import { useEffect, useRef, useState } from 'react';
-import { Link, useLocation, useNavigate, useParams } from 'react-router-dom';
+import { useEffect, useRef } from 'react';
+import { Link, useParams } from 'react-router-dom';
 
-import { openCart } from '../api/cart';
-import { api, bodyOf, keyed } from '../api/client';
-import { listingsQuery, showCart, useListing, useMe } from '../api/queries';
+import { api, bodyOf } from '../api/client';
+import { listingsQuery, useListing, useMe } from '../api/queries';
 import { noteSeen } from '../api/recently_seen';
 import type { Listing } from '../api/types';
+import { pathTo, translate } from '../market/storefront';
 import { formatDate, formatMoney } from '../texts/format';
-import { useTexts } from '../texts/language';
-import { useAction } from '../ui/action';
-import { Button } from '../ui/button';
+import { textOf, useTexts } from '../texts/language';
 import { Icon } from '../ui/icons';
 import { ListingCard, Price } from '../ui/listing';
 import { ReportButton } from '../ui/moderation';
 import { notify } from '../ui/notices';
-import { OfferForm } from '../ui/forms/offer_form';
 import { Load, Loading, Page, PageHeading } from '../ui/page';
-import { ProblemNote } from '../ui/problem';
 import { Questions } from './questions';
 import { Rating } from '../ui/rating';
 import { RecentlySeen } from './recently_seen';
 import { ReviewList } from '../ui/reviews';
-import { Stepper } from '../ui/forms/stepper';
 import { Heart } from '../ui/wishes';
-import { useCategoryName } from './category';
+import { categoryName, findOfferedCategory } from './category';
+import { adStateOf } from './classified';
+import { filledFields, formatValue } from './fields';
+import { Buying, Contact } from './listing_buying';
 import { Gallery } from './listing_gallery';
 
 export default function ListingPage() {
@@ -61,21 +59,19 @@ function ListingDetails({ listing }: { listing: Listing }) {
   const t = useTexts();
   const me = useMe();
   const isOwn = me?.id === listing.seller_id;
-  const categoryName = useCategoryName(listing.category);
   useAnnouncedPrice(listing);
   useEffect(() => noteSeen(listing.id), [listing.id]);
   return (
     <article className="listing">
       <Gallery key={listing.id} listing={listing} isOwn={isOwn} />
       <div className="listing-main">
-        <nav className="crumbs" aria-label={t.browse.categories}>
-          <Link to={`/?category=${encodeURIComponent(listing.category)}`}>{categoryName}</Link>
-        </nav>
+        <Crumbs category={listing.category} />
         <PageHeading>{listing.title}</PageHeading>
         <div className="price-and-heart">
-          <Price key={listing.price.amount} price={listing.price} size="large" />
+          <Price key={listing.buyer_price.amount} price={listing.buyer_price} size="large" />
           <Heart listing={listing} />
         </div>
+        <BuyerFee listing={listing} />
         <Availability listing={listing} />
         {isOwn ? (
           <div className="buttons">
@@ -84,10 +80,18 @@ function ListingDetails({ listing }: { listing: Listing }) {
               {t.listing.manage}
             </Link>
           </div>
+        ) : listing.classified ? (
+          <Contact listing={listing} />
         ) : (
           <Buying listing={listing} />
         )}
         <dl className="facts">
+          {filledFields(listing).map(({ field, value }) => (
+            <div key={field.id}>
+              <dt>{translate(field.names)}</dt>
+              <dd>{formatValue(field, value)}</dd>
+            </div>
+          ))}
           <div>
             <dt>{t.listing.condition}</dt>
             <dd>{t.conditions[listing.condition]}</dd>
@@ -105,12 +109,13 @@ function ListingDetails({ listing }: { listing: Listing }) {
               <dd>{listing.location.place}</dd>
             </div>
           )}
-          {listing.shipping_options?.map(({ method, price }) => (
-            <div key={method}>
-              <dt>{t.shipping.methods[method]}</dt>
-              <dd>{price.amount ? formatMoney(price) : t.listing.free}</dd>
-            </div>
-          ))}
+          {!listing.classified &&
+            listing.shipping_options?.map(({ method, price }) => (
+              <div key={method}>
+                <dt>{t.shipping.methods[method]}</dt>
+                <dd>{price.amount ? formatMoney(price) : t.listing.free}</dd>
+              </div>
+            ))}
           {listing.published_at && (
             <div>
               <dt>{t.listing.since}</dt>
@@ -131,6 +136,28 @@ function ListingDetails({ listing }: { listing: Listing }) {
   );
 }
 
+/** The category after its ancestors. Only those that the shop still offers are links. */
+function Crumbs({ category }: { category: string }) {
+  const t = useTexts();
+  const ids = new Set([...pathTo(category).map(({ id }) => id), category]);
+  return (
+    <nav className="crumbs" aria-label={t.browse.categories}>
+      {[...ids].map((id) => (
+        <span key={id}>
+          {findOfferedCategory(id) ? <Link to={`/?category=${id}`}>{categoryName(id)}</Link> : categoryName(id)}
+        </span>
+      ))}
+    </nav>
+  );
+}
+
+function BuyerFee({ listing: { price, buyer_price } }: { listing: Listing }) {
+  const t = useTexts();
+  const fee = { ...price, amount: buyer_price.amount - price.amount };
+  if (fee.amount === 0) return null;
+  return <p className="quiet">{t.fees.included({ price: formatMoney(price), fee: formatMoney(fee) })}</p>;
+}
+
 /** Some other things of the same seller. */
 function MoreOfSeller({ listing }: { listing: Listing }) {
   const t = useTexts();
@@ -140,7 +167,7 @@ function MoreOfSeller({ listing }: { listing: Listing }) {
   return (
     <section className="more-of-seller" aria-labelledby="more">
       <h2 id="more">
-        <Link to={`/people/${listing.seller_id}`}>{t.listing.moreOf(listing.seller.display_name)}</Link>
+        <Link to={`/people/${listing.seller_id}`}>{t.listing.moreOf({ name: listing.seller.display_name })}</Link>
       </h2>
       <ul className="cards">
         {others.map((one) => (
@@ -170,115 +197,28 @@ function SimilarListings({ id }: { id: string }) {
   );
 }
 
-function useAnnouncedPrice({ price }: Listing) {
+function useAnnouncedPrice({ buyer_price: price }: Listing) {
   const t = useTexts();
   const shown = useRef(price.amount);
   useEffect(() => {
-    if (shown.current !== price.amount) notify(t.listing.priceChanged(formatMoney(price)));
+    if (shown.current !== price.amount) notify(t.listing.priceChanged({ price: formatMoney(price) }));
     shown.current = price.amount;
   }, [price, t]);
 }
 
 function Availability({ listing }: { listing: Listing }) {
   const t = useTexts();
-  const { status, available } = listing;
-  const isOnSale = status === 'published' && available > 0;
+  const { status, available, classified } = listing;
+  const adState = adStateOf(listing);
+  const isOnSale = status === 'published' && available > 0 && !adState;
+  const text = () => {
+    if (adState) return t.classified.states[adState];
+    if (status !== 'published') return textOf(t.listing.statuses, status);
+    return classified ? t.classified.states.available : t.listing.available({ count: available });
+  };
   return (
     <p className={`availability ${isOnSale ? '' : 'off'}`} role="status">
-      {status === 'published' ? t.listing.available(available) : t.listing.statuses[status]}
+      {text()}
     </p>
-  );
-}
-
-function Buying({ listing }: { listing: Listing }) {
-  const t = useTexts();
-  const me = useMe();
-  const navigate = useNavigate();
-  const { pathname } = useLocation();
-  const [wanted, setQuantity] = useState(1);
-  const [isOffering, setOffering] = useState(false);
-  const quantity = Math.max(1, Math.min(wanted, listing.available));
-  const body = { listing_id: listing.id, quantity };
-
-  const buy = useAction(async () => {
-    const checkout = await bodyOf(api.POST('/v1/checkouts', { params: { header: keyed }, body }));
-    navigate(`/checkouts/${checkout.id}`);
-  });
-  const addToCart = useAction(async () => {
-    const cart = await openCart();
-    const params = { path: { id: cart.id }, header: keyed };
-    showCart(await bodyOf(api.POST('/v1/carts/{id}/items', { params, body })));
-    notify(t.listing.added, { to: '/cart', text: t.listing.toCart });
-  });
-  const ask = useAction(async () => {
-    const room = await bodyOf(api.POST('/v1/rooms', { params: { header: keyed }, body: { listing_id: listing.id } }));
-    navigate(`/messages/${room.id}`);
-  });
-
-  const isOnSale = listing.status === 'published' && listing.available > 0;
-  const checkouts = useQuery({
-    queryKey: ['checkouts'],
-    queryFn: () => bodyOf(api.GET('/v1/checkouts', { params: { query: { limit: 5 } } })),
-    enabled: !!me && listing.available === 0,
-    staleTime: 0,
-  }).data?.data;
-  const own = checkouts?.find(
-    ({ status, lines }) => status === 'reserved' && lines.some((line) => line.listing_id === listing.id),
-  );
-  const cartButton = (
-    <Button onPress={() => addToCart.run()} isPending={addToCart.isPending}>
-      {t.listing.addToCart}
-    </Button>
-  );
-  if (!me) {
-    return (
-      <div className="buttons">
-        <Link className="button primary" to={`/sign-in?next=${encodeURIComponent(pathname)}`}>
-          {isOnSale ? t.listing.signInToBuy : t.listing.signInToAsk}
-        </Link>
-        {isOnSale && cartButton}
-        <ProblemNote error={addToCart.error} />
-      </div>
-    );
-  }
-  return (
-    <>
-      {isOnSale && listing.available > 1 && (
-        <Stepper label={t.listing.quantity} value={quantity} max={listing.available} onChange={setQuantity} />
-      )}
-      <div className="buttons buying">
-        {own && !isOnSale && (
-          <Link className="button primary" to={`/checkouts/${own.id}`}>
-            {t.listing.continue}
-          </Link>
-        )}
-        {isOnSale && (
-          <>
-            <Button kind="primary" onPress={() => buy.run()} isPending={buy.isPending}>
-              {t.listing.buy}
-            </Button>
-            {cartButton}
-            {listing.allow_offers !== false && listing.price.amount > 0 && (
-              <Button onPress={() => setOffering(true)}>{t.offers.make}</Button>
-            )}
-          </>
-        )}
-        <Button onPress={() => ask.run()} isPending={ask.isPending}>
-          {t.listing.ask}
-        </Button>
-      </div>
-      {isOffering && isOnSale && (
-        <OfferForm
-          listPrice={listing.price}
-          onSend={async (amount) => {
-            const params = { path: { id: listing.id }, header: keyed };
-            await bodyOf(api.POST('/v1/listings/{id}/offers', { params, body: { amount, quantity } }));
-            navigate('/offers');
-          }}
-          onCancel={() => setOffering(false)}
-        />
-      )}
-      <ProblemNote error={buy.error ?? addToCart.error ?? ask.error} />
-    </>
   );
 }

@@ -1,27 +1,29 @@
 /** The fields of a listing, for creating and editing one. */
-import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { FieldError } from 'react-aria-components/FieldError';
 import { Label } from 'react-aria-components/Label';
 import { Radio, RadioGroup } from 'react-aria-components/RadioGroup';
 
 import { Problem } from '../api/client';
-import { categoriesQuery } from '../api/queries';
 import type { Listing, ListingDetails } from '../api/types';
-import { conditions, currencies, listingLanguages, shippingMethods } from '../market/market';
-import { moneyForField } from '../texts/format';
-import { currentLanguage, useTexts } from '../texts/language';
+import { countryChoices } from '../market/countries';
+import { offeredCurrencies } from '../market/currencies';
+import { FeeNote } from '../market/fee_note';
+import { conditions, listingLanguages, shippingMethods } from '../market/market';
+import { reloadStorefront, useStorefront } from '../market/storefront';
+import { moneyForField, parseMoney } from '../texts/format';
+import { currentLanguage, refreshTexts, useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
-import { useCategoryChoices } from './category';
 import { Field, Form } from '../ui/forms/form';
-import { Icon } from '../ui/icons';
 import { moneyIn } from '../ui/forms/money_field';
-import { Load } from '../ui/page';
-import { findPosition } from './position';
-import { ProblemNote } from '../ui/problem';
 import { Select } from '../ui/forms/select';
 import { PicturesField, useUploads } from '../ui/forms/uploads';
+import { Icon } from '../ui/icons';
+import { ProblemNote } from '../ui/problem';
+import { categoryChoices, wayToSellIn } from './category';
+import { CategoryFields, useCategoryFields } from './listing_form_fields';
+import { findPosition } from './position';
 
 const imagesMax = 12;
 
@@ -30,51 +32,45 @@ interface ListingFormProps {
   submit: string;
   onSubmit: (details: ListingDetails, values: Record<string, string>) => Promise<unknown>;
   actions?: ReactNode;
+  /** Further fields beside the price. A classified ad does not show them. */
   children?: ReactNode;
 }
 
-export function ListingForm(props: ListingFormProps) {
-  const market = useQuery(categoriesQuery);
-  return <Load query={market}>{({ currency }) => <Fields {...props} mainCurrency={currency} />}</Load>;
+/** The owner may have changed categories or fields since the page was loaded. The form then needs the new ones. */
+async function reloadSettingsAfter(error: unknown): Promise<never> {
+  if (error instanceof Problem && error.status === 422) await reloadStorefront().then(refreshTexts);
+  throw error;
 }
 
-function Fields({
-  listing,
-  submit,
-  onSubmit,
-  actions,
-  children,
-  mainCurrency,
-}: ListingFormProps & { mainCurrency: string }) {
+export function ListingForm({ listing, submit, onSubmit, actions, children }: ListingFormProps) {
   const t = useTexts();
-  const categories = useCategoryChoices();
-  const currency = listing?.price.currency ?? mainCurrency;
+  const market = useStorefront();
+  const [category, setCategory] = useState(listing?.category);
+  const [typedPrice, setTypedPrice] = useState(listing ? moneyForField(listing.price) : '');
+  const [currency, setCurrency] = useState(listing?.price.currency ?? market.currency);
+  const currencies = [...new Set([listing?.price.currency ?? market.currency, ...offeredCurrencies()])];
+  const isAd = wayToSellIn(category ?? '') === 'contact';
+  const fields = useCategoryFields(category ?? '', listing);
+  const language = listing ? listing.language : currentLanguage();
   const [coordinates, setCoordinates] = useState(listing?.location?.coordinates ?? null);
   const togglePosition = useAction(async () => setCoordinates(coordinates ? null : await findPosition()));
   const uploads = useUploads(imagesMax, listing?.images ?? []);
   async function send(values: Record<string, string>) {
     const images = await uploads.finish();
     if (!images) throw new Problem(422, 'upload_failed');
-    const price = moneyIn(values, 'price', values.currency || currency);
-    const shipping_options = shippingMethods
-      .filter((method) => values[method] || (method === 'standard' && values.express))
-      .map((method) => ({ method, price: moneyIn(values, method, price.currency) }));
-    const { title = '', description = '', category = '' } = values;
-    return onSubmit(
-      {
-        title,
-        description,
-        category,
-        condition: values.condition as Listing['condition'],
-        price,
-        shipping_options,
-        images,
-        allow_offers: values.offers === 'yes',
-        language: (values.language || undefined) as Listing['language'],
-        location: { place: values.location ?? '', coordinates },
-      },
-      values,
-    );
+    const details: ListingDetails = {
+      title: values.title ?? '',
+      description: values.description ?? '',
+      category: values.category ?? '',
+      fields: fields.values,
+      condition: values.condition as Listing['condition'],
+      price: moneyIn(values, 'price', currency),
+      images,
+      language: (values.language || undefined) as Listing['language'],
+      location: { place: values.location ?? '', coordinates, country: values.country || undefined },
+      ...(!isAd && termsOfSale(values, currency)),
+    };
+    return onSubmit(details, values).catch(reloadSettingsAfter);
   }
   return (
     <Form submit={submit} onSubmit={send} actions={actions} label={t.sell.details}>
@@ -91,10 +87,12 @@ function Fields({
         name="category"
         label={t.sell.category}
         placeholder={t.sell.choose}
-        choices={categories}
-        defaultValue={listing?.category}
+        choices={categoryChoices(listing?.category)}
+        value={category ?? null}
+        onChange={setCategory}
         isRequired
       />
+      <CategoryFields inputs={fields.inputs} />
       <RadioGroup name="condition" className="choices field" defaultValue={listing?.condition ?? 'good'}>
         <Label>{t.listing.condition}</Label>
         <div>
@@ -109,19 +107,24 @@ function Fields({
       <div className="side-by-side">
         <Field
           name="price"
-          label={t.sell.price}
-          defaultValue={listing && moneyForField(listing.price)}
+          label={currencies.length > 1 ? t.sell.price : `${t.sell.price} (${currency})`}
+          value={typedPrice}
+          onChange={setTypedPrice}
           inputMode="decimal"
           isRequired
         />
-        <Select
-          name="currency"
-          label={t.sell.currency}
-          choices={[...new Set([currency, mainCurrency, ...currencies])].map((id) => ({ id, name: id }))}
-          defaultValue={currency}
-        />
-        {children}
+        {currencies.length > 1 && (
+          <Select
+            name="currency"
+            label={t.sell.currency}
+            choices={currencies.map((id) => ({ id, name: id }))}
+            value={currency}
+            onChange={setCurrency}
+          />
+        )}
+        {!isAd && children}
       </div>
+      {!isAd && <FeeNote reader="seller" category={category} price={parseMoney(typedPrice, currency)} />}
       <Field
         name="description"
         label={t.sell.description}
@@ -132,12 +135,21 @@ function Fields({
       />
       <div className="side-by-side">
         <Field name="location" label={t.place.name} defaultValue={listing?.location?.place} maxLength={80} />
+        {market.countries.length > 1 && (
+          <Select
+            name="country"
+            label={t.place.country}
+            placeholder={t.sell.choose}
+            choices={countryChoices(market.countries)}
+            defaultValue={listing?.location?.country ?? undefined}
+          />
+        )}
         <Select
           name="language"
           label={t.place.language}
           placeholder={t.sell.choose}
           choices={Object.entries(listingLanguages).map(([id, name]) => ({ id, name }))}
-          defaultValue={listing ? (listing.language ?? undefined) : currentLanguage()}
+          defaultValue={language && language in listingLanguages ? language : undefined}
         />
       </div>
       <div className="field">
@@ -150,6 +162,27 @@ function Fields({
         <span slot="description">{t.place.hint}</span>
         <ProblemNote error={togglePosition.error} />
       </div>
+      {isAd ? (
+        <p className="quiet">{t.classified.formNote({ days: market.classified_days })}</p>
+      ) : (
+        <TermsOfSale listing={listing} />
+      )}
+    </Form>
+  );
+}
+
+/** Reads the fields of `TermsOfSale`. */
+const termsOfSale = (values: Record<string, string>, currency: string) => ({
+  shipping_options: shippingMethods
+    .filter((method) => values[method] || (method === 'standard' && values.express))
+    .map((method) => ({ method, price: moneyIn(values, method, currency) })),
+  allow_offers: values.offers === 'yes',
+});
+
+function TermsOfSale({ listing }: { listing?: Listing }) {
+  const t = useTexts();
+  return (
+    <>
       <fieldset className="field-group">
         <legend>{t.shipping.title}</legend>
         <p className="quiet">{t.shipping.hint}</p>
@@ -179,6 +212,6 @@ function Fields({
           ))}
         </div>
       </RadioGroup>
-    </Form>
+    </>
   );
 }

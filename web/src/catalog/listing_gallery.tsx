@@ -22,7 +22,11 @@ export function Gallery({ listing: { id, category, title, images }, isOwn }: { l
       >
         {images.map((image, index) => (
           <a key={image} href={pictureUrl(image, 1600)} target="_blank">
-            <Photo id={image} sizes="(max-width: 48rem) 100vw, 40rem" alt={`${t.pictures.nth(index + 1)}: ${title}`}>
+            <Photo
+              id={image}
+              sizes="(max-width: 48rem) 100vw, 40rem"
+              alt={`${t.pictures.nth({ number: index + 1 })}: ${title}`}
+            >
               {t.pictures.unavailable}
             </Photo>
           </a>
@@ -33,7 +37,7 @@ export function Gallery({ listing: { id, category, title, images }, isOwn }: { l
           images.map((image, index) => (
             <button
               key={image}
-              aria-label={t.pictures.nth(index + 1)}
+              aria-label={t.pictures.nth({ number: index + 1 })}
               aria-current={index === shown}
               onClick={() => strip.current?.scrollTo(index * strip.current.clientWidth, 0)}
             >

@@ -7,7 +7,8 @@ import type { SavedSearch } from '../api/types';
 import { formatDate, formatMoney } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { Button } from '../ui/button';
-import { useCategoryName } from './category';
+import { categoryName } from './category';
+import { describeFilters } from './field_filters';
 import { Icon } from '../ui/icons';
 import { Load, Message, Page } from '../ui/page';
 import { removeSearch, savedSearchesQuery, useWishChange, WishTabs } from '../ui/wishes';
@@ -43,13 +44,13 @@ export default function SavedSearches() {
 
 function SearchRow({ search }: { search: SavedSearch }) {
   const t = useTexts();
-  const { q, category, condition, currency, price_min, price_max, radius_km } = search.criteria;
-  const categoryName = useCategoryName(category ?? '');
+  const { q, category, fields, condition, currency, price_min, price_max, radius_km } = search.criteria;
   const remove = useWishChange(() => removeSearch(search.id));
   const parts = [
     search.followed?.display_name,
     q,
-    categoryName,
+    category && categoryName(category),
+    ...describeFilters(fields ?? [], category).map(({ text }) => text),
     condition && t.conditions[condition],
     currency && price_min !== null && `≥ ${formatMoney({ amount: price_min, currency }, 'short')}`,
     currency && price_max !== null && `≤ ${formatMoney({ amount: price_max, currency }, 'short')}`,
@@ -62,7 +63,7 @@ function SearchRow({ search }: { search: SavedSearch }) {
         <Link to={resultsOf(search)}>
           <strong>{parts.filter(Boolean).join(' · ') || t.wishes.everything}</strong>
         </Link>
-        <span className="quiet">{t.wishes.since(formatDate(search.created_at))}</span>
+        <span className="quiet">{t.wishes.since({ date: formatDate(search.created_at) })}</span>
       </div>
       <Button kind="plain" {...remove}>
         {search.followed ? t.wishes.unfollow : t.actions.remove}

@@ -5,18 +5,21 @@ import { Link, useSearchParams } from 'react-router-dom';
 import { api, bodyOf } from '../api/client';
 import { useMe, vacationQuery } from '../api/queries';
 import type { Listing, ListingPage } from '../api/types';
-import { useTexts } from '../texts/language';
+import { textOf, useTexts } from '../texts/language';
+import { useHasOrders } from '../trade/has_orders';
 import { Icon } from '../ui/icons';
 import { Picture, Price } from '../ui/listing';
 import { MenuLink } from '../ui/menu_link';
 import { Message, Page } from '../ui/page';
 import { Rows, usePages } from '../ui/rows';
+import { adStateOf } from './classified';
 
 const statuses = ['', 'published', 'draft', 'paused', 'sold_out', 'closed'] as const;
 
 export default function Sell() {
   const t = useTexts();
   const isSeller = !!useMe()?.capabilities.includes('seller');
+  const hasOrders = useHasOrders();
   const isAway = useQuery({ ...vacationQuery, enabled: isSeller }).data?.status === 'away';
   const [address] = useSearchParams();
   const status = statuses.find((one) => one === address.get('status')) ?? '';
@@ -36,12 +39,12 @@ export default function Sell() {
         </Link>
       </div>
       <ul className="menu">
-        <MenuLink to="/sell/payouts" name={t.payouts.title} />
+        {hasOrders && <MenuLink to="/sell/payouts" name={t.payouts.title} />}
         {isSeller && (
           <>
             <MenuLink to="/sell/campaigns" name={t.ads.title} />
             <MenuLink to="/sell/import" name={t.imports.title} />
-            <MenuLink to="/sell/coupons" name={t.coupons.title} />
+            {hasOrders && <MenuLink to="/sell/coupons" name={t.coupons.title} />}
             <MenuLink to="/sell/vacation" name={isAway ? t.vacation.isOn : t.vacation.title} />
           </>
         )}
@@ -56,7 +59,7 @@ export default function Sell() {
                 to={one ? `/sell?status=${one}` : '/sell'}
                 aria-current={one === status ? 'true' : undefined}
               >
-                {one ? t.sell.statuses[one] : t.sell.all}
+                {one ? textOf(t.sell.statuses, one) : t.sell.all}
               </Link>
             </li>
           ))}
@@ -80,6 +83,7 @@ export default function Sell() {
 
 function ListingRow({ listing }: { listing: Listing }) {
   const t = useTexts();
+  const adState = adStateOf(listing);
   return (
     <li>
       <Link className="row" to={`/sell/${listing.id}`}>
@@ -87,8 +91,8 @@ function ListingRow({ listing }: { listing: Listing }) {
         <span className="row-text">
           <strong>{listing.title}</strong>
           <span className="quiet">
-            {t.sell.statuses[listing.status]}
-            {listing.quantity > 1 && ` · ${t.sell.stock(listing.available, listing.quantity)}`}
+            {adState ? t.classified.states[adState] : textOf(t.sell.statuses, listing.status)}
+            {listing.quantity > 1 && ` · ${t.sell.stock({ available: listing.available, quantity: listing.quantity })}`}
           </span>
         </span>
         <Price price={listing.price} />

@@ -9,7 +9,7 @@ import { api, bodyOf, keyed, type Problem } from '../api/client';
 import { queryClient } from '../api/queries';
 import type { ImportJob } from '../api/types';
 import { formatDate } from '../texts/format';
-import { useTexts } from '../texts/language';
+import { useToolTexts } from '../texts/tool_texts';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { Checkbox } from '../ui/forms/checkbox';
@@ -18,6 +18,7 @@ import { BackLink, Page } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
 import { Rows, usePages } from '../ui/rows';
 import { saveFile } from '../ui/save_file';
+import { categoryChoices } from './category';
 
 const formats = ['csv', 'csv_semicolon', 'ndjson'] as const;
 const fileBytesMax = 1 << 20;
@@ -35,7 +36,7 @@ async function download(format: (typeof formats)[number], cursor?: string, part 
 }
 
 export default function SellImport() {
-  const { imports: t, nav } = useTexts();
+  const { imports: t, nav } = useToolTexts();
   const [file, setFile] = useState<File>();
   const [refusal, setRefusal] = useState('');
   const jobs = usePages(['jobs'], (cursor) => bodyOf(api.GET('/v1/jobs', { params: { query: { cursor } } })));
@@ -59,7 +60,7 @@ export default function SellImport() {
     <Page title={t.title} width="narrow" above={<BackLink to="/sell" name={nav.sell} />}>
       <Form submit={t.import} onSubmit={upload} resets>
         <p className="quiet">{t.text}</p>
-        <pre className="import-example">{t.example}</pre>
+        <pre className="import-example">{t.example({ category: categoryChoices()[0]?.id ?? '' })}</pre>
         <label className="field">
           <span className="react-aria-Label">{t.file}</span>
           <input
@@ -99,7 +100,7 @@ export default function SellImport() {
 }
 
 function JobRow({ listed }: { listed: ImportJob }) {
-  const t = useTexts().imports;
+  const t = useToolTexts().imports;
   const [isOpen, setOpen] = useState(false);
   const { id, status, progress, ignored_columns, created_at } = useQuery({
     queryKey: ['job', listed.id],
@@ -119,7 +120,9 @@ function JobRow({ listed }: { listed: ImportJob }) {
         />
       )}
       <p role="status">
-        {status === 'running' ? t.running : t.result(progress.created, progress.updated, progress.failed)}
+        {status === 'running'
+          ? t.running
+          : t.result({ created: progress.created, updated: progress.updated, failed: progress.failed })}
       </p>
       {ignored_columns.length > 0 && (
         <p className="quiet">
@@ -137,7 +140,7 @@ function JobRow({ listed }: { listed: ImportJob }) {
 }
 
 function LineErrors({ id }: { id: string }) {
-  const t = useTexts().imports;
+  const t = useToolTexts().imports;
   const query = usePages(['job', id, 'errors'], (cursor) =>
     bodyOf(api.GET('/v1/jobs/{id}/errors', { params: { path: { id }, query: { cursor } } })),
   );
@@ -145,7 +148,7 @@ function LineErrors({ id }: { id: string }) {
     <Rows query={query}>
       {({ line, detail }) => (
         <li key={line} className="row">
-          <strong>{t.line(line)}</strong>
+          <strong>{t.line({ number: line })}</strong>
           <span className="row-text" lang="en">
             {detail}
           </span>

@@ -8,11 +8,12 @@ import { Link, useNavigate, useParams } from 'react-router-dom';
 import { api, bodyOf, keyed } from '../api/client';
 import { roomsQuery, useListing } from '../api/queries';
 import type { Listing } from '../api/types';
-import { useTexts } from '../texts/language';
+import { textOf, useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { Field, Form } from '../ui/forms/form';
 import { Picture, Price } from '../ui/listing';
+import { AdActions, adStateOf } from './classified';
 import { ListingForm } from './listing_form';
 import { CaseNote } from '../ui/moderation';
 import { More } from '../ui/more';
@@ -35,8 +36,9 @@ const formKey = ({
   shipping_options,
   images,
   allow_offers,
+  fields,
 }: Listing) =>
-  JSON.stringify([id, title, description, category, condition, price, shipping_options, images, allow_offers]);
+  JSON.stringify([id, title, description, category, condition, price, shipping_options, images, allow_offers, fields]);
 
 export default function SellListing() {
   const t = useTexts();
@@ -84,14 +86,20 @@ function Status({ listing }: { listing: Listing }) {
     navigate('/sell', { replace: true });
     notify(t.sell.removed);
   });
-  const can = (action: string) => listing.allowed_actions.includes(action);
+  const adState = adStateOf(listing);
+  // The actions of an ad put a sold or expired one on sale again.
+  const can = (action: string) => listing.allowed_actions.includes(action) && !(adState && action === 'resume');
   return (
     <aside className="summary own-listing" aria-label={t.sell.status}>
       <Picture category={listing.category} id={listing.id} images={listing.images} sizes="12rem" />
       <Price price={listing.price} />
       <p>
-        <strong role="status">{t.sell.statuses[listing.status]}</strong>
-        <span className="quiet">{t.sell.stock(listing.available, listing.quantity)}</span>
+        <strong role="status">
+          {adState ? t.classified.states[adState] : textOf(t.sell.statuses, listing.status)}
+        </strong>
+        {!listing.classified && (
+          <span className="quiet">{t.sell.stock({ available: listing.available, quantity: listing.quantity })}</span>
+        )}
       </p>
       {listing.case_id && (
         <CaseNote
@@ -100,6 +108,7 @@ function Status({ listing }: { listing: Listing }) {
           withText={['published', 'paused', 'sold_out'].includes(listing.status)}
         />
       )}
+      <AdActions listing={listing} onChange={show} />
       <div className="buttons">
         {changes.filter(can).map((action) => (
           <Button
@@ -116,7 +125,7 @@ function Status({ listing }: { listing: Listing }) {
         </Link>
       </div>
       <ProblemNote error={change.error ?? remove.error} />
-      {can('adjust_stock') && (
+      {can('adjust_stock') && !listing.classified && (
         <Form
           submit={t.sell.restock}
           isSecondary

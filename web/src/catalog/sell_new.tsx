@@ -18,7 +18,7 @@ export default function SellNew() {
     <Page title={t.sell.new} width="narrow">
       <ListingForm
         submit={t.sell.publish}
-        onSubmit={async (details, { quantity, as }) => {
+        onSubmit={async (details, { quantity = '1', as }) => {
           if (!me?.capabilities.includes('seller')) {
             await bodyOf(api.POST('/v1/me/seller', { body: {} }));
             void queryClient.invalidateQueries({ queryKey: ['me'] });

@@ -27,7 +27,11 @@ export default function SellVacation() {
         {({ vacation_until }) => (
           <Form submit={isAway ? t.vacation.end : t.vacation.start} onSubmit={toggle}>
             <p role="status">
-              {isAway ? t.vacation.away(vacation_until && formatDate(vacation_until)) : t.vacation.text}
+              {!isAway
+                ? t.vacation.text
+                : vacation_until
+                  ? t.vacation.awayUntil({ day: formatDate(vacation_until) })
+                  : t.vacation.away}
             </p>
             <p className="quiet">{t.vacation.orders}</p>
             {!isAway && <Field name="until" type="date" label={t.vacation.lastDay} />}

@@ -6,7 +6,7 @@ import { api, bodyOf } from '../api/client';
 import { reload } from '../api/queries';
 import type { WishPage } from '../api/types';
 import { formatMoney, moneyForField } from '../texts/format';
-import { useTexts } from '../texts/language';
+import { textOf, useTexts } from '../texts/language';
 import { Button } from '../ui/button';
 import { Field, Form } from '../ui/forms/form';
 import { Picture, Price } from '../ui/listing';
@@ -45,6 +45,8 @@ function Wish({ wish }: { wish: WishPage['data'][number] }) {
   const t = useTexts();
   const [isEditing, setEditing] = useState(false);
   const { listing, listing_id, added_price } = wish;
+  const added = wish.added_buyer_price ?? added_price;
+  const price = listing?.buyer_price ?? listing?.price;
   const title = listing?.title ?? wish.title;
   const limit = wish.alert.price_below;
   async function saveAlert(values: Record<string, string>) {
@@ -61,18 +63,18 @@ function Wish({ wish }: { wish: WishPage['data'][number] }) {
           <strong>{listing ? <Link to={`/listings/${listing_id}`}>{title}</Link> : title}</strong>
           <span className="quiet">
             {listing?.status === 'published'
-              ? t.listing.available(listing.available)
-              : t.listing.statuses[listing?.status ?? 'removed']}
-            {listing && listing.price.amount !== added_price.amount && ` · ${t.wishes.was(formatMoney(added_price))}`}
+              ? t.listing.available({ count: listing.available })
+              : textOf(t.listing.statuses, listing?.status ?? 'removed')}
+            {price && price.amount !== added.amount && ` · ${t.wishes.was({ price: formatMoney(added) })}`}
           </span>
           {listing && (
             <Button kind="plain" aria-expanded={isEditing} onPress={() => setEditing(!isEditing)}>
-              {limit ? t.wishes.alertsBelow(formatMoney(limit)) : t.wishes.setLimit}
+              {limit ? t.wishes.alertsBelow({ price: formatMoney(limit) }) : t.wishes.setLimit}
             </Button>
           )}
         </div>
         <div className="wish-end">
-          {listing && <Price price={listing.price} />}
+          {price && <Price price={price} />}
           <Heart listing={{ id: listing_id, title }} />
         </div>
       </div>

@@ -38,7 +38,7 @@ export default function Conversation() {
   const room = useRoom(id);
   const partner = usePartner(room.data);
   return (
-    <Page title={partner ? t.messages.with(partner.display_name) : t.messages.title} ownHeading={!!room.data}>
+    <Page title={partner ? t.messages.with({ name: partner.display_name }) : t.messages.title} ownHeading={!!room.data}>
       <div className="chat">
         <aside className="chat-rooms" aria-label={t.messages.all}>
           <AllRooms />
@@ -111,7 +111,7 @@ function Chat({ room }: { room: Room }) {
         {isLive &&
           partner &&
           (isTyping || isHere) &&
-          t.messages[isTyping ? 'typing' : 'here'](partner.display_name ?? '')}
+          t.messages[isTyping ? 'typing' : 'here']({ name: partner.display_name ?? '' })}
       </p>
       {room.blocked ? (
         <p className="quiet chat-note">{t.problems.user_blocked}</p>

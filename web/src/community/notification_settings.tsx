@@ -80,7 +80,7 @@ function Preferences({ saved }: { saved: NotificationPreferences }) {
       {phone ? (
         <label className="row sms-choice">
           <input type="checkbox" name="phone" value={phone} defaultChecked={saved.phone === phone} />
-          <strong>{t.phone(phone)}</strong>
+          <strong>{t.phone({ number: phone })}</strong>
         </label>
       ) : (
         <Link to="/account/security">{t.phoneHint}</Link>

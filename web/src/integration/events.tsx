@@ -3,14 +3,14 @@ import './events.css';
 
 import { api, bodyOf } from '../api/client';
 import { formatDate } from '../texts/format';
-import { useTexts } from '../texts/language';
+import { useToolTexts } from '../texts/tool_texts';
 import { Icon } from '../ui/icons';
 import { More } from '../ui/more';
 import { BackLink, Load, Message, Page } from '../ui/page';
 import { usePages } from '../ui/rows';
 
 export default function Events() {
-  const t = useTexts();
+  const t = useToolTexts();
   const query = usePages(
     ['events'],
     (cursor) => bodyOf(api.GET('/v1/events', { params: { query: { sort: '-seq', cursor } } })),
@@ -37,7 +37,7 @@ export default function Events() {
                       <span className="row-text">
                         <strong>{event.type}</strong>
                         <span className="quiet">
-                          {t.events.number(event.seq)} ·{' '}
+                          {t.events.number({ number: event.seq })} ·{' '}
                           {formatDate(event.occurred_at, { dateStyle: 'medium', timeStyle: 'medium' })}
                         </span>
                       </span>

@@ -4,12 +4,12 @@ import { useState } from 'react';
 import { Link } from 'react-router-dom';
 
 import { api, bodyOf, keyed } from '../api/client';
-import { useTexts } from '../texts/language';
+import { useToolTexts } from '../texts/tool_texts';
 import { BackLink, Load, Page } from '../ui/page';
 import { EndpointForm, Secret, Status } from '../ui/webhook';
 
 export default function Integration() {
-  const { webhooks: t, nav } = useTexts();
+  const { webhooks: t, nav } = useToolTexts();
   const [secret, setSecret] = useState<string | null>();
   const query = useQuery({
     queryKey: ['webhook endpoints'],

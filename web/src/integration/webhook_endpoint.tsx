@@ -7,7 +7,7 @@ import { api, bodyOf, keyed } from '../api/client';
 import { queryClient } from '../api/queries';
 import type { WebhookDeliveryPage, WebhookEndpoint } from '../api/types';
 import { formatDate } from '../texts/format';
-import { useTexts } from '../texts/language';
+import { useToolTexts } from '../texts/tool_texts';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { Field, Form } from '../ui/forms/form';
@@ -29,7 +29,7 @@ const reload = (id: string) => queryClient.invalidateQueries({ queryKey: ['webho
 const formatTime = (time: string) => formatDate(time, { dateStyle: 'medium', timeStyle: 'medium' });
 
 export default function Endpoint() {
-  const t = useTexts().webhooks;
+  const t = useToolTexts().webhooks;
   const id = useParams().id!;
   const [address] = useSearchParams();
   const tab = tabs.find((one) => one === address.get('show')) ?? 'deliveries';
@@ -66,7 +66,7 @@ export default function Endpoint() {
 }
 
 function Overview({ endpoint }: Props) {
-  const t = useTexts().webhooks;
+  const t = useToolTexts().webhooks;
   const { id, status, disabled_reason, open_deliveries } = endpoint;
   const act = useAction(async (action: 'ping' | 'enable' | 'disable') => {
     await bodyOf(api.POST(`/v1/webhook-endpoints/{id}/${action}`, { params: { path: { id } }, body: {} }));
@@ -98,7 +98,7 @@ function Overview({ endpoint }: Props) {
 }
 
 function Deliveries({ endpoint, status }: Props & { status?: 'exhausted' }) {
-  const t = useTexts().webhooks;
+  const t = useToolTexts().webhooks;
   const { id } = endpoint;
   const query = usePages(
     ['webhook endpoint', id, 'deliveries', status],
@@ -136,7 +136,7 @@ function Deliveries({ endpoint, status }: Props & { status?: 'exhausted' }) {
 }
 
 function Delivery({ endpoint, delivery }: Props & { delivery: WebhookDeliveryPage['data'][number] }) {
-  const t = useTexts().webhooks;
+  const t = useToolTexts().webhooks;
   const { event, attempts, next_attempt_at } = delivery;
   const redeliver = useAction(async () => {
     const path = { id: endpoint.id, number: String(delivery.id) };
@@ -150,7 +150,7 @@ function Delivery({ endpoint, delivery }: Props & { delivery: WebhookDeliveryPag
         <span className="row-text">
           <strong>{event.type}</strong>
           <span className="quiet">
-            {t.number(event.seq)} · {formatTime(event.occurred_at)}
+            {t.number({ number: event.seq })} · {formatTime(event.occurred_at)}
           </span>
         </span>
         <Status status={delivery.status} />
@@ -166,7 +166,7 @@ function Delivery({ endpoint, delivery }: Props & { delivery: WebhookDeliveryPag
             {response_body && <samp>{response_body}</samp>}
           </p>
         ))}
-        {next_attempt_at && !endpoint.disabled_reason && <p>{t.nextAttempt(formatTime(next_attempt_at))}</p>}
+        {next_attempt_at && !endpoint.disabled_reason && <p>{t.nextAttempt({ time: formatTime(next_attempt_at) })}</p>}
         <pre>{JSON.stringify(event, null, 2)}</pre>
         {endpoint.allowed_actions.includes('redeliver') && (
           <Button onPress={() => redeliver.run()} isPending={redeliver.isPending}>
@@ -180,7 +180,7 @@ function Delivery({ endpoint, delivery }: Props & { delivery: WebhookDeliveryPag
 }
 
 function Settings({ endpoint }: Props) {
-  const { webhooks: t, actions } = useTexts();
+  const { webhooks: t, actions } = useToolTexts();
   const navigate = useNavigate();
   const [secret, setSecret] = useState<string | null>();
   const params = { path: { id: endpoint.id } };

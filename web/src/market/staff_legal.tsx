@@ -6,14 +6,16 @@ import { Link, useSearchParams } from 'react-router-dom';
 import { api, bodyOf, keyed, type Problem } from '../api/client';
 import { queryClient } from '../api/queries';
 import type { LegalPage } from '../api/types';
-import { languages, useTexts } from '../texts/language';
+import { useTexts } from '../texts/language';
 import { Checkbox } from '../ui/forms/checkbox';
 import { Field, Form } from '../ui/forms/form';
 import { legalPages, legalTextQuery } from '../ui/legal';
+import { LegalText } from '../ui/legal_text';
 import { notify } from '../ui/notices';
 import { Load } from '../ui/page';
 import { StaffPage } from '../ui/staff';
-import { LegalText } from './legal';
+import { type LegalTexts, legalTextsOf, textsByLanguage } from './legal_languages';
+import { useStorefront } from './storefront';
 
 export default function StaffLegal() {
   const t = useTexts().legal;
@@ -44,24 +46,36 @@ export default function StaffLegal() {
   );
 }
 
-function Editor({ page, saved }: { page: LegalPage['page']; saved?: { en: string; de?: string | null } }) {
+function Editor({ page, saved }: { page: LegalPage['page']; saved?: LegalTexts }) {
   const t = useTexts().legal;
-  const [en, setEn] = useState(saved?.en ?? '');
-  const [de, setDe] = useState(saved?.de ?? '');
+  const { languages } = useStorefront();
+  const [texts, setTexts] = useState(() => (saved ? textsByLanguage(saved) : {}));
   async function publish(values: Record<string, string>) {
-    const body = { page, text: { en, de: de.trim() || undefined }, requires_consent: !!values.requires_consent };
+    const text = legalTextsOf(languages.map(({ code }) => [code, texts[code] ?? '']));
+    const body = { page, text, requires_consent: !!values.requires_consent };
     const { revision } = await bodyOf(api.POST('/v1/admin/legal', { params: { header: keyed }, body }));
-    notify(t.published(revision));
+    notify(t.published({ number: revision }));
     await queryClient.invalidateQueries({ queryKey: ['legal'] });
   }
   return (
     <Form submit={t.publish} onSubmit={publish}>
-      <Field name="text" label={languages.en} hint={t.syntax} rows={10} value={en} onChange={setEn} isRequired />
-      <Field label={languages.de} hint={t.fallback} rows={10} value={de} onChange={setDe} />
+      {languages.map(({ code, name }, index) => (
+        <Field
+          key={code}
+          name={index === 0 ? 'text' : undefined}
+          label={name}
+          hint={index === 0 ? t.syntax : t.fallback({ language: languages[0]!.name })}
+          rows={10}
+          value={texts[code] ?? ''}
+          onChange={(text) => setTexts({ ...texts, [code]: text })}
+          isRequired={index === 0}
+        />
+      ))}
       <details>
         <summary>{t.preview}</summary>
-        <LegalText text={en} language="en" />
-        <LegalText text={de} language="de" />
+        {languages.map(({ code }) => (
+          <LegalText key={code} text={texts[code] ?? ''} language={code} />
+        ))}
       </details>
       {page !== 'imprint' && (
         <Checkbox name="requires_consent" defaultChecked={!saved}>

@@ -9,7 +9,7 @@ import { api, bodyOf } from '../api/client';
 import { orderQuery, queryClient } from '../api/queries';
 import type { components } from '../api/schema';
 import { formatDate, formatMoney } from '../texts/format';
-import { useTexts } from '../texts/language';
+import { useToolTexts } from '../texts/tool_texts';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { Icon } from '../ui/icons';
@@ -20,7 +20,7 @@ import { Rows, usePages } from '../ui/rows';
 type Schemas = components['schemas'];
 
 export default function Payouts() {
-  const t = useTexts();
+  const t = useToolTexts();
   const [address] = useSearchParams();
   const showsEarnings = address.get('list') === 'earnings';
   return (
@@ -41,7 +41,7 @@ export default function Payouts() {
 }
 
 function Balance() {
-  const t = useTexts().payouts;
+  const t = useToolTexts().payouts;
   const query = useQuery({
     queryKey: ['money', 'balance'],
     queryFn: () => bodyOf(api.GET('/v1/me/seller/balance')),
@@ -54,7 +54,7 @@ function Balance() {
           const { amount, currency } = amounts.available;
           const isTooSmall = minimum_payout && amount < minimum_payout.amount;
           return (
-            <section key={currency} className="balance" aria-label={t.balanceIn(currency)}>
+            <section key={currency} className="balance" aria-label={t.balanceIn({ currency })}>
               <dl>
                 {(['available', 'pending', 'frozen'] as const).map((part) => (
                   <div key={part}>
@@ -64,8 +64,8 @@ function Balance() {
                 ))}
               </dl>
               {amount < 0 && <p>{t.negative}</p>}
-              {amount > 0 && isTooSmall && <p>{t.minimum(formatMoney(minimum_payout))}</p>}
-              {!isTooSmall && next_payout_at && <p>{t.next(formatDate(next_payout_at))}</p>}
+              {amount > 0 && isTooSmall && <p>{t.minimum({ amount: formatMoney(minimum_payout) })}</p>}
+              {!isTooSmall && next_payout_at && <p>{t.next({ date: formatDate(next_payout_at) })}</p>}
               {amounts.pending.amount > 0 && <p className="quiet">{t.pendingHint}</p>}
               {amounts.frozen.amount > 0 && <p className="quiet">{t.frozenHint}</p>}
             </section>
@@ -77,7 +77,7 @@ function Balance() {
 }
 
 function PayoutAccount() {
-  const t = useTexts().payouts;
+  const t = useToolTexts().payouts;
   const navigate = useNavigate();
   const query = useQuery({
     queryKey: ['money', 'account'],
@@ -116,7 +116,7 @@ const testBanks = ['pays', 'delays', 'fails', 'returns'] as const;
 
 /** Takes the place of the provider's onboarding form in the sandbox. */
 function SandboxOnboarding() {
-  const t = useTexts().payouts;
+  const t = useToolTexts().payouts;
   const navigate = useNavigate();
   const choose = useAction(async (behaviour: (typeof testBanks)[number]) => {
     await bodyOf(api.PUT('/v1/sandbox/bank', { body: { behaviour } }));
@@ -146,7 +146,7 @@ function SandboxOnboarding() {
 }
 
 function PayoutList() {
-  const t = useTexts().payouts;
+  const t = useToolTexts().payouts;
   const query = usePages(['money', 'payouts'], (cursor) =>
     bodyOf(api.GET('/v1/me/seller/payouts', { params: { query: { cursor } } })),
   );
@@ -158,7 +158,7 @@ function PayoutList() {
 }
 
 function PayoutRow({ payout }: { payout: Schemas['payout_view'] }) {
-  const t = useTexts().payouts;
+  const t = useToolTexts().payouts;
   const [isOpen, setOpen] = useState(false);
   return (
     <li>
@@ -168,7 +168,7 @@ function PayoutRow({ payout }: { payout: Schemas['payout_view'] }) {
             <strong>{t.payoutStatuses[payout.status]}</strong>
             <span className="quiet">
               {formatDate(payout.created_at)}
-              {payout.arrival_date && ` · ${t.arrival(formatDate(payout.arrival_date))}`}
+              {payout.arrival_date && ` · ${t.arrival({ date: formatDate(payout.arrival_date) })}`}
               {payout.carried_to && ` · ${t.carried}`}
             </span>
           </span>
@@ -182,7 +182,7 @@ function PayoutRow({ payout }: { payout: Schemas['payout_view'] }) {
 }
 
 function PayoutItems({ id }: { id: string }) {
-  const t = useTexts().payouts;
+  const t = useToolTexts().payouts;
   const query = usePages(['money', id], (cursor) =>
     bodyOf(api.GET('/v1/payouts/{id}/items', { params: { path: { id }, query: { cursor } } })),
   );
@@ -209,7 +209,7 @@ function PayoutItems({ id }: { id: string }) {
 }
 
 function EarningList() {
-  const t = useTexts().payouts;
+  const t = useToolTexts().payouts;
   const query = usePages(['money', 'earnings'], (cursor) =>
     bodyOf(api.GET('/v1/me/seller/earnings', { params: { query: { cursor } } })),
   );
@@ -224,7 +224,7 @@ function EarningList() {
               </strong>
               <span className="quiet">
                 {t.earningStatuses[earning.status]} · {formatDate(earning.created_at)} ·{' '}
-                {t.commission(formatMoney(earning.commission))}
+                {t.commission({ amount: formatMoney(earning.commission) })}
               </span>
             </span>
             <strong>{formatMoney(earning.amount)}</strong>
@@ -236,7 +236,7 @@ function EarningList() {
 }
 
 function OrderTitle({ id }: { id: string }) {
-  const t = useTexts();
+  const t = useToolTexts();
   const [first, ...others] = useQuery(orderQuery(id)).data?.lines ?? [];
-  return `${first?.title ?? t.payouts.sale}${others.length > 0 ? ` ${t.orders.andMore(others.length)}` : ''}`;
+  return `${first?.title ?? t.payouts.sale}${others.length > 0 ? ` ${t.orders.andMore({ count: others.length })}` : ''}`;
 }

@@ -9,7 +9,8 @@ import { useParams } from 'react-router-dom';
 import { api, bodyOf, serverNow } from '../api/client';
 import type { Campaign, CampaignSettings } from '../api/types';
 import { formatDate, formatMoney } from '../texts/format';
-import { currentLanguage, useTexts } from '../texts/language';
+import { currentLanguage } from '../texts/language';
+import { useToolTexts } from '../texts/tool_texts';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { CampaignForm, useCampaignName } from './campaign_form';
@@ -26,7 +27,7 @@ const dayMs = 86_400_000;
 const [daysMin, daysMax] = [7, 31];
 
 export default function CampaignPage() {
-  const t = useTexts();
+  const t = useToolTexts();
   const params = { path: { id: useParams().id! } };
   const query = useQuery({
     queryKey: ['campaign', params],
@@ -54,7 +55,7 @@ export default function CampaignPage() {
             <div className="toolbar">
               <p className="campaign-status" role="status">
                 <strong>{t.ads.statuses[campaign.status]}</strong> ·{' '}
-                {t.ads.spentOf(formatMoney(campaign.spent), formatMoney(campaign.budget))}
+                {t.ads.spentOf({ spent: formatMoney(campaign.spent), budget: formatMoney(campaign.budget) })}
               </p>
               {actions
                 .filter((one) => campaign.allowed_actions.includes(one))
@@ -87,7 +88,7 @@ export default function CampaignPage() {
 
 /** The totals choose the figure that the bars show. Screen readers read the bars as a list. */
 function Plot({ campaign }: { campaign: Campaign }) {
-  const t = useTexts().ads;
+  const t = useToolTexts().ads;
   const [shown, setShown] = useState<Figure>('impressions');
   const params = { path: { id: campaign.id }, query: { limit: daysMax } };
   const query = useQuery({
@@ -121,9 +122,9 @@ function Plot({ campaign }: { campaign: Campaign }) {
       <ProblemNote error={query.error} />
       <p className="plot-axis" aria-hidden="true">
         <span>{format(highest)}</span>
-        <span>{t.byDay(t.figures[shown])}</span>
+        <span>{t.byDay({ figure: t.figures[shown] })}</span>
       </p>
-      <ol aria-label={t.byDay(t.figures[shown])}>
+      <ol aria-label={t.byDay({ figure: t.figures[shown] })}>
         {days.map(({ name, value }) => (
           <li key={name} title={`${name}: ${format(value)}`} style={{ height: `${(100 * value) / highest}%` }}>
             <span className="hidden">{`${name}: ${format(value)}`}</span>

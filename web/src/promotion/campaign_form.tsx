@@ -5,7 +5,7 @@ import { api, bodyOf, Problem } from '../api/client';
 import { listingQuery } from '../api/queries';
 import type { Campaign, CampaignSettings } from '../api/types';
 import { endOfDay, moneyForField } from '../texts/format';
-import { useTexts } from '../texts/language';
+import { useToolTexts } from '../texts/tool_texts';
 import { Checkbox } from '../ui/forms/checkbox';
 import { Field, Form } from '../ui/forms/form';
 import { moneyIn } from '../ui/forms/money_field';
@@ -18,9 +18,9 @@ const useListings = (ids: string[]) =>
 
 /** A campaign is named after its first listing. */
 export function useCampaignName(ids: string[] = []) {
-  const t = useTexts();
+  const t = useToolTexts();
   const title = useListings(ids.slice(0, 1))[0]?.title ?? t.ads.campaign;
-  return ids.length > 1 ? `${title} ${t.orders.andMore(ids.length - 1)}` : title;
+  return ids.length > 1 ? `${title} ${t.orders.andMore({ count: ids.length - 1 })}` : title;
 }
 
 /** The Swedish format is that of a date field. */
@@ -34,7 +34,7 @@ interface Props {
 }
 
 export function CampaignForm({ saved, currency, submit, onSubmit }: Props) {
-  const t = useTexts();
+  const t = useToolTexts();
   const chosen = saved?.listing_ids ?? [];
   const onSale = usePages(['my listings', 'to advertise'], (cursor) =>
     bodyOf(api.GET('/v1/me/listings', { params: { query: { status: 'published', limit: 100, cursor } } })),

@@ -2,22 +2,21 @@
 import '../ui/account.css';
 import './campaign.css';
 
-import { useQuery } from '@tanstack/react-query';
 import { Link, useNavigate } from 'react-router-dom';
 
 import { api, bodyOf, keyed } from '../api/client';
-import { categoriesQuery } from '../api/queries';
 import type { Campaign, CampaignSettings } from '../api/types';
+import { useStorefront } from '../market/storefront';
 import { formatMoney } from '../texts/format';
-import { useTexts } from '../texts/language';
+import { useToolTexts } from '../texts/tool_texts';
 import { CampaignForm, useCampaignName } from './campaign_form';
-import { BackLink, Load, Page } from '../ui/page';
+import { BackLink, Page } from '../ui/page';
 import { Rows, usePages } from '../ui/rows';
 
 export default function Campaigns() {
-  const t = useTexts();
+  const t = useToolTexts();
   const navigate = useNavigate();
-  const market = useQuery(categoriesQuery);
+  const { currency } = useStorefront();
   const query = usePages(['campaigns'], (cursor) =>
     bodyOf(api.GET('/v1/campaigns', { params: { query: { cursor } } })),
   );
@@ -35,16 +34,14 @@ export default function Campaigns() {
       </Rows>
       <section aria-labelledby="new-campaign">
         <h2 id="new-campaign">{t.ads.new}</h2>
-        <Load query={market}>
-          {({ currency }) => <CampaignForm currency={currency} submit={t.ads.actions.start} onSubmit={start} />}
-        </Load>
+        <CampaignForm currency={currency} submit={t.ads.actions.start} onSubmit={start} />
       </section>
     </Page>
   );
 }
 
 function CampaignRow({ campaign }: { campaign: Campaign }) {
-  const t = useTexts().ads;
+  const t = useToolTexts().ads;
   return (
     <li>
       <Link className="row" to={`/sell/campaigns/${campaign.id}`}>
@@ -52,7 +49,7 @@ function CampaignRow({ campaign }: { campaign: Campaign }) {
           <strong>{useCampaignName(campaign.listing_ids)}</strong>
           <span className="quiet">
             {t.statuses[campaign.status]} · {t.figures.clicks}: {campaign.clicks} ·{' '}
-            {t.spentOf(formatMoney(campaign.spent), formatMoney(campaign.budget))}
+            {t.spentOf({ spent: formatMoney(campaign.spent), budget: formatMoney(campaign.budget) })}
           </span>
         </span>
       </Link>

@@ -30,7 +30,7 @@ export default function OwnCase() {
                 <Field
                   name="text"
                   label={t.appealText}
-                  hint={t.appealHint(formatDate(shown.appeal_until))}
+                  hint={t.appealHint({ day: formatDate(shown.appeal_until) })}
                   rows={3}
                   maxLength={1000}
                   isRequired

@@ -6,7 +6,7 @@ import { Link } from 'react-router-dom';
 import { api, bodyOf } from '../api/client';
 import type { Case } from '../api/types';
 import { formatRecent } from '../texts/format';
-import { useTexts } from '../texts/language';
+import { textOf, useTexts } from '../texts/language';
 import { Rows, usePages } from '../ui/rows';
 
 export function CaseFacts({ shown }: { shown: Case }) {
@@ -16,7 +16,7 @@ export function CaseFacts({ shown }: { shown: Case }) {
     <>
       <p className="quiet">
         {target.link ? <Link to={target.link}>{t.kinds[target.kind]}</Link> : t.kinds[target.kind]} ·{' '}
-        {t.statuses[shown.status]} · {formatRecent(shown.changed_at)}
+        {textOf(t.statuses, shown.status)} · {formatRecent(shown.changed_at)}
       </p>
       <blockquote className="case-quote written">
         {evidence.picture_url && <img src={evidence.picture_url} alt={t.kinds.picture} />}
@@ -27,7 +27,7 @@ export function CaseFacts({ shown }: { shown: Case }) {
       {shown.reports.map(({ reporter, reason, note }) => (
         <Statement
           key={reporter.id}
-          title={`${t.reportedBy(reporter.display_name)}: ${t.policies[reason]}`}
+          title={`${t.reportedBy({ name: reporter.display_name })}: ${t.policies[reason]}`}
           text={note}
         />
       ))}
@@ -38,7 +38,7 @@ export function CaseFacts({ shown }: { shown: Case }) {
         />
       )}
       {shown.appeal_text && <Statement title={t.appeal} text={shown.appeal_text} />}
-      {appeal_ruling && <Statement title={t.statuses[shown.status]!} text={appeal_ruling.note} />}
+      {appeal_ruling && <Statement title={textOf(t.statuses, shown.status)!} text={appeal_ruling.note} />}
     </>
   );
 }

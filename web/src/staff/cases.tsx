@@ -6,7 +6,7 @@ import { Link } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
 import { formatRecent } from '../texts/format';
-import { useTexts } from '../texts/language';
+import { textOf, useTexts } from '../texts/language';
 import { BlockButton, blocksQuery } from '../ui/moderation';
 import { BackLink, Load, Page } from '../ui/page';
 import { Rows, usePages } from '../ui/rows';
@@ -50,7 +50,7 @@ export default function Cases() {
                 <span className="case-row">
                   <strong>{evidence.text || t.kinds[target.kind]}</strong>
                   <span className="quiet">
-                    {t.kinds[target.kind]} · {t.statuses[status]} · {formatRecent(changed_at)}
+                    {t.kinds[target.kind]} · {textOf(t.statuses, status)} · {formatRecent(changed_at)}
                   </span>
                 </span>
               </Link>

@@ -5,7 +5,7 @@ import { api, bodyOf, keyed, Problem } from '../api/client';
 import { queryClient, reload, useMe } from '../api/queries';
 import type { components } from '../api/schema';
 import { formatMoney } from '../texts/format';
-import { useTexts } from '../texts/language';
+import { useToolTexts } from '../texts/tool_texts';
 import { choicesOf, formatMoment, useFilter } from '../ui/access';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
@@ -32,7 +32,7 @@ const orderOfSubject = (subject: string) => ({
 });
 
 export default function StaffApprovals() {
-  const { approvals: t, staff } = useTexts();
+  const { approvals: t, staff } = useToolTexts();
   const [status, statuses] = useFilter('status', t.lists);
   const requests = usePages(
     ['approvals', status],
@@ -56,7 +56,7 @@ export default function StaffApprovals() {
 }
 
 function Row({ id, status, operation, outcome, amount, subject_id, requested_by, decided_by, ...more }: Approval) {
-  const texts = useTexts();
+  const texts = useToolTexts();
   const t = texts.approvals;
   const isOwn = useMe()!.id === requested_by.id;
   const order = useQuery(orderOfSubject(subject_id)).data;
@@ -104,7 +104,7 @@ function Row({ id, status, operation, outcome, amount, subject_id, requested_by,
 }
 
 function NewRequest() {
-  const { approvals: t, staff, disputes } = useTexts();
+  const { approvals: t, staff, disputes } = useToolTexts();
   const { resolve_dispute, ...others } = t.operations;
   const choices = [
     ...choicesOf(others),

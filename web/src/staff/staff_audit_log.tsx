@@ -3,14 +3,14 @@ import { useQuery } from '@tanstack/react-query';
 import { Link, useSearchParams } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
-import { useTexts } from '../texts/language';
+import { useToolTexts } from '../texts/tool_texts';
 import { formatMoment, useFilter } from '../ui/access';
 import { Field, Form } from '../ui/forms/form';
 import { Rows, usePages } from '../ui/rows';
 import { StaffPage } from '../ui/staff';
 
 export default function StaffAuditLog() {
-  const t = useTexts().staff;
+  const t = useToolTexts().staff;
   const [search, setSearch] = useSearchParams();
   const about = search.get('about') || undefined;
   const [topic, topics] = useFilter('topic', t.topics);

@@ -5,7 +5,7 @@ import { Link } from 'react-router-dom';
 
 import { api, bodyOf, keyed, Problem } from '../api/client';
 import type { Case, Policy } from '../api/types';
-import { useTexts } from '../texts/language';
+import { useToolTexts } from '../texts/tool_texts';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { CaseFacts } from './case_parts';
@@ -45,7 +45,7 @@ async function claimNext(skipped: Set<string>): Promise<Case | null> {
 }
 
 export default function CaseDesk() {
-  const t = useTexts().moderation;
+  const t = useToolTexts().moderation;
   const [skipped] = useState(() => new Set<string>());
   // The shown case never changes by itself: a key must not decide a case that the moderator has not read.
   const query = useQuery({
@@ -80,7 +80,7 @@ export default function CaseDesk() {
 }
 
 function ClaimedCase({ shown, onSkip, onDone }: { shown: Case; onSkip: () => void; onDone: () => Promise<unknown> }) {
-  const t = useTexts().moderation;
+  const t = useToolTexts().moderation;
   const desk = useRef<HTMLElement>(null);
   const policies = Object.keys(t.policies) as Policy[];
   const [policy, setPolicy] = useState<Policy>(shown.ruling?.policy_ref ?? shown.reports.at(-1)?.reason ?? 'other');

@@ -2,7 +2,7 @@
 import { Link, useNavigate } from 'react-router-dom';
 
 import { api, bodyOf, Problem } from '../api/client';
-import { useTexts } from '../texts/language';
+import { useToolTexts } from '../texts/tool_texts';
 import { useFilter } from '../ui/access';
 import { Avatar } from '../ui/avatar';
 import { Field, Form } from '../ui/forms/form';
@@ -17,7 +17,7 @@ async function findId(typed: string) {
 }
 
 export default function StaffPeople() {
-  const t = useTexts().staff;
+  const t = useToolTexts().staff;
   const navigate = useNavigate();
   const [group, groups] = useFilter('group', t.groups);
   const people = usePages(['staff people', group], (cursor) =>

@@ -6,7 +6,7 @@ import { api, bodyOf } from '../api/client';
 import { reload, useMe } from '../api/queries';
 import type { components } from '../api/schema';
 import { startActing } from '../api/session';
-import { useTexts } from '../texts/language';
+import { useToolTexts } from '../texts/tool_texts';
 import { Checkboxes, choicesOf, formatMoment } from '../ui/access';
 import { Button } from '../ui/button';
 import { Form } from '../ui/forms/form';
@@ -18,7 +18,7 @@ import { StaffPage, staffRoles, useHasRole } from '../ui/staff';
 type Account = components['schemas']['user_view'];
 
 export default function StaffPerson() {
-  const t = useTexts().staff;
+  const t = useToolTexts().staff;
   const id = useParams().id!;
   const me = useMe()!;
   const hasRole = useHasRole();
@@ -38,7 +38,7 @@ export default function StaffPerson() {
                 {account.standing_reason && `: ${t.reasons[account.standing_reason]}`}
               </strong>
               <p>
-                {account.email} · {t.since(formatMoment(account.created_at))}
+                {account.email} · {t.since({ time: formatMoment(account.created_at) })}
               </p>
               <div className="buttons">
                 <Link className="button" to={`/people/${id}`}>
@@ -64,7 +64,7 @@ export default function StaffPerson() {
 }
 
 function Standing({ id, standing, standing_reason }: Account) {
-  const t = useTexts().staff;
+  const t = useToolTexts().staff;
   async function change({ reason, ban }: Record<string, string>) {
     const params = { path: { id } };
     const body = { reason: reason as keyof typeof t.reasons };
@@ -105,7 +105,7 @@ function Standing({ id, standing, standing_reason }: Account) {
 }
 
 function ActAs({ id, display_name }: Account) {
-  const t = useTexts().staff;
+  const t = useToolTexts().staff;
   const start = async () =>
     startActing(
       (await bodyOf(api.POST('/v1/admin/users/{id}/login-as', { params: { path: { id } }, body: {} }))).secret,
@@ -113,7 +113,7 @@ function ActAs({ id, display_name }: Account) {
   return (
     <section aria-labelledby="act-as">
       <h2 id="act-as">{t.roleNames.support}</h2>
-      <Form submit={t.actAs(display_name)} isSecondary onSubmit={start}>
+      <Form submit={t.actAs({ name: display_name })} isSecondary onSubmit={start}>
         <p className="quiet">{t.actAsHint}</p>
       </Form>
     </section>
@@ -121,7 +121,7 @@ function ActAs({ id, display_name }: Account) {
 }
 
 function Roles({ id, roles }: Account) {
-  const { staff: t, actions, account } = useTexts();
+  const { staff: t, actions, account } = useToolTexts();
   async function save(checked: Record<string, string>) {
     const body = { roles: staffRoles.filter((role) => checked[role]) };
     await bodyOf(api.PUT('/v1/admin/users/{id}/roles', { params: { path: { id } }, body }));

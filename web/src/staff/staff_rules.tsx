@@ -7,7 +7,7 @@ import { useState } from 'react';
 import { api, bodyOf, keyed } from '../api/client';
 import { reload } from '../api/queries';
 import type { Rule } from '../api/types';
-import { useTexts } from '../texts/language';
+import { useToolTexts } from '../texts/tool_texts';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { Field, Form } from '../ui/forms/form';
@@ -17,7 +17,7 @@ import { ProblemNote } from '../ui/problem';
 import { StaffPage } from '../ui/staff';
 
 export default function Rules() {
-  const { moderation: t, actions } = useTexts();
+  const { moderation: t, actions } = useToolTexts();
   const query = useQuery({ queryKey: ['rules'], queryFn: () => bodyOf(api.GET('/v1/admin/rules')) });
   const [edited, setEdited] = useState<Partial<Rule>>();
   const remove = useAction(async (id: string) => {
@@ -66,7 +66,7 @@ export default function Rules() {
 }
 
 function RuleForm({ rule, onClose }: { rule: Partial<Rule>; onClose: () => void }) {
-  const { moderation: t, actions } = useTexts();
+  const { moderation: t, actions } = useToolTexts();
   const [type, setType] = useState(rule.type ?? 'words');
   const kinds = Object.keys(t.kinds) as Rule['applies_to'];
   async function save({ name = '', action, values = '', per_hour, ...checked }: Record<string, string>) {

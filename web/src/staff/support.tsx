@@ -34,7 +34,7 @@ export default function Support() {
     <Page title={t.contact} width="narrow">
       <Form submit={t.send} onSubmit={send}>
         <Field name="subject" label={t.subject} maxLength={120} isRequired />
-        <Field name="text" label={t.question} hint={t.attached(page)} rows={5} maxLength={2000} isRequired />
+        <Field name="text" label={t.question} hint={t.attached({ page })} rows={5} maxLength={2000} isRequired />
       </Form>
       <section>
         <h2>{t.yours}</h2>

@@ -7,7 +7,7 @@ import { api, bodyOf, keyed } from '../api/client';
 import { reload } from '../api/queries';
 import type { SupportTicket } from '../api/types';
 import { formatRecent } from '../texts/format';
-import { useTexts } from '../texts/language';
+import { textOf, useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { Field, Form } from '../ui/forms/form';
@@ -19,7 +19,7 @@ export function TicketSummary({ ticket }: { ticket: SupportTicket }) {
     <span className="case-row">
       <strong>{ticket.subject}</strong>
       <span className="quiet">
-        {ticket.user.display_name} · {t.statuses[ticket.status]} · {formatRecent(ticket.changed_at)}
+        {ticket.user.display_name} · {textOf(t.statuses, ticket.status)} · {formatRecent(ticket.changed_at)}
       </span>
     </span>
   );
@@ -47,7 +47,7 @@ export function TicketThread({ ticket, isStaff }: { ticket: SupportTicket; isSta
         {isStaff ? (
           <Link to={`/staff/people/${user.id}`}>{user.display_name || user.id}</Link>
         ) : (
-          t.statuses[ticket.status]
+          textOf(t.statuses, ticket.status)
         )}
         {context?.page && (
           <>

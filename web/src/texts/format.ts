@@ -6,24 +6,34 @@ export interface Money {
   currency: string;
 }
 
-function currencyFormat(currency: string, options: Intl.NumberFormatOptions = {}) {
-  return new Intl.NumberFormat(currentLanguage(), { style: 'currency', currency, ...options });
+const withoutDecimals = 'BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX VND VUV XAF XOF XPF'.split(' ');
+const withThreeDecimals = 'BHD IQD JOD KWD LYD OMR TND'.split(' ');
+
+/** The decimals of ISO 4217, which the server counts in (base/money.cpp). Intl has fewer for some, such as HUF. */
+export function digitsOf(currency: string): number {
+  if (withoutDecimals.includes(currency)) return 0;
+  return withThreeDecimals.includes(currency) ? 3 : 2;
 }
-const digitsOf = (currency: string) => currencyFormat(currency).resolvedOptions().maximumFractionDigits ?? 2;
 
 /** "€45.00"; for price stickers "€45". */
 export function formatMoney({ amount, currency }: Money, form: 'full' | 'short' = 'full'): string {
   const value = amount / 10 ** digitsOf(currency);
-  const isWhole = form === 'short' && Number.isInteger(value);
-  return currencyFormat(currency, isWhole ? { minimumFractionDigits: 0 } : {}).format(value);
+  const digits = form === 'short' && Number.isInteger(value) ? 0 : digitsOf(currency);
+  return new Intl.NumberFormat(currentLanguage(), {
+    style: 'currency',
+    currency,
+    minimumFractionDigits: digits,
+    maximumFractionDigits: digits,
+  }).format(value);
 }
 
 /** Reads an amount as people type it: "12.50", "12,50", "1.250,00", "1250 €". Returns undefined if it is none. */
 export function parseMoney(typed: string, currency: string): Money | undefined {
   const text = typed.replace(/[^\d.,]/g, '');
   if (!/\d/.test(text) || /-/.test(typed)) return undefined;
-  // The last separator starts the decimals unless three digits follow it.
-  const [, whole = '', decimals = ''] = text.match(/^(.*?)(?:[.,](\d{0,2}))?$/) ?? [];
+  // The last separator starts the decimals, unless three digits follow it and the currency has fewer.
+  const form = digitsOf(currency) === 3 ? /^(.*?)(?:[.,](\d{0,3}))?$/ : /^(.*?)(?:[.,](\d{0,2}))?$/;
+  const [, whole = '', decimals = ''] = text.match(form) ?? [];
   const value = Number(`${whole.replace(/[.,]/g, '')}.${decimals}`);
   return Number.isFinite(value) ? { amount: Math.round(value * 10 ** digitsOf(currency)), currency } : undefined;
 }
@@ -32,6 +42,7 @@ export function parseMoney(typed: string, currency: string): Money | undefined {
 export function moneyForField({ amount, currency }: Money): string {
   const digits = digitsOf(currency);
   return new Intl.NumberFormat(currentLanguage(), {
+    numberingSystem: 'latn', // the digits that `parseMoney` reads
     useGrouping: false,
     minimumFractionDigits: amount % 10 ** digits ? digits : 0,
   }).format(amount / 10 ** digits);

@@ -13,7 +13,7 @@ import { Button } from '../ui/button';
 import { Field, Form } from '../ui/forms/form';
 import { LinePicture } from '../ui/line_picture';
 import { Load, Message, Page } from '../ui/page';
-import { ProblemNote } from '../ui/problem';
+import { ProblemNote, saleRefusalText } from '../ui/problem';
 import { Stepper } from '../ui/forms/stepper';
 import { Totals } from './totals';
 
@@ -67,7 +67,7 @@ function FilledCart({ cart }: { cart: Cart }) {
     <div className="two-columns">
       <div>
         {sellers.map(([id, seller]) => (
-          <section key={id} className="cart-seller" aria-label={t.cart.from(seller.display_name)}>
+          <section key={id} className="cart-seller" aria-label={t.cart.from({ name: seller.display_name })}>
             <h2>
               <Link to={`/people/${id}`}>{seller.display_name}</Link>
             </h2>
@@ -84,7 +84,7 @@ function FilledCart({ cart }: { cart: Cart }) {
       <aside className="summary">
         <Totals totals={cart.totals} coupons={cart.coupons} />
         <p className="quiet">{t.cart.shippingLater}</p>
-        {cart.problems.length > 0 && <p className="quiet">{t.cart.solveFirst(cart.problems.length)}</p>}
+        {cart.problems.length > 0 && <p className="quiet">{t.cart.solveFirst({ count: cart.problems.length })}</p>}
         <Button
           kind="primary"
           isDisabled={cart.problems.length > 0}
@@ -122,7 +122,7 @@ function Coupons({ cart }: { cart: Cart }) {
             <strong>{code}</strong>
             {amount.amount === 0 && <span className="quiet">{t.coupons.reasons.not_applicable}</span>}
           </span>
-          <Button kind="plain" aria-label={t.cart.removeNamed(code)} onPress={() => remove.run(code)}>
+          <Button kind="plain" aria-label={t.cart.removeNamed({ title: code })} onPress={() => remove.run(code)}>
             {t.actions.remove}
           </Button>
         </div>
@@ -151,13 +151,13 @@ function Line({ cart, line, isSaved }: { cart: Cart; line: CartLine; isSaved?: b
       <LinePicture id={line.listing_id} />
       <div className="line-text">
         <Link to={`/listings/${line.listing_id}`}>{line.title}</Link>
-        <span className="quiet">{t.cart.each(formatMoney(line.unit_price))}</span>
+        <span className="quiet">{t.cart.each({ price: formatMoney(line.buyer_unit_price) })}</span>
       </div>
-      <strong className="line-total">{formatMoney(line.line_total)}</strong>
+      <strong className="line-total">{formatMoney(line.buyer_line_total)}</strong>
       <div className="line-actions">
         {!isSaved && (
           <Stepper
-            label={t.cart.quantityOf(line.title)}
+            label={t.cart.quantityOf({ title: line.title })}
             value={change.isPending ? (change.input?.quantity ?? line.quantity) : line.quantity}
             max={999}
             isPending={change.isPending}
@@ -169,7 +169,7 @@ function Line({ cart, line, isSaved }: { cart: Cart; line: CartLine; isSaved?: b
         </Button>
         <Button
           kind="plain"
-          aria-label={t.cart.removeNamed(line.title)}
+          aria-label={t.cart.removeNamed({ title: line.title })}
           onPress={() => remove.run()}
           isPending={remove.isPending}
         >
@@ -198,15 +198,25 @@ interface LineProblemProps {
   remove: () => void;
 }
 
+interface ProblemMeta {
+  available?: number;
+  /** The seller's new price. */
+  new?: Money;
+  old_buyer_price?: Money;
+  new_buyer_price?: Money;
+  reason?: string;
+}
+
 function LineProblem({ problem, pending, change, remove }: LineProblemProps) {
   const t = useTexts();
-  const { available = 0, old, new: price } = problem.meta as { available?: number; old?: Money; new?: Money };
+  const meta = problem.meta as ProblemMeta;
+  const { available = 0, old_buyer_price: old, new_buyer_price: price } = meta;
   if (problem.code === 'price_changed' && price && old) {
     return (
       <ProblemNote>
-        <p>{t.cart.newPrice(formatMoney(old), formatMoney(price))}</p>
-        <Button isPending={!!pending?.unit_price} onPress={() => change({ unit_price: price })}>
-          {t.cart.acceptPrice(formatMoney(price))}
+        <p>{t.cart.newPrice({ old: formatMoney(old), price: formatMoney(price) })}</p>
+        <Button isPending={!!pending?.unit_price} onPress={() => change({ unit_price: meta.new })}>
+          {t.cart.acceptPrice({ price: formatMoney(price) })}
         </Button>
       </ProblemNote>
     );
@@ -214,16 +224,20 @@ function LineProblem({ problem, pending, change, remove }: LineProblemProps) {
   if (problem.code === 'insufficient_stock' && available > 0) {
     return (
       <ProblemNote>
-        <p>{t.cart.onlyLeft(available)}</p>
+        <p>{t.cart.onlyLeft({ count: available })}</p>
         <Button isPending={!!pending?.quantity} onPress={() => change({ quantity: available })}>
-          {t.cart.take(available)}
+          {t.cart.take({ count: available })}
         </Button>
       </ProblemNote>
     );
   }
   return (
     <ProblemNote>
-      <p>{problem.code === 'currency_mismatch' ? t.problems.currency_mismatch : t.cart.notOnSale}</p>
+      <p>
+        {problem.code === 'currency_mismatch'
+          ? t.problems.currency_mismatch
+          : (saleRefusalText(t, meta.reason) ?? t.cart.notOnSale)}
+      </p>
       <Button onPress={remove}>{t.actions.remove}</Button>
     </ProblemNote>
   );

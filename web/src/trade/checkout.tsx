@@ -248,7 +248,11 @@ function Payment({ checkout, isPending: isPaying, error, onPay }: PaymentProps) 
         </ProblemNote>
       )}
       <Button kind="primary" isDisabled={!isReady || (needsCard && !card)} isPending={isPending} onPress={pay}>
-        {isPending ? t.checkout.paying : isFree ? t.checkout.take : t.checkout.pay(formatMoney(checkout.totals.total))}
+        {isPending
+          ? t.checkout.paying
+          : isFree
+            ? t.checkout.take
+            : t.checkout.pay({ price: formatMoney(checkout.totals.total) })}
       </Button>
     </>
   );
@@ -259,10 +263,15 @@ function Bought({ checkout }: { checkout: Checkout }) {
   const [first, ...others] = checkout.order_ids;
   return (
     <div role="status">
-      <Message icon="check" title={t.checkout.thanks} text={t.checkout.thanksText(checkout.order_ids.length)} isHeading>
+      <Message
+        icon="check"
+        title={t.checkout.thanks}
+        text={t.checkout.thanksText({ count: checkout.order_ids.length })}
+        isHeading
+      >
         {first && (
           <Link className="button primary" to={others.length ? '/orders' : `/orders/${first}`}>
-            {t.checkout.toOrders(checkout.order_ids.length)}
+            {t.checkout.toOrders({ count: checkout.order_ids.length })}
           </Link>
         )}
         <Link className="button secondary" to="/">
@@ -322,22 +331,23 @@ function Refused({ checkout, error, onRetry }: { checkout: Checkout; error: Erro
   const t = useTexts();
   const problem = error instanceof Problem ? error : undefined;
   const available = Number(problem?.meta.available ?? 0);
-  const price = problem?.meta.new as { amount: number; currency: string } | undefined;
+  const price = (problem?.meta.new_buyer_price ?? problem?.meta.new) as
+    { amount: number; currency: string } | undefined;
   let text = problemText(t, error);
   let wayOn = <Button onPress={onRetry}>{t.states.tryAgain}</Button>;
   if (problem?.code === 'insufficient_stock') {
-    text = available > 0 ? t.cart.onlyLeft(available) : t.checkout.tooLate;
+    text = available > 0 ? t.cart.onlyLeft({ count: available }) : t.checkout.tooLate;
     wayOn =
       available > 0 ? (
-        <WayOn checkout={checkout} quantity={available} text={t.cart.take(available)} />
+        <WayOn checkout={checkout} quantity={available} text={t.cart.take({ count: available })} />
       ) : (
         <Link className="button primary" to="/">
           {t.actions.browse}
         </Link>
       );
   } else if (problem?.code === 'price_changed' && price) {
-    text = t.checkout.newPrice(formatMoney(price));
-    wayOn = <WayOn checkout={checkout} text={t.cart.acceptPrice(formatMoney(price))} />;
+    text = t.checkout.newPrice({ price: formatMoney(price) });
+    wayOn = <WayOn checkout={checkout} text={t.cart.acceptPrice({ price: formatMoney(price) })} />;
   } else if (problem?.code === 'price_changed') {
     wayOn = <WayOn checkout={checkout} text={t.checkout.again} />;
   } else if (problem && problem.status < 500 && problem.status > 0) {
@@ -371,7 +381,7 @@ function Summary({ checkout }: { checkout: Checkout }) {
                 {line.seller.display_name}
               </span>
             </div>
-            <strong className="line-total">{formatMoney(line.line_total)}</strong>
+            <strong className="line-total">{formatMoney(line.buyer_line_total)}</strong>
           </li>
         ))}
       </ul>

@@ -36,7 +36,7 @@ export function SecondStep({ id, onChange }: { id: string; onChange: () => Promi
           <h2 ref={focus} tabIndex={-1}>
             {t.title}
           </h2>
-          <p>{t.text(formatMoney(amount))}</p>
+          <p>{t.text({ price: formatMoney(amount) })}</p>
           <div className="second-step-actions">
             {action?.url && (
               <a className="button primary" href={action.url}>

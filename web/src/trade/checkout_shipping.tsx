@@ -6,7 +6,9 @@ import { Radio, RadioGroup } from 'react-aria-components/RadioGroup';
 
 import { api, bodyOf } from '../api/client';
 import type { Address, Checkout, CheckoutUpdate } from '../api/types';
-import { countryName, formatMoney } from '../texts/format';
+import { addressInOneLine } from '../market/address_format';
+import { offeredCountries } from '../market/countries';
+import { formatMoney } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { addressesQuery, AddressForm } from '../ui/forms/address_form';
 import { Button } from '../ui/button';
@@ -37,7 +39,9 @@ export function Shipping({ checkout, onChange }: { checkout: Checkout; onChange:
           onChange={(chosen) => mutate({ shipments: [{ seller_id, method: chosen as typeof method }] })}
         >
           <Label>
-            {t.shipping.from(checkout.lines.find((line) => line.seller_id === seller_id)!.seller.display_name)}
+            {t.shipping.from({
+              name: checkout.lines.find((line) => line.seller_id === seller_id)!.seller.display_name,
+            })}
           </Label>
           {options.map((option) => (
             <Radio key={option.method} value={option.method}>
@@ -58,9 +62,11 @@ export function Shipping({ checkout, onChange }: { checkout: Checkout; onChange:
 
 const withoutId = ({ id: _, ...address }: Address) => address;
 
+const inOfferedCountries = (all: Address[]) => all.filter(({ country }) => offeredCountries().includes(country));
+
 function AddressChoice({ checkout, update }: { checkout: Checkout; update: (body: CheckoutUpdate) => void }) {
   const t = useTexts();
-  const query = useQuery(addressesQuery);
+  const query = useQuery({ ...addressesQuery, select: inOfferedCountries });
   const [isAdding, setAdding] = useState(false);
   const suggested = checkout.address ? undefined : query.data?.[0];
   useEffect(() => {
@@ -88,9 +94,7 @@ function AddressChoice({ checkout, update }: { checkout: Checkout; update: (body
               {addresses.map((one) => (
                 <Radio key={one.id} value={JSON.stringify(withoutId(one))}>
                   <strong>{one.name}</strong>
-                  <span className="quiet">
-                    {one.line1}, {one.postal_code} {one.city}, {countryName(one.country)}
-                  </span>
+                  <span className="quiet">{addressInOneLine(one)}</span>
                 </Radio>
               ))}
             </RadioGroup>

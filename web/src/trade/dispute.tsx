@@ -6,9 +6,9 @@ import { Link, useParams } from 'react-router-dom';
 import { api, bodyOf } from '../api/client';
 import { useMe } from '../api/queries';
 import type { Dispute, Remedy, StatementPage } from '../api/types';
-import type { Texts } from '../texts/en';
+import { storefront } from '../market/storefront';
 import { formatMoney } from '../texts/format';
-import { useTexts } from '../texts/language';
+import { type Texts, useTexts } from '../texts/language';
 import { Field, Form } from '../ui/forms/form';
 import { More } from '../ui/more';
 import { amountOf, NextStep, OneOf, type Step } from '../ui/next_step';
@@ -31,7 +31,7 @@ export default function DisputePage() {
 }
 
 const nameOf = (dispute: Dispute, role: string) =>
-  role === 'buyer' || role === 'seller' ? dispute[role].display_name : 'Resale Hub';
+  role === 'buyer' || role === 'seller' ? dispute[role].display_name : storefront().name;
 const remedyText = (t: Texts, { outcome, amount }: Remedy) =>
   t.disputes.outcomes[outcome] + (amount ? `: ${formatMoney(amount)}` : '');
 
@@ -53,7 +53,7 @@ function DisputeDetails({ dispute }: { dispute: Dispute }) {
         >
           {proposal && (
             <p>
-              {t.disputes.proposes(nameOf(dispute, proposal.by))} <strong>{remedyText(t, proposal)}</strong>
+              {t.disputes.proposes({ name: nameOf(dispute, proposal.by) })} <strong>{remedyText(t, proposal)}</strong>
             </p>
           )}
           {resolution && (

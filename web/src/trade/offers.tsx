@@ -1,15 +1,15 @@
 /** The offers that one has made and received, each with what can be done next. */
 import './offers.css';
 
-import { useQueryClient } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { Link, useNavigate } from 'react-router-dom';
 
 import { api, bodyOf, keyed } from '../api/client';
-import { useMe } from '../api/queries';
+import { listingQuery, useMe } from '../api/queries';
 import type { Offer, OfferPage } from '../api/types';
 import { formatDate, formatMoney } from '../texts/format';
-import { useTexts } from '../texts/language';
+import { textOf, useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { LinePicture } from '../ui/line_picture';
@@ -40,10 +40,12 @@ function OfferRow({ offer }: { offer: Offer }) {
   const isBuyer = useMe()?.id === offer.buyer_id;
   const other = (isBuyer ? offer.seller : offer.buyer).display_name;
   const until = formatDate(offer.expires_at, { dateStyle: 'medium', timeStyle: 'short' });
-  let status = t.offers.statuses[offer.status];
-  if (offer.status === 'accepted') status = t.offers.reserved(until);
+  let status = textOf(t.offers.statuses, offer.status);
+  if (offer.status === 'accepted') status = t.offers.reserved({ time: until });
   if (offer.status.startsWith('pending'))
-    status = offer.allowed_actions.includes('accept') ? t.offers.yourTurn(until) : t.offers.theirTurn(other, until);
+    status = offer.allowed_actions.includes('accept')
+      ? t.offers.yourTurn({ time: until })
+      : t.offers.theirTurn({ name: other, time: until });
   return (
     <li className="offer">
       <Link className="row" to={`/listings/${offer.listing_id}`}>
@@ -54,19 +56,28 @@ function OfferRow({ offer }: { offer: Offer }) {
             {offer.title}
           </strong>
           <span className="quiet">
-            {isBuyer ? t.offers.to(other) : t.offers.from(other)}
+            {isBuyer ? t.offers.to({ name: other }) : t.offers.from({ name: other })}
             {offer.round > 1 && ` · ${offer.proposals.map(({ amount }) => formatMoney(amount, 'short')).join(' → ')}`}
           </span>
         </span>
         <span className="offer-price">
           <Price price={offer.amount} />
-          <span className="quiet">{t.offers.instead(formatMoney(offer.list_price, 'short'))}</span>
+          <span className="quiet">{t.offers.instead({ price: formatMoney(offer.list_price, 'short') })}</span>
         </span>
       </Link>
+      <OfferAfterFees offer={offer} isBuyer={isBuyer} />
       <p role="status">{status}</p>
       <OfferActions offer={offer} isBuyer={isBuyer} />
     </li>
   );
+}
+
+function OfferAfterFees({ offer, isBuyer }: { offer: Offer; isBuyer: boolean }) {
+  const t = useTexts().fees;
+  const amount = isBuyer ? offer.buyer_price : offer.seller_gets;
+  if (!amount || (isBuyer && amount.amount === offer.amount.amount)) return null;
+  const [forOne, forEach] = isBuyer ? [t.youPay, t.youPayEach] : [t.youGet, t.youGetEach];
+  return <p className="quiet">{(offer.quantity > 1 ? forEach : forOne)({ amount: formatMoney(amount) })}</p>;
 }
 
 function OfferActions({ offer, isBuyer }: { offer: Offer; isBuyer: boolean }) {
@@ -74,6 +85,7 @@ function OfferActions({ offer, isBuyer }: { offer: Offer; isBuyer: boolean }) {
   const client = useQueryClient();
   const navigate = useNavigate();
   const [isCountering, setCountering] = useState(false);
+  const category = useQuery({ ...listingQuery(offer.listing_id), enabled: isCountering }).data?.category;
   // If-Match: an outdated page must not accept an amount that it has not shown.
   const params = { path: { id: offer.id }, header: { 'If-Match': `"v${offer.version}"` } };
   const reload = () => client.invalidateQueries({ queryKey: ['offers'] });
@@ -90,6 +102,8 @@ function OfferActions({ offer, isBuyer }: { offer: Offer; isBuyer: boolean }) {
   if (isCountering && can('counter')) {
     return (
       <OfferForm
+        role={isBuyer ? 'buyer' : 'seller'}
+        category={category}
         listPrice={offer.list_price}
         onSend={async (amount) => {
           await bodyOf(api.POST('/v1/offers/{id}/counter', { params, body: { amount } }));
@@ -114,7 +128,7 @@ function OfferActions({ offer, isBuyer }: { offer: Offer; isBuyer: boolean }) {
             onPress={() => answer.run('accept')}
             isPending={answer.isPending && answer.input === 'accept'}
           >
-            {t.offers.accept(formatMoney(offer.amount))}
+            {t.offers.accept({ price: formatMoney(offer.amount) })}
           </Button>
         )}
         {can('counter') && <Button onPress={() => setCountering(true)}>{t.offers.counter}</Button>}

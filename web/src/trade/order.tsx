@@ -10,7 +10,7 @@ import { useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { LinePicture } from '../ui/line_picture';
-import { Fact, formatMoment, OrderAddress, OrderTotals } from './order_facts';
+import { Fact, formatMoment, OrderAddress, OrderTotals, pricesOf } from './order_facts';
 import { OrderSteps } from './order_steps';
 import { Load, Loading, Page } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
@@ -44,11 +44,11 @@ function OrderDetails({ order }: { order: Order }) {
               <div className="line-text">
                 <Link to={`/listings/${line.listing_id}`}>{line.title}</Link>
                 <span className="quiet">
-                  {line.quantity} × {formatMoney(line.unit_price)}
-                  {line.refunded_quantity > 0 && ` · ${t.orders.refundedCount(line.refunded_quantity)}`}
+                  {line.quantity} × {formatMoney(pricesOf(line, isSeller).each)}
+                  {line.refunded_quantity > 0 && ` · ${t.orders.refundedCount({ count: line.refunded_quantity })}`}
                 </span>
               </div>
-              <strong className="line-total">{formatMoney(line.line_total)}</strong>
+              <strong className="line-total">{formatMoney(pricesOf(line, isSeller).total)}</strong>
             </li>
           ))}
         </ul>
@@ -66,7 +66,7 @@ function OrderDetails({ order }: { order: Order }) {
           <OrderAddress order={order} />
           <Parcel parcel={order.fulfilment.shipment} />
         </dl>
-        <OrderTotals order={order} />
+        <OrderTotals order={order} isSeller={isSeller} />
         {order.commission && order.earning && (
           <dl className="totals">
             <Fact name={t.orders.commission}>{formatMoney(order.commission)}</Fact>
@@ -76,7 +76,7 @@ function OrderDetails({ order }: { order: Order }) {
           </dl>
         )}
         <Button onPress={() => write.run()} isPending={write.isPending}>
-          {t.orders.writeTo(other.display_name)}
+          {t.orders.writeTo({ name: other.display_name })}
         </Button>
         <ProblemNote error={write.error} />
         <Link className="button plain" to={`/orders/${order.id}/receipt`}>

@@ -3,9 +3,8 @@ import { Link } from 'react-router-dom';
 
 import { api, keyed, Problem } from '../api/client';
 import type { Dispute, Order } from '../api/types';
-import type { Texts } from '../texts/en';
 import { formatMoney } from '../texts/format';
-import { useTexts } from '../texts/language';
+import { type Texts, useTexts } from '../texts/language';
 import { Field } from '../ui/forms/form';
 import { amountOf, NextStep, OneOf, type Step } from '../ui/next_step';
 import { formatMoment } from './order_facts';
@@ -68,7 +67,7 @@ function stepsOf(t: Texts, order: Order): Record<string, Step> {
         <Field
           name="code"
           label={t.orders.code}
-          hint={t.orders.triesLeft(order.fulfilment.pickup_tries_left ?? 0)}
+          hint={t.orders.triesLeft({ count: order.fulfilment.pickup_tries_left ?? 0 })}
           inputMode="numeric"
           pattern="[0-9]{6}"
           autoComplete="off"
@@ -94,7 +93,7 @@ function stepsOf(t: Texts, order: Order): Record<string, Step> {
                 key={id}
                 name={id}
                 label={title}
-                hint={t.orders.howMany(left)}
+                hint={t.orders.howMany({ count: left })}
                 defaultValue={`${left}`}
                 inputMode="numeric"
                 pattern="[0-9]+"
@@ -150,7 +149,7 @@ function stepsOf(t: Texts, order: Order): Record<string, Step> {
         <Field
           name="amount"
           label={t.orders.amount}
-          hint={t.orders.atMost(formatMoney(refundable))}
+          hint={t.orders.atMost({ amount: formatMoney(refundable) })}
           inputMode="decimal"
           isRequired
         />

@@ -3,9 +3,8 @@ import { Link, useSearchParams } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
 import type { Order, OrderPage } from '../api/types';
-import type { Texts } from '../texts/en';
 import { formatDate, formatMoney } from '../texts/format';
-import { useTexts } from '../texts/language';
+import { type Texts, useTexts } from '../texts/language';
 import { LinePicture } from '../ui/line_picture';
 import { Message, Page } from '../ui/page';
 import { Rows, usePages } from '../ui/rows';
@@ -59,14 +58,14 @@ function OrderRow({ order, role }: { order: Order; role: 'buyer' | 'seller' }) {
         <span className="row-text">
           <strong>
             {first!.title}
-            {others.length > 0 && ` ${t.orders.andMore(others.length)}`}
+            {others.length > 0 && ` ${t.orders.andMore({ count: others.length })}`}
           </strong>
           <span className="quiet">
             {other.display_name} · {formatDate(order.placed_at, { day: 'numeric', month: 'short' })}
           </span>
           <span className="quiet">
             {t.orders.statuses[order.status]}
-            {task && <b> · {t.orders.next(t.orders.steps[task].name)}</b>}
+            {task && <b> · {t.orders.next({ step: t.orders.steps[task].name })}</b>}
           </span>
         </span>
         <strong>{formatMoney(order.totals.total)}</strong>

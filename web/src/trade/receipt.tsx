@@ -4,19 +4,29 @@ import './receipt.css';
 import { useQuery } from '@tanstack/react-query';
 import { Link, useParams } from 'react-router-dom';
 
-import { orderQuery } from '../api/queries';
+import { orderQuery, useMe } from '../api/queries';
+import { Brand } from '../market/brand';
 import { formatMoney } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { Button } from '../ui/button';
-import { Fact, formatMoment, OrderAddress, OrderTotals } from './order_facts';
+import { Fact, formatMoment, OrderAddress, OrderTotals, pricesOf } from './order_facts';
 import { Load, Page } from '../ui/page';
 
 export default function Receipt() {
   const t = useTexts();
   const { id = '' } = useParams();
   const query = useQuery(orderQuery(id));
+  const isSeller = useMe()?.id === query.data?.seller_id;
   return (
-    <Page title={t.orders.receipt} width="medium">
+    <Page
+      title={t.orders.receipt}
+      width="medium"
+      above={
+        <div className="receipt-brand">
+          <Brand />
+        </div>
+      }
+    >
       <Load query={query}>
         {(order) => (
           <div className="order-receipt">
@@ -41,14 +51,14 @@ export default function Receipt() {
                   <tr key={line.id}>
                     <td>{line.title}</td>
                     <td>
-                      {line.quantity} × {formatMoney(line.unit_price)}
+                      {line.quantity} × {formatMoney(pricesOf(line, isSeller).each)}
                     </td>
-                    <td>{formatMoney(line.line_total)}</td>
+                    <td>{formatMoney(pricesOf(line, isSeller).total)}</td>
                   </tr>
                 ))}
               </tbody>
             </table>
-            <OrderTotals order={order} />
+            <OrderTotals order={order} isSeller={isSeller} />
             <p className="quiet">{t.orders.receiptNote}</p>
             <div className="buttons">
               <Button kind="primary" onPress={() => print()}>

@@ -1,11 +1,10 @@
 /** The seller's coupons, and a form for a new one. */
 import '../ui/account.css';
 
-import { useQuery } from '@tanstack/react-query';
-
 import { api, bodyOf, Problem } from '../api/client';
-import { categoriesQuery, reloadAccountData } from '../api/queries';
+import { reloadAccountData } from '../api/queries';
 import type { Coupon, CouponPage } from '../api/types';
+import { useStorefront } from '../market/storefront';
 import { endOfDay, formatDate, formatMoney } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
@@ -21,7 +20,7 @@ import { Select } from '../ui/forms/select';
 
 export default function SellCoupons() {
   const t = useTexts();
-  const market = useQuery(categoriesQuery);
+  const { currency } = useStorefront();
   const query = usePages(['coupons'], (cursor): Promise<CouponPage> =>
     bodyOf(api.GET('/v1/me/seller/coupons', { params: { query: { cursor } } })),
   );
@@ -40,7 +39,7 @@ export default function SellCoupons() {
       <More query={query} />
       <section aria-labelledby="new-coupon">
         <h2 id="new-coupon">{t.coupons.new}</h2>
-        <Load query={market}>{({ currency }) => <CouponForm currency={currency} />}</Load>
+        <CouponForm currency={currency} />
       </section>
     </Page>
   );
@@ -54,10 +53,12 @@ function CouponRow({ coupon }: { coupon: Coupon }) {
     reloadAccountData('coupons');
   });
   const facts = [
-    t.coupons.off(amount_off ? formatMoney(amount_off) : `${coupon.percent_off} %`),
-    minimum_spend && t.coupons.from(formatMoney(minimum_spend)),
-    expires_at && t.coupons.until(formatDate(expires_at)),
-    t.coupons.used(coupon.used, coupon.uses_max),
+    t.coupons.off({ amount: amount_off ? formatMoney(amount_off) : `${coupon.percent_off} %` }),
+    minimum_spend && t.coupons.from({ amount: formatMoney(minimum_spend) }),
+    expires_at && t.coupons.until({ day: formatDate(expires_at) }),
+    coupon.uses_max
+      ? t.coupons.usedOf({ count: coupon.used, max: coupon.uses_max })
+      : t.coupons.used({ count: coupon.used }),
   ];
   return (
     <li>

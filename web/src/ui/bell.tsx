@@ -27,7 +27,7 @@ export function Bell() {
     if (type.startsWith('notification.') || interruptions.includes(type)) void reload('notifications');
   });
   return (
-    <Link to="/notifications" className="button round bell" aria-label={t.notifications.bell(unread)}>
+    <Link to="/notifications" className="button round bell" aria-label={t.notifications.bell({ count: unread })}>
       <Icon name="bell" />
       {unread > 0 && <span className="count">{unread > 99 ? '99+' : unread}</span>}
     </Link>

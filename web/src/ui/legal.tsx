@@ -72,18 +72,3 @@ export function ConsentRequest() {
     </aside>
   );
 }
-
-export function LegalFooter() {
-  const t = useTexts().legal;
-  const pages = useQuery(legalQuery).data?.data;
-  if (!pages?.length) return null;
-  return (
-    <footer className="legal-footer">
-      {pages.map(({ page }) => (
-        <Link key={page} to={`/legal/${page}`}>
-          {t.pages[page]}
-        </Link>
-      ))}
-    </footer>
-  );
-}

@@ -2,15 +2,14 @@
 import { Link } from 'react-router-dom';
 
 import type { Hit, Listing } from '../api/types';
+import { cardValues } from '../catalog/fields';
 import { formatMoney, type Money } from '../texts/format';
 import { useTexts } from '../texts/language';
+import { drawingOf } from './drawings';
 import { Photo } from './photo';
 import { useAdReports } from './sponsored';
 import { Rating } from './rating';
 import { Heart } from './wishes';
-
-const drawings = import.meta.glob<string>('../drawings/**/*.svg', { eager: true, query: '?url', import: 'default' });
-const drawingOf = (name: string) => drawings[`../drawings/${name.includes('.') ? 'subcategories/' : ''}${name}.svg`];
 
 /** A number that is always the same for the same listing. */
 function hash(id: string): number {
@@ -28,11 +27,10 @@ interface PictureProps {
 
 /** A listing's first picture, or else the drawing of its category on a colour that belongs to the listing. */
 export function Picture({ category, id, images, sizes = '5rem' }: PictureProps) {
-  const source = drawingOf(category) ?? drawingOf(category.split('.')[0]!) ?? drawingOf('other');
   return (
     <span className={`picture ${tintOf(id)} ${hash(id) % 3 ? '' : 'mirrored'}`}>
       <Photo id={images?.[0]} sizes={sizes}>
-        <img src={source} alt="" width="240" height="240" loading="lazy" />
+        <img src={drawingOf(category)} alt="" width="240" height="240" loading="lazy" />
       </Photo>
     </span>
   );
@@ -43,7 +41,8 @@ export function Price({ price, size = 'small' }: { price: Money; size?: 'small' 
   return <span className={`sticker ${size}`}>{price.amount === 0 ? t.listing.free : formatMoney(price, 'short')}</span>;
 }
 
-type CardListing = Omit<Listing | Hit, 'seller'> & Partial<Omit<Hit, 'published_at' | 'images'>>;
+type CardListing = Omit<Listing | Hit, 'seller'> &
+  Partial<Omit<Hit, 'published_at' | 'images'> & Pick<Listing, 'classified'>>;
 
 export function ListingCard({ listing }: { listing: CardListing }) {
   const t = useTexts();
@@ -51,17 +50,21 @@ export function ListingCard({ listing }: { listing: CardListing }) {
   const adReports = useAdReports(listing.ad_token);
   const marked = snippet.map(({ text, highlighted }, index) => (highlighted ? <mark key={index}>{text}</mark> : text));
   const isTitleMarked = snippet.map(({ text }) => text).join('') === listing.title;
+  const values = cardValues(listing);
+  const isReserved = listing.reserved ?? listing.classified?.mark === 'reserved';
+  const labels = [listing.sponsored && t.ads.sponsored, isReserved && t.classified.states.reserved].filter(Boolean);
   const place = [
-    typeof distance_m === 'number' && t.browse.away(Math.round(distance_m / 1000)),
+    typeof distance_m === 'number' && t.browse.away({ km: Math.round(distance_m / 1000) }),
     listing.location?.place,
   ].filter(Boolean);
   return (
     <li className="card">
       <Link to={`/listings/${listing.id}`} {...adReports}>
-        {listing.sponsored && <span className="sponsored">{t.ads.sponsored}</span>}
+        {labels.length > 0 && <span className="card-label">{labels.join(' · ')}</span>}
         <Picture category={listing.category} id={listing.id} images={listing.images} sizes="18rem" />
-        <Price price={listing.price} />
+        <Price price={listing.buyer_price} />
         <h2>{isTitleMarked ? marked : listing.title}</h2>
+        {values.length > 0 && <p className="card-values">{values.join(' · ')}</p>}
         <p>
           {t.conditions[listing.condition]}
           {listing.seller && ` · ${listing.seller.display_name}`}

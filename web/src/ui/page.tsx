@@ -3,6 +3,7 @@ import { type ReactNode, useEffect, useRef } from 'react';
 import { Link } from 'react-router-dom';
 
 import { Problem } from '../api/client';
+import { useStorefront } from '../market/storefront';
 import { useTexts } from '../texts/language';
 import { Button } from './button';
 import { Icon, type IconName } from './icons';
@@ -21,9 +22,10 @@ interface PageProps {
 }
 
 export function Page({ title, heading, ownHeading, above, width = 'wide', children }: PageProps) {
+  const { name } = useStorefront();
   useEffect(() => {
-    document.title = title === 'Resale Hub' ? title : `${title} · Resale Hub`;
-  }, [title]);
+    document.title = title === name ? title : `${title} · ${name}`;
+  }, [title, name]);
   return (
     <main id="main" className={`page ${width}`}>
       {above}

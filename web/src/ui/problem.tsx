@@ -1,15 +1,20 @@
 import { Problem } from '../api/client';
-import type { Texts } from '../texts/en';
-import { currentLanguage, useTexts } from '../texts/language';
+import { currentLanguage, textOf, type Texts, useTexts } from '../texts/language';
 import { Icon } from './icons';
+
+/** Explains the `meta.reason` with which the settings of the market forbid a purchase. */
+export function saleRefusalText(t: Texts, reason: unknown): string | undefined {
+  if (reason === 'classified_ad') return t.classified.notForCart;
+  if (reason === 'currency_not_allowed') return t.cart.currencyNotAllowed;
+}
 
 /** Our own words for the problems that people meet. The API's English details serve for the others. */
 export function problemText(t: Texts, error: Error): string {
   if (!(error instanceof Problem)) return t.problems.unreachable;
   if (error.code === 'coupon_unavailable')
-    return `${error.meta.coupon_code}: ${t.coupons.reasons[String(error.meta.reason)]}`;
+    return `${error.meta.coupon_code}: ${textOf(t.coupons.reasons, String(error.meta.reason))}`;
   if (error.code === 'signup_denied') return t.security.denied[error.meta.reason as keyof typeof t.security.denied];
-  const own = (t.problems as Record<string, string>)[error.code];
+  const own = saleRefusalText(t, error.meta.reason) ?? textOf(t.problems, error.code);
   return own ?? (currentLanguage() === 'en' && error.detail ? error.detail : t.problems.internal);
 }
 

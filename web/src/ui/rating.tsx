@@ -7,7 +7,7 @@ export function Rating({ of }: { of?: Listing['seller']['rating'] }) {
   if (!of) return null;
   const average = of.avg.toLocaleString(currentLanguage(), { minimumFractionDigits: 1, maximumFractionDigits: 1 });
   return (
-    <span role="img" aria-label={t.reviews.rating(average, of.count)}>
+    <span role="img" aria-label={t.reviews.rating({ average, count: of.count })}>
       {` ★\u00a0${average}\u00a0(${of.count})`}
     </span>
   );

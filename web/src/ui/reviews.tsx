@@ -44,15 +44,23 @@ export function OrderReviews({ order, other }: { order: Order; other: string }) 
     <section className="reviews" aria-labelledby="reviews">
       <h2 id="reviews">{t.reviews.title}</h2>
       {deadline && (
-        <p className="quiet">{(data.can_review ? t.reviews.yourTurn : t.reviews.waiting)(other, deadline)}</p>
+        <p className="quiet">
+          {(data.can_review ? t.reviews.yourTurn : t.reviews.waiting)({ name: other, date: deadline })}
+        </p>
       )}
       {data.can_review ? (
         <Form submit={t.reviews.send} onSubmit={submit}>
           <fieldset className="stars">
-            <legend>{t.reviews.question(other)}</legend>
+            <legend>{t.reviews.question({ name: other })}</legend>
             {scale.map((stars) => (
               <label key={stars}>
-                <input type="radio" name="rating" value={stars} aria-label={t.reviews.stars(stars)} required />
+                <input
+                  type="radio"
+                  name="rating"
+                  value={stars}
+                  aria-label={t.reviews.stars({ count: stars })}
+                  required
+                />
                 <Icon name="star" />
               </label>
             ))}
@@ -109,7 +117,7 @@ function ReviewItem({ review }: { review: Review }) {
   }
   return (
     <li className="review">
-      <span className="stars" role="img" aria-label={t.reviews.stars(review.rating)}>
+      <span className="stars" role="img" aria-label={t.reviews.stars({ count: review.rating })}>
         {scale.map((stars) => (
           <span key={stars} className={stars <= review.rating ? 'given' : undefined}>
             <Icon name="star" />
@@ -125,7 +133,7 @@ function ReviewItem({ review }: { review: Review }) {
       {me?.id === author.id ? <ModerationNote status={review.moderation_status} /> : <ReportButton target={id} />}
       {reply?.text && (
         <blockquote>
-          <strong>{t.reviews.replyOf(subject.display_name)}</strong>
+          <strong>{t.reviews.replyOf({ name: subject.display_name })}</strong>
           <p>{reply.text}</p>
           {me?.id === subject.id ? (
             <ModerationNote status={reply.moderation_status} />

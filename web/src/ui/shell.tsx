@@ -3,16 +3,21 @@ import { useIsFetching } from '@tanstack/react-query';
 import { lazy, Suspense, useEffect, useSyncExternalStore } from 'react';
 import { Link, type Location, NavLink, Outlet, ScrollRestoration, useLocation, useNavigation } from 'react-router-dom';
 
-import { api } from '../api/client';
 import { useNeedsProof } from '../api/proof';
 import { useCart, useLiveAccount, useMe, useUnread } from '../api/queries';
 import { sendWaitingMessages } from '../api/outbox';
 import { actingSecret, stopActing } from '../api/session';
-import { chooseLanguage, currentLanguage, languages, useTexts } from '../texts/language';
+import { Brand } from '../market/brand';
+import { Footer } from '../market/footer';
+import { useLook } from '../market/look';
+import { useStorefront } from '../market/storefront';
+import { useTexts } from '../texts/language';
+import { useHasOrders } from '../trade/has_orders';
 import { Bell } from './bell';
 import { Button } from './button';
 import { Icon, type IconName } from './icons';
-import { ConsentRequest, LegalFooter } from './legal';
+import { LanguageSwitch } from './language_switch';
+import { ConsentRequest } from './legal';
 import { Notices } from './notices';
 import { chooseNextScheme, useScheme } from './scheme';
 
@@ -25,6 +30,7 @@ export function Shell() {
   const needsProof = useNeedsProof();
   const t = useTexts();
   const me = useMe();
+  useLook();
   useLiveAccount();
   useEffect(() => {
     if (me) void sendWaitingMessages(me.id);
@@ -36,7 +42,7 @@ export function Shell() {
       </a>
       <header className="top">
         <Link to="/" className="logo">
-          Resale <b>Hub</b>
+          <Brand />
         </Link>
         {me !== undefined && <Navigation />}
         <div className="switches">
@@ -56,7 +62,7 @@ export function Shell() {
       <AccountNote />
       <ConsentRequest />
       <Outlet />
-      <LegalFooter />
+      <Footer />
       <Notices />
       <Suspense>{needsProof && <ProofDialog />}</Suspense>
       <ScrollRestoration getKey={scrollKey} />
@@ -69,18 +75,28 @@ function Navigation() {
   const me = useMe();
   const cart = useCart().data;
   const unread = useUnread();
+  const { has_checkout } = useStorefront();
+  const hasOrders = useHasOrders();
   const { pathname, search } = useLocation();
   const next = pathname.startsWith('/sign') ? '' : `?next=${encodeURIComponent(pathname + search)}`;
   const inCart = cart?.lines.length ?? 0;
-  const cartItem = <Item to="/cart" icon="cart" name={t.nav.cart} count={inCart} countText={t.nav.inCart(inCart)} />;
+  const cartItem = has_checkout && (
+    <Item to="/cart" icon="cart" name={t.nav.cart} count={inCart} countText={t.nav.inCart({ count: inCart })} />
+  );
   return (
     <nav className="main-nav" aria-label={t.nav.label}>
       <Item to="/sell" icon="sell" name={t.nav.sell} />
       {me ? (
         <>
-          <Item to="/messages" icon="messages" name={t.nav.messages} count={unread} countText={t.nav.unread(unread)} />
+          <Item
+            to="/messages"
+            icon="messages"
+            name={t.nav.messages}
+            count={unread}
+            countText={t.nav.unread({ count: unread })}
+          />
           <Item to="/wishlist" icon="heart" name={t.wishes.title} />
-          <Item to="/orders" icon="orders" name={t.nav.orders} />
+          {hasOrders && <Item to="/orders" icon="orders" name={t.nav.orders} />}
           {cartItem}
           <Item to="/account" icon="account" name={t.nav.account} />
         </>
@@ -134,22 +150,6 @@ function SupportLink() {
   );
 }
 
-function LanguageSwitch() {
-  const other = currentLanguage() === 'en' ? 'de' : 'en';
-  const me = useMe();
-  function choose() {
-    void chooseLanguage(other);
-    // E-mails are written in the language of the account.
-    if (me) void api.PATCH('/v1/me', { body: { locale: other } }).catch(() => undefined);
-  }
-  return (
-    <Button kind="round" onPress={choose}>
-      <span lang={other}>
-        {other.toUpperCase()} <span className="hidden">{languages[other]}</span>
-      </span>
-    </Button>
-  );
-}
 function SchemeSwitch() {
   const t = useTexts();
   return (
@@ -195,7 +195,7 @@ function AccountNote() {
   if (!me || (!isActing && me.standing === 'good')) return null;
   return (
     <div role="status" className="account-note">
-      {isActing ? t.acting(me.display_name) : t.suspendedNote}
+      {isActing ? t.acting({ name: me.display_name }) : t.suspendedNote}
       {isActing && (
         <Button kind="plain" onPress={stopActing}>
           {t.stopActing}

@@ -23,6 +23,7 @@ const desks: Desk[] = [
   { path: '/staff/approvals', roles: ['support'], name: (t) => t.staff.approvals },
   { path: '/staff/legal', roles: ['administrator'], name: (t) => t.legal.title },
   { path: '/staff/audit-log', roles: ['administrator'], name: (t) => t.staff.auditLog },
+  { path: '/owner', roles: ['administrator'], name: (t) => t.staff.market },
 ];
 
 /** An administrator has every role. */

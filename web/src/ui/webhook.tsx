@@ -4,7 +4,7 @@ import './webhook.css';
 import { useEffect, useRef } from 'react';
 
 import type { WebhookEndpoint } from '../api/types';
-import { useTexts } from '../texts/language';
+import { useToolTexts } from '../texts/tool_texts';
 import { Button } from './button';
 import { Field, Form } from './forms/form';
 import { notify } from './notices';
@@ -18,7 +18,7 @@ interface EndpointFormProps {
 }
 
 export function EndpointForm({ submit, endpoint, onSubmit }: EndpointFormProps) {
-  const t = useTexts().webhooks;
+  const t = useToolTexts().webhooks;
   return (
     <Form
       submit={submit}
@@ -42,7 +42,7 @@ export function EndpointForm({ submit, endpoint, onSubmit }: EndpointFormProps) 
 
 /** A new secret. It takes the focus, because the API shows it only once. */
 export function Secret({ secret, texts }: { secret: string; texts?: { secret: string; secretOnce: string } }) {
-  const t = { ...useTexts().webhooks, ...texts };
+  const t = { ...useToolTexts().webhooks, ...texts };
   const panel = useRef<HTMLDivElement>(null);
   useEffect(() => panel.current?.focus(), [secret]);
   return (
@@ -57,7 +57,7 @@ export function Secret({ secret, texts }: { secret: string; texts?: { secret: st
 }
 
 export function Status({ status }: { status: string }) {
-  const names: Record<string, string> = useTexts().webhooks.statuses;
+  const names: Record<string, string> = useToolTexts().webhooks.statuses;
   return (
     <span className="webhook-status" data-status={status}>
       {names[status]}

@@ -54,7 +54,7 @@ export function Heart({ listing }: { listing: { id: string; title: string; selle
   if (me && me.id === listing.seller_id) return null;
   return (
     <span className="heart">
-      <Button kind="round" aria-label={t.wishes.heart(listing.title)} aria-pressed={isWished} {...toggle}>
+      <Button kind="round" aria-label={t.wishes.heart({ title: listing.title })} aria-pressed={isWished} {...toggle}>
         <Icon name="heart" />
       </Button>
     </span>

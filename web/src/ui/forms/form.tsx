@@ -9,8 +9,7 @@ import { TextArea } from 'react-aria-components/TextArea';
 import { TextField, type TextFieldProps } from 'react-aria-components/TextField';
 
 import { type FieldProblem, isWeakPassword, Problem } from '../../api/client';
-import type { Texts } from '../../texts/en';
-import { currentLanguage, useTexts } from '../../texts/language';
+import { currentLanguage, type Texts, useTexts } from '../../texts/language';
 import { Button } from '../button';
 import { ProblemNote } from '../problem';
 
@@ -24,11 +23,11 @@ function fieldText(t: Texts, field: string, problem: FieldProblem): string {
   return own[code] ?? t.fieldProblems.validation_failed;
 }
 
-/** The problems by field: "/price/amount" belongs to the field "price". */
+/** The problems by field: "/price/amount" belongs to the field "price", "/fields/size" to "fields/size". */
 function problemsByField(t: Texts, errors: FieldProblem[]): Record<string, string> {
   return Object.fromEntries(
     errors.map((one) => {
-      const field = one.pointer.split('/')[1] ?? '';
+      const field = one.pointer.match(/^\/((?:fields\/)?[^/]*)/)?.[1] ?? '';
       return [field, fieldText(t, field, one)];
     }),
   );

@@ -1,3 +1,4 @@
+import type { CSSProperties } from 'react';
 import { Button } from 'react-aria-components/Button';
 import { FieldError } from 'react-aria-components/FieldError';
 import { Label } from 'react-aria-components/Label';
@@ -10,8 +11,8 @@ import { Icon } from '../icons';
 export interface Choice {
   id: string;
   name: string;
-  /** Belongs to the choice before it, and is indented. */
-  isChild?: boolean;
+  /** The number of its ancestors in a tree, by which it is indented. */
+  depth?: number;
 }
 
 interface SelectProps {
@@ -20,12 +21,15 @@ interface SelectProps {
   choices: Choice[];
   placeholder?: string;
   defaultValue?: string;
+  value?: string | null;
+  onChange?: (id: string) => void;
   isRequired?: boolean;
+  autoFocus?: boolean;
 }
 
-export function Select({ label, choices, ...props }: SelectProps) {
+export function Select({ label, choices, onChange, ...props }: SelectProps) {
   return (
-    <AriaSelect {...props} className="field select">
+    <AriaSelect {...props} onChange={(id) => id !== null && onChange?.(`${id}`)} className="field select">
       <Label>{label}</Label>
       <Button className="button secondary">
         <SelectValue />
@@ -35,7 +39,11 @@ export function Select({ label, choices, ...props }: SelectProps) {
       <Popover className="popover">
         <ListBox items={choices}>
           {(choice) => (
-            <ListBoxItem className={choice.isChild ? 'child' : ''} textValue={choice.name}>
+            <ListBoxItem
+              className={choice.depth ? 'child' : ''}
+              style={{ '--depth': choice.depth } as CSSProperties}
+              textValue={choice.name}
+            >
               {choice.name}
             </ListBoxItem>
           )}

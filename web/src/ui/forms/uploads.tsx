@@ -49,7 +49,7 @@ export function useUploads(max: number, stored: string[] = []) {
     if (files.length === 0) return;
     if (max === 1) change([]);
     const room = max - latest.current.length;
-    setProblems(files.length > room ? [t.pictures.tooMany(max)] : []);
+    setProblems(files.length > room ? [t.pictures.tooMany({ max })] : []);
     for (const file of files.slice(0, room)) {
       const key = URL.createObjectURL(file);
       change([...latest.current, { key, preview: key, progress: 0 }]);
@@ -131,7 +131,7 @@ export function UploadList({ uploads: { list, problems, move, remove } }: { uplo
             onDrop={() => dragged.current && move(dragged.current, index)}
           >
             <span className="picture">
-              <Photo id={id} sizes="15rem" alt={t.pictures.nth(index + 1)}>
+              <Photo id={id} sizes="15rem" alt={t.pictures.nth({ number: index + 1 })}>
                 {preview ? <img className="photo" src={preview} alt="" /> : t.pictures.unavailable}
               </Photo>
             </span>
@@ -141,19 +141,19 @@ export function UploadList({ uploads: { list, problems, move, remove } }: { uplo
               {list.length > 1 && (
                 <Button
                   kind="round"
-                  aria-label={t.pictures.earlier(index + 1)}
+                  aria-label={t.pictures.earlier({ number: index + 1 })}
                   onPress={() => move(key, (index + list.length - 1) % list.length)}
                 >
                   <Icon name="back" />
                 </Button>
               )}
-              <Button kind="round" aria-label={t.pictures.remove(index + 1)} onPress={() => remove(key)}>
+              <Button kind="round" aria-label={t.pictures.remove({ number: index + 1 })} onPress={() => remove(key)}>
                 <Icon name="close" />
               </Button>
               {list.length > 1 && (
                 <Button
                   kind="round"
-                  aria-label={t.pictures.later(index + 1)}
+                  aria-label={t.pictures.later({ number: index + 1 })}
                   onPress={() => move(key, (index + 1) % list.length)}
                 >
                   <Icon name="forward" />

@@ -1,0 +1,46 @@
+"""Steps on the owner's pages that several test files take."""
+
+import json
+
+from conftest import ROOT
+from playwright.sync_api import expect
+from shop.test_pages import AXE, violations, wait_until_loaded
+from shop.test_shop import button
+
+# A wheel on a transparent ground. It has no size of its own, like many exported logos.
+LOGO = {"name": "logo.svg", "mimeType": "image/svg+xml", "buffer": b"""
+<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 48 48" fill="none" stroke="#e8590c">
+<circle cx="24" cy="24" r="20" stroke-width="5"/>
+<path d="M24 4v40M4 24h40M10 10l28 28M38 10L10 38" stroke-width="2"/></svg>"""}
+
+
+def texts_in(language):
+    """Returns the built-in texts of a language by their keys."""
+    files = (ROOT / "config" / "texts" / language).glob("*.json")
+    return {key: text for file in files for key, text in json.loads(file.read_bytes()).items()}
+
+
+def settings_of(market):
+    return market.visitor().get("/v1/market").expect(200)
+
+
+def save(page):
+    button(page, "Save").click()
+    expect(button(page, "Save")).to_have_count(0)
+
+
+def open_tab(page, name):
+    page.get_by_role("navigation", name="Your market").get_by_role("link", name=name).click()
+
+
+def assert_accessible(page):
+    """Runs axe-core in both schemes, and checks that nothing is wider than a small phone."""
+    wait_until_loaded(page)
+    page.evaluate(AXE)
+    for scheme in "dark", "light":
+        page.emulate_media(color_scheme=scheme)
+        assert violations(page) == "", f"{page.url} in the {scheme} scheme"
+    size = page.viewport_size
+    page.set_viewport_size({"width": 360, "height": 740})
+    assert page.evaluate("document.documentElement.scrollWidth") <= 360, page.url
+    page.set_viewport_size(size)

@@ -1,0 +1,121 @@
+/** The part of the listing form that the owner defines: the fields of the chosen category. */
+import { useState } from 'react';
+
+import type { Listing } from '../api/types';
+import { type CategoryField, fieldsOf, translate } from '../market/storefront';
+import { type Texts, useTexts } from '../texts/language';
+import { Checkbox } from '../ui/forms/checkbox';
+import { ChipChoices } from '../ui/forms/chip_choices';
+import { Field } from '../ui/forms/form';
+import { Select } from '../ui/forms/select';
+import { type FieldValue, filledFields, formatNumber, formatValue, numberForField, parseNumber } from './fields';
+
+const textLengthMax = 200;
+/** The choice that empties a field. The id of an option has no underscore. */
+const unstated = '_unstated';
+
+/** What the inputs hold by the id of their field: the chosen ids, or one typed text. */
+type Entries = Record<string, string[]>;
+
+const entryOf = (value: FieldValue): string[] =>
+  Array.isArray(value) ? value : [typeof value === 'number' ? numberForField(value) : `${value}`];
+
+function valueOf({ kind }: CategoryField, entry: string[]): FieldValue | undefined {
+  const text = entry[0]?.trim();
+  if (!text) return undefined;
+  if (kind === 'choices') return entry;
+  if (kind === 'number') return parseNumber(text);
+  return kind === 'yes_no' ? text === 'true' : text;
+}
+
+/** Keeps the entries while the seller tries other categories. `values` are those for the API. */
+export function useCategoryFields(category: string, listing?: Listing) {
+  const [stored] = useState<Entries>(() =>
+    Object.fromEntries((listing ? filledFields(listing) : []).map(({ field, value }) => [field.id, entryOf(value)])),
+  );
+  const [entries, setEntries] = useState(stored);
+  const inputs = fieldsOf(category)
+    .filter((field) => !field.retired || stored[field.id])
+    .map((field) => {
+      const storedEntry = stored[field.id] ?? [];
+      // A seller can keep a retired option, but not choose one.
+      const options = field.options.filter(({ id, retired }) => !retired || storedEntry.includes(id));
+      const hasOptions = field.kind === 'choice' || field.kind === 'choices';
+      return {
+        field: { ...field, options },
+        stored: storedEntry,
+        entry: (entries[field.id] ?? []).filter((one) => !hasOptions || options.some(({ id }) => id === one)),
+        onChange: (entry: string[]) => setEntries((all) => ({ ...all, [field.id]: entry })),
+      };
+    });
+  const values = Object.fromEntries(inputs.map(({ field, entry }) => [field.id, valueOf(field, entry)]));
+  return { inputs, values };
+}
+
+type InputProps = ReturnType<typeof useCategoryFields>['inputs'][number];
+
+export function CategoryFields({ inputs }: { inputs: InputProps[] }) {
+  if (inputs.length === 0) return null;
+  return (
+    <div className="category-fields">
+      {inputs.map((input) => (
+        <FieldInput key={input.field.id} {...input} />
+      ))}
+    </div>
+  );
+}
+
+function numberProblem(t: Texts, { min, max, unit }: CategoryField, typed: string): string | undefined {
+  if (!typed.trim()) return undefined;
+  const number = parseNumber(typed);
+  if (number === undefined) return t.fields.notANumber;
+  if (min !== null && number < min) return t.fields.atLeast({ limit: formatNumber(min, unit) });
+  if (max !== null && number > max) return t.fields.atMost({ limit: formatNumber(max, unit) });
+}
+
+function FieldInput({ field, stored, entry, onChange }: InputProps) {
+  const t = useTexts();
+  const label = translate(field.names);
+  // `Form` shows a problem with the pointer /fields/<id> at the input of this name.
+  const common = { name: `fields/${field.id}`, label, isRequired: field.required };
+  const options = field.options.map(({ id, names }) => ({ id, name: translate(names) }));
+  if (field.retired) {
+    const value = formatValue(field, valueOf(field, stored) ?? '');
+    return (
+      <Checkbox checked={entry.length > 0} onChange={({ target }) => onChange(target.checked ? stored : [])}>
+        {t.fields.named({ name: label, value })}
+      </Checkbox>
+    );
+  }
+  if (field.kind === 'choices') return <ChipChoices {...common} choices={options} value={entry} onChange={onChange} />;
+  if (field.kind === 'choice' || field.kind === 'yes_no') {
+    const answers = [
+      { id: 'true', name: t.fields.yes },
+      { id: 'false', name: t.fields.no },
+    ];
+    return (
+      <Select
+        {...common}
+        placeholder={field.required ? t.sell.choose : t.fields.unstated}
+        choices={[
+          ...(field.required ? [] : [{ id: unstated, name: t.fields.unstated }]),
+          ...(field.kind === 'choice' ? options : answers),
+        ]}
+        value={entry[0] ?? null}
+        onChange={(id) => onChange(id === unstated ? [] : [id])}
+      />
+    );
+  }
+  const typing = { value: entry[0] ?? '', onChange: (typed: string) => onChange([typed]), autoComplete: 'off' };
+  if (field.kind === 'text') return <Field {...common} {...typing} maxLength={textLengthMax} />;
+  return (
+    <Field
+      {...common}
+      {...typing}
+      label={field.unit ? `${label} (${field.unit})` : label}
+      // The decimal keyboards of phones have no minus sign.
+      inputMode={field.min !== null && field.min < 0 ? 'text' : 'decimal'}
+      validate={(typed) => (typed === stored[0] ? undefined : numberProblem(t, field, typed))}
+    />
+  );
+}

@@ -1,0 +1,18 @@
+import './brand.css';
+
+import { pictureUrl, useStorefront } from './storefront';
+
+/** The market's logo and name. Without a logo, the last of several words is set on a price sticker. */
+export function Brand() {
+  const { name, logo } = useStorefront();
+  const [, first, last] = (!logo && name.match(/^(.+ )(\S+)$/)) || [];
+  return (
+    <span className="brand">
+      {logo && <img src={pictureUrl(logo)} alt="" />}
+      <span>
+        {first ?? name}
+        {last && <b>{last}</b>}
+      </span>
+    </span>
+  );
+}

@@ -1,0 +1,161 @@
+/** The sections that the owner has put on the front page. The owner's preview shows them, too. */
+import './front_page.css';
+
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import { Link } from 'react-router-dom';
+
+import { Problem } from '../api/client';
+import { listingQuery, queryClient, searchQuery } from '../api/queries';
+import { allListings } from '../catalog/browse_address';
+import { findOfferedCategory, mainCategories } from '../catalog/category';
+import { CategoryPicture } from '../catalog/category_picture';
+import { EmptyMarket } from '../catalog/empty_market';
+import { useTexts } from '../texts/language';
+import { ListingCard } from '../ui/listing';
+import { Load, Loading } from '../ui/page';
+import { LegalText } from '../ui/legal_text';
+import { OwnerLink } from './owner_link';
+import { languageOf, type PageSection, pictureUrl, translate, useStorefront } from './storefront';
+
+const newestCount = 10;
+
+const blank = { title: {}, text: {}, picture: null, button: {}, link: null, categories: [], listings: [] };
+const defaultSections: PageSection[] = [
+  { ...blank, kind: 'categories' },
+  { ...blank, kind: 'newest_listings' },
+];
+
+interface SectionProps {
+  section: PageSection;
+}
+
+const components = {
+  picture: PictureWithText,
+  categories: Categories,
+  chosen_listings: ChosenListings,
+  newest_listings: NewestListings,
+  text: Section,
+};
+
+export function FrontPage() {
+  const { front_page } = useStorefront();
+  useTexts(); // the owner's texts follow the language of the page
+  return (
+    <div className="front-page">
+      {(front_page.length > 0 ? front_page : defaultSections).map((section, index) => {
+        const Component = components[section.kind];
+        return <Component key={index} section={section} />;
+      })}
+    </div>
+  );
+}
+
+/** The title, text and button that each kind of section can have, around its content. */
+function Section({ section, title, children }: SectionProps & { title?: string; children?: ReactNode }) {
+  const heading = translate(section.title) || title;
+  const language = languageOf(section.text);
+  const button = translate(section.button);
+  return (
+    <section className="front-section">
+      {heading && <h2>{heading}</h2>}
+      {language && <LegalText text={translate(section.text)} language={language} />}
+      {children}
+      {button && section.link && (
+        <OwnerLink className="button primary" to={section.link}>
+          {button}
+        </OwnerLink>
+      )}
+    </section>
+  );
+}
+
+function PictureWithText({ section }: SectionProps) {
+  return (
+    <div className="front-picture">
+      {section.picture && <img src={pictureUrl(section.picture)} alt="" />}
+      {[section.title, section.text, section.button].some(languageOf) && <Section section={section} />}
+    </div>
+  );
+}
+
+function Categories({ section }: SectionProps) {
+  const t = useTexts();
+  const { categories } = useStorefront();
+  const shown =
+    section.categories.length > 0
+      ? section.categories.flatMap((id) => findOfferedCategory(id, categories) ?? [])
+      : mainCategories(categories);
+  if (shown.length === 0) return null;
+  return (
+    <Section section={section} title={t.browse.categories}>
+      <ul className="front-categories">
+        {shown.map(({ id, names }) => (
+          <li key={id}>
+            <Link to={`/?category=${id}`}>
+              <CategoryPicture id={id} />
+              {translate(names)}
+            </Link>
+          </li>
+        ))}
+      </ul>
+    </Section>
+  );
+}
+
+/** Returns the listing if it is for sale, as a list of one. */
+async function loadIfForSale(id: string) {
+  try {
+    const listing = await queryClient.fetchQuery(listingQuery(id));
+    return listing.status === 'published' ? [listing] : [];
+  } catch (error) {
+    if (error instanceof Problem && error.status >= 400 && error.status < 500) return [];
+    throw error;
+  }
+}
+
+function ChosenListings({ section }: SectionProps) {
+  const t = useTexts();
+  const ids = [...new Set(section.listings)];
+  const query = useQuery({
+    queryKey: ['listings', 'chosen', ids],
+    queryFn: async () => (await Promise.all(ids.map(loadIfForSale))).flat(),
+  });
+  if (query.data?.length === 0) return null;
+  return (
+    <Section section={section} title={t.frontPage.chosen}>
+      <Load query={query} ghost={<Loading shape="card" count={ids.length} />}>
+        {(listings) => (
+          <ul className="cards">
+            {listings.map((listing) => (
+              <ListingCard key={listing.id} listing={listing} />
+            ))}
+          </ul>
+        )}
+      </Load>
+    </Section>
+  );
+}
+
+function NewestListings({ section }: SectionProps) {
+  const t = useTexts();
+  const query = useInfiniteQuery(searchQuery({}));
+  const hits = query.data?.pages[0]?.hits.slice(0, newestCount);
+  if (hits?.length === 0) return <EmptyMarket />;
+  return (
+    <Section section={section} title={t.frontPage.newest}>
+      <Load query={{ ...query, data: hits }} ghost={<Loading shape="card" count={newestCount} />}>
+        {(listings) => (
+          <ul className="cards">
+            {listings.map((listing) => (
+              <ListingCard key={listing.id} listing={listing} />
+            ))}
+          </ul>
+        )}
+      </Load>
+      <Link className="button secondary" to={allListings()}>
+        {t.browse.showAll}
+      </Link>
+    </Section>
+  );
+}

@@ -1,0 +1,88 @@
+/** The changes of one revision, value by value. */
+import { useQuery } from '@tanstack/react-query';
+
+import { api, bodyOf } from '../../../api/client';
+import { formatMoney } from '../../../texts/format';
+import { currentLanguage, textOf } from '../../../texts/language';
+import { type OwnerTexts, useOwnerTexts } from '../../../texts/owner_texts';
+import { Load, Loading } from '../../../ui/page';
+import { pictureUrl } from '../../storefront';
+import { isColour } from '../colour_field';
+import { childOf, isContainer, stepsOf, valueAt } from '../document';
+import { describePlace, nameOfEntry } from '../places';
+import type { FeeRule, Settings } from '../settings';
+import { type Difference, differences } from './differences';
+
+const shownMax = 30;
+
+const loadRevision = (revision: number): Promise<Settings> =>
+  bodyOf(api.GET('/v1/admin/market/revisions/{revision}', { params: { path: { revision: String(revision) } } }));
+
+export function Changes({ revision }: { revision: number }) {
+  const t = useOwnerTexts();
+  const query = useQuery({
+    queryKey: ['market revisions', revision],
+    queryFn: () => Promise.all([loadRevision(revision - 1), loadRevision(revision)]),
+    staleTime: Infinity,
+  });
+  return (
+    <Load query={query} ghost={<Loading count={1} />}>
+      {([earlier, later]) => {
+        const all = differences(earlier, later);
+        return (
+          <ul className="changes">
+            {all.slice(0, shownMax).map((difference, index) => (
+              <li key={index}>
+                <span className="change-place">{describePlace(t, earlier, difference.pointer)}</span>{' '}
+                <Change {...difference} earlier={earlier} />
+              </li>
+            ))}
+            {all.length > shownMax && <li>{t.owner.history.more({ count: all.length - shownMax })}</li>}
+          </ul>
+        );
+      }}
+    </Load>
+  );
+}
+
+function Change({ pointer, before, after, earlier }: Difference & { earlier: Settings }) {
+  const t = useOwnerTexts();
+  const words = t.owner.history;
+  const member = stepsOf(pointer).at(-1)!;
+  if (Array.isArray(before)) return <span>{words.reordered}</span>;
+  if (isContainer(before)) return <span>{words.removed}</span>;
+  if (isContainer(after)) return <span>{words.added({ name: describeEntry(t, after, pointer) })}</span>;
+
+  const currency = childOf(valueAt(earlier, pointer.replace(/\/[^/]*$/, '')), 'currency') ?? earlier.currency;
+  function show(value: unknown) {
+    const text = String(value);
+    if (['logo', 'icon', 'picture'].includes(member)) return <img src={pictureUrl(text)} alt={t.owner.parts.picture} />;
+    if (member === 'percent_bp') return formatPercent(Number(value));
+    if (['fixed', 'floor', 'cap'].includes(member))
+      return formatMoney({ amount: Number(value), currency: String(currency) });
+    if (typeof value === 'boolean' || ['kind', 'payer', 'way_to_sell'].includes(member)) return describeValue(t, text);
+    if (member !== 'colour' || !isColour(text)) return text;
+    return (
+      <>
+        <span className="colour-dot" style={{ background: text }} /> {text}
+      </>
+    );
+  }
+  return (
+    <span className="change-values">
+      {before != null && <del>{show(before)}</del>} {after != null && <ins>{show(after)}</ins>}
+    </span>
+  );
+}
+
+const formatPercent = (basisPoints: number) =>
+  new Intl.NumberFormat(currentLanguage(), { style: 'percent', maximumFractionDigits: 2 }).format(basisPoints / 10_000);
+
+const describeValue = (t: OwnerTexts, value: string) =>
+  textOf(t.owner.values, value) ?? textOf(t.owner.frontPage.kinds, value) ?? value;
+
+function describeEntry(t: OwnerTexts, entry: object, list: string): string {
+  if (list !== '/fees') return nameOfEntry(entry) || describeValue(t, String(childOf(entry, 'kind')));
+  const { payer, percent_bp } = entry as FeeRule;
+  return `${describeValue(t, payer)}, ${formatPercent(percent_bp)}`;
+}

@@ -1,0 +1,22 @@
+/** The limits of actors/market/settings.hpp that the forms know, and the sizes in which they store pictures. */
+export const limits = {
+  nameLength: 60,
+  idLength: 64,
+  lineLength: 200,
+  linkLength: 500,
+  paragraphsLength: 50_000,
+  sections: 12,
+  sectionItems: 24,
+  pages: 20,
+  footerLinks: 12,
+  categoryDepth: 5,
+  fields: 20,
+  unitLength: 16,
+  classifiedDays: 365,
+  feeRules: 50,
+  languageNameLength: 40,
+  messageLength: 2000,
+  logoPixels: 480,
+  iconPixels: 512,
+  bannerPixels: 1920,
+};

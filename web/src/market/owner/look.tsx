@@ -1,0 +1,39 @@
+/** The market's name, slogan, logo, icon and colour. */
+import { useOwnerTexts } from '../../texts/owner_texts';
+import { ColourField } from './colour_field';
+import { useDraft } from './draft';
+import { TextSetting } from './fields';
+import { limits } from './limits';
+import { LookPreview } from './look_preview';
+import { OwnerPage, Panel } from './owner_page';
+import { PictureField } from './picture_field';
+import { usePreview } from './preview';
+import type { Member, Settings } from './settings';
+import { TranslatedField } from './translated_field';
+
+export default function Look() {
+  const t = useOwnerTexts().owner;
+  const { draft, change } = useDraft();
+  const preview = usePreview(draft);
+  const bound = <Name extends Member>(member: Name) => ({
+    pointer: `/${member}`,
+    label: t.parts[member],
+    value: draft[member],
+    onChange: (value: Settings[Name]) => change((next) => (next[member] = value)),
+  });
+  return (
+    <OwnerPage title={t.nav.look} intro={t.look.intro} aside={<LookPreview {...preview} />}>
+      <Panel>
+        <TextSetting {...bound('name')} maxLength={limits.nameLength} />
+        <TranslatedField {...bound('slogan')} hint={t.look.sloganHint} />
+      </Panel>
+      <Panel>
+        <ColourField {...bound('colour')} />
+      </Panel>
+      <Panel>
+        <PictureField {...bound('logo')} hint={t.look.logoHint} pixels={limits.logoPixels} />
+        <PictureField {...bound('icon')} hint={t.look.iconHint} pixels={limits.iconPixels} isSquare />
+      </Panel>
+    </OwnerPage>
+  );
+}

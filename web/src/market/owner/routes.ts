@@ -1,0 +1,26 @@
+/** The routes of the owner's pages. Unlike the other pages, they are not loaded in the background. */
+import type { ComponentType } from 'react';
+import type { RouteObject } from 'react-router-dom';
+
+function page(load: () => Promise<{ default: ComponentType }>) {
+  const loadTexts = async () => (await import('../../texts/owner_texts')).loadOwnerTexts();
+  return { lazy: async () => ({ Component: (await Promise.all([load(), loadTexts()]))[0].default }) };
+}
+
+export const setupRoute: RouteObject = { path: '/setup', ...page(() => import('./setup/page')) };
+
+export const ownerRoute: RouteObject = {
+  path: '/owner',
+  ...page(() => import('./frame')),
+  children: [
+    { index: true, ...page(() => import('./checklist')) },
+    { path: 'look', ...page(() => import('./look')) },
+    { path: 'front-page', ...page(() => import('./front_page/page')) },
+    { path: 'pages', ...page(() => import('./pages/page')) },
+    { path: 'categories', ...page(() => import('./categories/page')) },
+    { path: 'fees', ...page(() => import('./fees/page')) },
+    { path: 'languages', ...page(() => import('./languages/page')) },
+    { path: 'regions', ...page(() => import('./regions')) },
+    { path: 'history', ...page(() => import('./history/page')) },
+  ],
+};

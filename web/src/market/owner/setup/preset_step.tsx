@@ -1,0 +1,49 @@
+import { api, bodyOf } from '../../../api/client';
+import { textOf } from '../../../texts/language';
+import { useOwnerTexts } from '../../../texts/owner_texts';
+import { Picture } from '../../../ui/listing';
+import { translate } from '../../storefront';
+import type { Category } from '../settings';
+import type { StepProps } from './answers';
+import { OptionCards } from './option_cards';
+
+export interface Preset {
+  id: string;
+  categories: Category[];
+}
+
+export const presetsQuery = {
+  queryKey: ['market presets'],
+  queryFn: async (): Promise<Preset[]> => (await bodyOf(api.GET('/v1/admin/market/presets'))).data,
+  staleTime: Infinity,
+};
+
+/** The category whose drawing stands for a preset. */
+const drawings: Record<string, string> = { clothes: 'clothing', bicycles: 'bikes', cameras: 'electronics' };
+
+const withChildren = (categories: Category[]): Category[] =>
+  categories.flatMap((one) => [one, ...withChildren(one.children)]);
+
+export function PresetStep({ answers, answer, presets }: StepProps & { presets: Preset[] }) {
+  const t = useOwnerTexts().owner.setup;
+  const options = presets.map(({ id, categories }) => {
+    const all = withChildren(categories);
+    // The general preset stands out by its categories, the others by their fields.
+    const typical = id === 'general' ? categories : all.flatMap((one) => one.fields);
+    const examples = [...new Set(typical.map(({ names }) => translate(names)))].slice(0, 3).join(', ');
+    return {
+      id,
+      name: textOf(t.presets, id) ?? id,
+      text: t.presetContent({ count: all.length, examples }),
+      picture: <Picture category={drawings[id] ?? 'furniture'} id={id} />,
+    };
+  });
+  return (
+    <OptionCards
+      label={t.questions.preset}
+      options={options}
+      value={answers.preset}
+      onChange={(preset) => answer({ preset })}
+    />
+  );
+}

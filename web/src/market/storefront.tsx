@@ -1,0 +1,81 @@
+/** The market's name, look, languages, categories and fees. The server writes them into every page. */
+import { createContext, type CSSProperties, type ReactNode, useContext, useSyncExternalStore } from 'react';
+
+import { currentLanguage } from '../texts/language';
+import type { Category, CategoryField, Palette, Storefront, Translated } from './settings';
+
+export type * from './settings';
+
+const listeners = new Set<() => void>();
+let current: Storefront;
+
+/** Must finish before anything calls `storefront()`. Only the pages of the development server need a request. */
+export async function loadStorefront() {
+  const inline = document.getElementById('market')?.textContent;
+  if (inline) setStorefront(JSON.parse(inline));
+  else await reloadStorefront();
+}
+
+/** Asks the server for the latest revision. Without a response, the page keeps the one that it has. */
+export async function reloadStorefront() {
+  const response = await fetch('/v1/market/storefront', { cache: 'no-cache' }).catch(() => undefined);
+  if (response?.ok) setStorefront(await response.json());
+}
+
+export const storefront = () => current;
+
+/** Shows another revision on the whole page. */
+export function setStorefront(next: Storefront) {
+  current = next;
+  for (const listener of listeners) listener();
+}
+
+function listen(listener: () => void) {
+  listeners.add(listener);
+  return () => listeners.delete(listener);
+}
+
+const Previewed = createContext<Storefront | undefined>(undefined);
+
+export function useStorefront(): Storefront {
+  const saved = useSyncExternalStore(listen, storefront);
+  return useContext(Previewed) ?? saved;
+}
+
+/** Returns the custom properties of styles/tokens.css that follow the main colour. */
+export const paletteProperties = ({ light, dark }: Palette): Record<string, string> => ({
+  '--action': `light-dark(${light.action}, ${dark.action})`,
+  '--action-hover': `light-dark(${light.action_hover}, ${dark.action_hover})`,
+  '--on-action': `light-dark(${light.on_action}, ${dark.on_action})`,
+  '--action-soft': `light-dark(${light.action_soft}, ${dark.action_soft})`,
+});
+
+/** Shows its children with settings that are not saved yet. */
+export function StorefrontPreview({ value, children }: { value: Storefront; children: ReactNode }) {
+  return (
+    <Previewed value={value}>
+      <div style={paletteProperties(value.palette) as CSSProperties}>{children}</div>
+    </Previewed>
+  );
+}
+
+/** Returns the language in which `translate` shows a text: the page's, the market's first, English, or any. */
+export function languageOf(texts: Translated): string | undefined {
+  return [currentLanguage(), current.languages[0]?.code, 'en', ...Object.keys(texts)].find(
+    (code) => code && texts[code],
+  );
+}
+
+export const translate = (texts: Translated): string => texts[languageOf(texts) ?? ''] ?? '';
+
+export const pictureUrl = (hash: string) => `/v1/market/pictures/${hash}`;
+
+/** Returns the category after its ancestors. For a category that was deleted, it returns those that remain. */
+export function pathTo(id: string, categories = current.categories): Category[] {
+  const next = categories.find((one) => id === one.id || id.startsWith(`${one.id}.`));
+  return next ? [next, ...pathTo(id, next.children)] : [];
+}
+
+/** Returns the fields of a category after those that it inherits, also the retired ones. */
+export const fieldsOf = (category: string, categories = current.categories): CategoryField[] =>
+  pathTo(category, categories).flatMap((one) => one.fields);

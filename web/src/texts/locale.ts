@@ -1,0 +1,22 @@
+/** Rules about language codes. */
+
+/** `pt` for `pt-BR`. */
+export const baseOf = (language: string) => language.split('-')[0]!;
+
+/** The offered language that fits the earliest wish, exactly or by its base language. */
+export function matchLanguage(wishes: readonly string[], offered: string[]): string | undefined {
+  for (const wish of wishes) {
+    const match =
+      offered.find((code) => code.toLowerCase() === wish.toLowerCase()) ??
+      offered.find((code) => code === baseOf(wish)) ??
+      offered.find((code) => baseOf(code) === baseOf(wish));
+    if (match) return match;
+  }
+  return undefined;
+}
+
+const rightToLeftScripts = ['Adlm', 'Arab', 'Hebr', 'Nkoo', 'Rohg', 'Syrc', 'Thaa'];
+
+/** Firefox has no `Intl.Locale.getTextInfo`, so the script of the language decides. */
+export const directionOf = (language: string) =>
+  rightToLeftScripts.includes(new Intl.Locale(language).maximize().script ?? '') ? 'rtl' : 'ltr';

@@ -1,0 +1,41 @@
+import { api } from '../api/client';
+import { useMe } from '../api/queries';
+import { useStorefront } from '../market/storefront';
+import { chooseLanguage, currentLanguage, useTexts } from '../texts/language';
+import { Button } from './button';
+
+/** A native popover: the menu of React Aria is too large for the first page. */
+export function LanguageSwitch() {
+  const t = useTexts();
+  const me = useMe();
+  const { languages } = useStorefront();
+  if (languages.length < 2) return null;
+  function choose(locale: string) {
+    void chooseLanguage(locale);
+    // E-mails are written in the language of the account.
+    if (me) void api.PATCH('/v1/me', { body: { locale } }).catch(() => undefined);
+  }
+  return (
+    <>
+      <Button kind="round" popoverTarget="languages">
+        {currentLanguage().split('-')[0]!.toUpperCase()} <span className="hidden">{t.nav.chooseLanguage}</span>
+      </Button>
+      <ul id="languages" popover="auto" className="popover languages">
+        {languages.map(({ code, name }) => (
+          <li key={code}>
+            <button
+              type="button"
+              lang={code}
+              aria-current={code === currentLanguage() || undefined}
+              popoverTarget="languages"
+              popoverTargetAction="hide"
+              onClick={() => choose(code)}
+            >
+              {name}
+            </button>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
