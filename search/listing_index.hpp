@@ -58,7 +58,7 @@ class listing_index {
       return std::hash<listing_id>{}(key.second);
     }
   };
-  /// What a search reads to count a match. It is apart from the attributes, so that it fits into
+  /// The data needed to count a match. It is apart from the attributes, so that it fits into
   /// the processor's cache.
   struct entry {
     std::uint16_t category;  ///< position in `categories_`

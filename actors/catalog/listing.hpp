@@ -44,7 +44,7 @@ BOOST_DEFINE_ENUM_CLASS(language, en, de, fr, es)
 BOOST_DEFINE_ENUM_CLASS(phase, absent, draft, published, paused, sold_out, closed, removed,
                         pending_review, changes_requested, rejected)
 
-/// What the seller can edit. The settings of the market add `fields` for each category.
+/// The fields that the seller can edit. The settings add `fields` for each category.
 struct details {
   personal<text<1, 140, text_form::title>> title;
   personal<text<0, 20000, text_form::paragraph>> description;

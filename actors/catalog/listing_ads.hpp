@@ -1,6 +1,6 @@
 #pragma once
 /// The rules of a listing while it is a classified ad (docs/market/fields.md). The present settings
-/// decide that: the owner can change a category's way to sell, and no listing is told. Sold and
+/// decide that: the owner can change a category's way to sell, which sends no command. Sold and
 /// expired ads are paused, so they stay off sale under either way. Pure functions for listing.cpp.
 
 #include "actors/catalog/listing.hpp"

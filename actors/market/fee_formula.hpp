@@ -1,5 +1,5 @@
 #pragma once
-/// What a sale keeps of the fee rules, and how a fee follows from it (docs/market/fees.md). Amounts
+/// The fee formulas that a sale stores, and their calculation (docs/market/fees.md). Amounts
 /// are minor units of the price's currency. Values and pure functions, any thread.
 
 #include <cstdint>

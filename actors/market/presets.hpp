@@ -1,5 +1,5 @@
 #pragma once
-/// What a market starts with: the trees of categories in config/presets/, which are built in, and
+/// A new market's defaults: the trees of categories in config/presets/, which are built in, and
 /// the default settings. Any thread.
 
 #include <string>

@@ -74,7 +74,7 @@ class settings_checker {
   }
 
  private:
-  /// What a category inherits.
+  /// The id, depth and field ids that a category passes on to its children.
   struct ancestry {
     std::string id = {};
     std::size_t depth = 0;

@@ -1,5 +1,5 @@
 #pragma once
-/// What the settings of the market mean for the sale of a listing: whether it can be bought, and
+/// Applies the settings of the market to the sale of a listing: whether it can be bought, and
 /// which fees apply. Carts, offers and checkouts ask here. Pure functions, any thread.
 
 #include <optional>

@@ -1,5 +1,5 @@
 #pragma once
-/// What the pages take from the settings of the market: the elements of their head, the web app
+/// Makes parts of the pages from the market's settings: the elements of their head, the web app
 /// manifest and the default icon. The owner's texts are escaped here. Pure functions, any thread.
 
 #include <string>

@@ -20,7 +20,7 @@
 
 namespace resalehub {
 
-/// What an account has chosen. Each may be empty or unknown.
+/// The language and time zone of an account. Each may be empty or unknown.
 struct message_reader {
   std::string_view locale;
   std::string_view time_zone = {};

@@ -24,7 +24,7 @@ inline market_settings settings_with_fees(std::int64_t buyer_percent = 10) {
   return settings;
 }
 
-/// What a bike keeps of `settings_with_fees()`.
+/// The fees of a bicycle under `settings_with_fees()`.
 inline const listing_fees bike_fees{.seller = fee_formula{.percent_bp = 500},
                                     .buyer = fee_formula{.percent_bp = 1000, .fixed = 50}};
 
