@@ -4,10 +4,12 @@
 #include <utility>
 
 #include "actors/ports/payout.hpp"
+#include "actors/ports/picture_download.hpp"
 #include "actors/ports/psp.hpp"
 #include "actors/ports/webhook.hpp"
 #include "actors/runtime/ports/sandbox_ports.hpp"
 #include "app/backup/money_pause.hpp"
+#include "gateway/gateway.hpp"
 #include "gateway/providers/messaging_drivers.hpp"
 #include "gateway/providers/s3_bucket.hpp"
 #include "gateway/providers/webhook_sender.hpp"
@@ -15,10 +17,11 @@
 namespace resalehub {
 namespace {
 
-/// `start` attaches a driver to each of these.
+/// `start` or `start_picture_downloads` attaches a driver to each of these.
 constexpr std::string_view external_port_names[] = {
     bucket_port,
     payout_port::name,
+    picture_download::port,
     psp::port,
     webhook::port,
     name_of(messaging::channel::email),
@@ -61,6 +64,11 @@ void external_services::start(entity_router& entities, const cluster_admin& clus
                                                     .client = client,
                                                     .keys = derive_secrets(cluster_secret)}));
   }
+}
+
+void external_services::start_picture_downloads(gateway& receiver) {
+  attach(picture_download::port, receiver.make_picture_download_port(std::bind_front(
+                                     &async_client::send, &add_client_for_customers())));
 }
 
 std::optional<psp::webhook_reader> external_services::provider_webhooks() const {

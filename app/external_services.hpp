@@ -21,6 +21,8 @@
 
 namespace resalehub {
 
+class gateway;
+
 class external_services {
  public:
   external_services(const options& set, clock_port& clock, entropy_port& entropy,
@@ -32,6 +34,8 @@ class external_services {
   /// Creates the drivers. The options must have passed `check_start`.
   void start(entity_router& entities, const cluster_admin& cluster,
              const secret_key& cluster_secret);
+  /// Creates the driver that downloads the pictures of imports. The gateway stores them.
+  void start_picture_downloads(gateway& receiver);
   /// Returns the reader of the payment provider's webhooks; nothing for the sandbox.
   std::optional<psp::webhook_reader> provider_webhooks() const;
   /// Returns the function for `gateway_ports::fetch`.

@@ -9,7 +9,7 @@
 #include "app/console.hpp"
 #include "base/json.hpp"
 #include "base/text.hpp"
-#include "gateway/api/catalog/csv.hpp"
+#include "gateway/api/catalog/imports/text_encoding.hpp"
 #include "gateway/auth/base64url.hpp"
 #include "gateway/auth/digest.hpp"
 
@@ -34,7 +34,10 @@ result<std::string> read_text_file(const std::string& path) {
   if (path != "-") file.open(path, std::ios::binary);
   auto& from = path == "-" ? std::cin : file;
   if (!from) return problem{code::not_found, "The file cannot be read."};
-  return csv::decode_text(std::string{std::istreambuf_iterator<char>{from}, {}});
+  const std::string bytes{std::istreambuf_iterator<char>{from}, {}};
+  // An export has names in the built-in languages, too few of each to detect one.
+  TRY(decoded, decode_text(bytes, {.languages = "de fr es"}));
+  return std::move(decoded.text);
 }
 
 result<pictures_by_hash> decode_pictures(const raw_json& member) {

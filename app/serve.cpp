@@ -252,6 +252,7 @@ void server::start_gateway(const secret_key& key) {
   gateway_ = std::make_unique<gateway>(std::move(settings), ports, key, executors);
   pushes_.target = &gateway_->pushes();
   gateway_->start();
+  services_.start_picture_downloads(*gateway_);
 }
 
 result<done> server::open_public_listener() {

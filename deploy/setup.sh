@@ -26,7 +26,7 @@ DEBIAN_PACKAGES="
   ca-certificates g++ cmake ninja-build ccache mold
   libcaf-dev librocksdb-dev liblz4-dev $BOOST_PACKAGE nlohmann-json3-dev
   libspdlog-dev prometheus-cpp-dev libsodium-dev libcli11-dev libtomlplusplus-dev
-  libstemmer-dev libicu-dev libarchive-dev libzxcvbn-dev
+  libstemmer-dev libicu-dev libwebp-dev libarchive-dev libzxcvbn-dev
   libcurl4-openssl-dev libssl-dev libutf8proc-dev libgoogle-perftools-dev catch2 protobuf-compiler
   zlib1g-dev python3-pil python3-yaml
   python3 python3-pytest python3-jsonschema python3-websockets python3-aiosmtpd python3-cryptography
@@ -96,10 +96,13 @@ install_missing() {
     local as_root=()
     [ "$(id -u)" = 0 ] || as_root=(sudo)
     print_step "installing packages:$missing"
-    "${as_root[@]}" apt-get update -qq
-    "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive \
-      apt-get install -y -qq --no-install-recommends $missing >build/packages.log 2>&1 ||
-      { tail -n 20 build/packages.log >&2; fail "apt-get failed; see build/packages.log"; }
+    # apt fails while it runs for another script, so this waits for that script.
+    ( flock 8
+      "${as_root[@]}" apt-get update -qq
+      "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive \
+        apt-get install -y -qq --no-install-recommends $missing >build/packages.log 2>&1 ||
+        { tail -n 20 build/packages.log >&2; fail "apt-get failed; see build/packages.log"; }
+    ) 8>build/packages.lock || exit
   fi
 }
 

@@ -107,21 +107,39 @@ add_library(resalehub_gateway STATIC
   api/accounts/sign_in.cpp
   api/accounts/sign_up.cpp
   api/accounts/users.cpp
-  api/catalog/csv.cpp
-  api/catalog/field_cells.cpp
-  api/catalog/imports.cpp
-  api/catalog/listing_files.cpp
+  api/catalog/imports/code_pages.cpp
+  api/catalog/imports/column_layout.cpp
+  api/catalog/imports/csv.cpp
+  api/catalog/imports/exports.cpp
+  api/catalog/imports/field_cells.cpp
+  api/catalog/imports/html_text.cpp
+  api/catalog/imports/import_plan.cpp
+  api/catalog/imports/import_preview.cpp
+  api/catalog/imports/imports.cpp
+  api/catalog/imports/line_values.cpp
+  api/catalog/imports/listing_reader.cpp
+  api/catalog/imports/listing_writer.cpp
+  api/catalog/imports/picture_downloader.cpp
+  api/catalog/imports/picture_urls.cpp
+  api/catalog/imports/sheet.cpp
+  api/catalog/imports/shop_exports.cpp
+  api/catalog/imports/text_encoding.cpp
+  api/catalog/imports/vocabulary.cpp
+  api/catalog/imports/workbook.cpp
   api/catalog/listing_quotes.cpp
   api/catalog/listing_search.cpp
   api/catalog/listings.cpp
   api/catalog/market_pictures.cpp
   api/catalog/media.cpp
   api/catalog/picture_decoder.cpp
+  api/catalog/picture_upload.cpp
   api/catalog/pictures.cpp
+  api/catalog/webp_encoder.cpp
   api/catalog/questions.cpp
   api/catalog/saved_searches.cpp
   api/catalog/search.cpp
   api/catalog/sponsored_hits.cpp
+  api/catalog/widening_search.cpp
   api/catalog/vacations.cpp
   api/catalog/wishlists.cpp
   api/community/blocks.cpp
@@ -155,6 +173,15 @@ add_library(resalehub_gateway STATIC
   api/operations/monitoring.cpp
   api/operations/node_monitor.cpp
   api/promotion/campaigns.cpp
+  api/search_aids/geonames.cpp
+  api/search_aids/geonames_zip.cpp
+  api/search_aids/missed_search_counter.cpp
+  api/search_aids/missed_searches.cpp
+  api/search_aids/place_index.cpp
+  api/search_aids/place_loading.cpp
+  api/search_aids/place_lookup.cpp
+  api/search_aids/places.cpp
+  api/search_aids/towns.cpp
   api/shared/message_catalog.cpp
   api/shared/message_checks.cpp
   api/shared/message_files.cpp
@@ -178,15 +205,33 @@ add_library(resalehub_gateway STATIC
   api/trade/orders.cpp
   gateway.cpp
   gateway_settings.cpp
+  pages/addresses.cpp
+  pages/browse_page.cpp
+  pages/category_texts.cpp
+  pages/front_sections.cpp
+  pages/html.cpp
+  pages/listing_page.cpp
   pages/market_look.cpp
+  pages/page.cpp
+  pages/page_frame.cpp
+  pages/page_gzip.cpp
+  pages/page_parts.cpp
+  pages/page_texts.cpp
   pages/pages.cpp
+  pages/person_page.cpp
+  pages/product_data.cpp
+  pages/product_feed.cpp
+  pages/shop_build.cpp
+  pages/sitemap.cpp
+  pages/text_pages.cpp
+  pages/visitor_api.cpp
   routes.cpp
   ${CMAKE_CURRENT_BINARY_DIR}/built_in_messages.cpp
 )
 set_target_properties(resalehub_gateway PROPERTIES IS_COLD ON)
 target_link_libraries(resalehub_gateway
   PUBLIC resalehub_routing
-  PRIVATE resalehub_live resalehub_web_files resalehub_rust archive icui18n icuuc zxcvbn z)
+  PRIVATE resalehub_live resalehub_web_files resalehub_rust archive icui18n icuuc webp zxcvbn z)
 
 # The WebSocket connections. They run for every pushed message, so they are fully optimised.
 add_library(resalehub_live STATIC

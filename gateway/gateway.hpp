@@ -28,9 +28,14 @@ class gateway {
   /// use it.
   push_sink& pushes();
 
-  /// Starts checking at intervals whether the sessions of live connections still exist.
+  /// Returns the port through which imports get their pictures. `fetch` is `async_client::send` of
+  /// a client for the addresses of customers. Do not call the port after the gateway has gone.
+  std::unique_ptr<external_port> make_picture_download_port(decltype(gateway_ports::fetch) fetch);
+
+  /// Starts the work at intervals: it checks whether the sessions of live connections still exist,
+  /// and stores the searches that found nothing.
   void start();
-  /// Ends the checks that `start` has begun. Call it while the event loops are running.
+  /// Ends the work that `start` has begun. Call it while the event loops are running.
   void stop();
 
   /// Number of open live connections. Any thread.

@@ -6,6 +6,7 @@
 #include "actors/market/presets.hpp"
 #include "actors/ports/sandbox_payment.hpp"
 #include "base/json.hpp"
+#include "gateway/api/catalog/imports/text_encoding.hpp"
 #include "gateway/api/shared/message_renderer.hpp"
 #include "gateway/auth/psp_signature.hpp"
 
@@ -32,8 +33,8 @@ rate_rules rate_rules_from_options(const options& set) {
 result<std::vector<market::category>> load_categories(const std::string& path) {
   std::ifstream file{path, std::ios::binary};
   if (!file) return problem{code::not_found, "catalog.categories: " + path + " cannot be read"};
-  const std::string json{std::istreambuf_iterator<char>{file}, {}};
-  auto tree = market::read_category_file(json);
+  const auto json = decode_text(std::string{std::istreambuf_iterator<char>{file}, {}});
+  auto tree = json ? market::read_category_file(json->text) : json.problem();
   if (!tree) return problem{code::validation_failed, path + ": " + tree.problem().detail};
   return tree;
 }

@@ -6,6 +6,7 @@
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
 #include "actors/ports/index_rows.hpp"
+#include "actors/ports/picture_download.hpp"
 #include "base/utf8.hpp"
 
 namespace resalehub::import_job {
@@ -25,6 +26,7 @@ line_error make_line_error(std::uint32_t line, const problem& why) {
 
 std::string seller_jobs_index(const user_id& seller) { return "jobs/" + to_text(seller); }
 std::string errors_index(const entity_id& job) { return "line_errors/" + to_text(job); }
+std::string notes_index(const entity_id& job) { return "line_notes/" + to_text(job); }
 
 // -- decide ---------------------------------------------------------------------------------------
 
@@ -38,7 +40,9 @@ constexpr auto table = make_state_machine<phase>({
 /// The batches that are not sent yet, numbered from 1. A value is a packed vector of `valid_line`.
 std::string batches_index(const entity_id& job) { return "import_batches/" + to_text(job); }
 
-constexpr const char* batch_tag = "batch";  // the other tags are line numbers
+// Any other tag is the number of a line that was sent to its listing.
+constexpr const char* batch_tag = "batch";
+constexpr std::string_view picture_tag_prefix = "picture of ";  // followed by the line number
 
 call_port read_next_batch(const state& s, const context& ctx) {
   return read_index_rows({.index = batches_index(ctx.self),
@@ -52,6 +56,35 @@ store_row error_row(const line_error& error, const context& ctx) {
   return {.index = errors_index(ctx.self),
           .key = row_key::ascending(error.line),
           .value = encode_in_format(error, ctx.format)};
+}
+
+void add_notes(const state& s, std::span<const line_note> notes, const context& ctx,
+               decision<event>& d) {
+  if (notes.empty()) return;
+  notes_added added{.notes = 0, .skipped = 0};
+  for (const auto& note : notes) {
+    d.effects.emplace_back(
+        store_row{.index = notes_index(ctx.self),
+                  .key = row_key::ascending(note.line) + row_key::ascending(s.notes + added.notes),
+                  .value = encode_in_format(note, ctx.format)});
+    ++added.notes;
+    if (skips_line(note.kind)) ++added.skipped;
+  }
+  d.events.emplace_back(added);
+}
+
+/// Downloads the next picture of the line. After the last one, it sends the line to its listing.
+effect continue_line(const valid_line& one, const context& ctx) {
+  const auto number = std::to_string(one.line);
+  if (one.picture_urls.empty()) return send_to<listing::command>(one.target, one.command, number);
+  const picture_download::request request{.job = job_id{ctx.self},
+                                          .owner = one.command.seller,
+                                          .url = one.picture_urls.front(),
+                                          .carried = packed(one)};
+  return call_port{.port = std::string{picture_download::port},
+                   .key = {},
+                   .request = packed(request),
+                   .tag = std::string{picture_tag_prefix} + number};
 }
 
 decision<event> handle(const state& s, const start& c, const context& ctx) {
@@ -71,6 +104,7 @@ decision<event> handle(const state& s, const start& c, const context& ctx) {
                                      .value = packed(std::vector(batch.begin(), batch.end()))});
   }
   for (const auto& error : c.errors) d.effects.emplace_back(error_row(error, ctx));
+  add_notes(s, c.notes, ctx, d);
   d.effects.emplace_back(read_next_batch(s, ctx));
   return d;
 }
@@ -84,9 +118,29 @@ decision<event> send_batch(const state& s, const receive_answer& c, const contex
   decision<event> d{.events = {batch_sent{lines.size()}},
                     .reply = empty_reply(),
                     .effects = {erase_row{batches_index(ctx.self), page.front().first}}};
-  for (const auto& one : lines)
-    d.effects.emplace_back(
-        send_to<listing::command>(one.target, one.command, std::to_string(one.line)));
+  for (const auto& one : lines) d.effects.push_back(continue_line(one, ctx));
+  return d;
+}
+
+decision<event> take_picture(const state& s, const receive_answer& c, const context& ctx) {
+  constexpr std::size_t shown_url_bytes_max = 200;
+  const auto got = unpack_trusted<picture_download::outcome>(c.value, "a download has an outcome");
+  auto one = unpack_trusted<valid_line>(got.carried, "a download returns its line");
+  decision<event> d{.reply = empty_reply()};
+  if (got.picture) {
+    auto images = one.command.fields.values.images.value_or(std::vector<picture_id>{});
+    // Two addresses may have the same file.
+    if (std::ranges::count(images, *got.picture) == 0) images.push_back(*got.picture);
+    one.command.fields.set(&listing::details::images, std::move(images));
+  } else {
+    const std::string url{utf8_prefix(one.picture_urls.front(), shown_url_bytes_max)};
+    const line_note note{.line = one.line,
+                         .kind = note_kind::picture_missing,
+                         .detail = url + ": " + got.failure};
+    add_notes(s, {&note, 1}, ctx, d);
+  }
+  one.picture_urls.erase(one.picture_urls.begin());
+  d.effects.push_back(continue_line(one, ctx));
   return d;
 }
 
@@ -94,10 +148,13 @@ decision<event> handle(const state& s, const receive_answer& c, const context& c
   decision<event> d;
   if (s.phase != phase::running) return d;
   if (c.tag == batch_tag) return send_batch(s, c, ctx);
+  const bool is_picture = c.tag.starts_with(picture_tag_prefix);
+  if (is_picture && !c.refused) return take_picture(s, c, ctx);
   auto outcome = c.value == packed(true) ? line_outcome::created : line_outcome::updated;
   if (c.refused) {
     outcome = line_outcome::failed;
-    const auto line = static_cast<std::uint32_t>(std::stoul(c.tag));
+    const auto number = c.tag.substr(is_picture ? picture_tag_prefix.size() : 0);
+    const auto line = static_cast<std::uint32_t>(std::stoul(number));
     d.effects.emplace_back(error_row(make_line_error(line, *c.refused), ctx));
   }
   d.events = {line_finished{outcome}};
@@ -139,6 +196,10 @@ void apply_event(state& s, const line_finished& e) {
   if (e.outcome == line_outcome::updated) ++s.progress.updated;
   if (e.outcome == line_outcome::failed) ++s.progress.failed;
 }
+void apply_event(state& s, const notes_added& e) {
+  s.notes += e.notes;
+  s.skipped += e.skipped;
+}
 void apply_event(state& s, const completed&) { s.phase = phase::completed; }
 
 }  // namespace
@@ -152,7 +213,9 @@ view view_of(const state& s, const entity_id&) {
           .status = s.phase,
           .progress = s.progress,
           .errors_url = "/v1/jobs/" + to_text(s.details.id) + "/errors",
-          .version = s.version};
+          .version = s.version,
+          .skipped = s.skipped,
+          .notes = s.notes};
 }
 
 result<reply_value> ask(const state& s, const query&, const context& ctx) {
@@ -179,7 +242,8 @@ std::vector<user_id> data_owners(const state& s) { return {s.details.seller_id};
 
 std::vector<personal_rows> personal_rows_of(const state& s) {
   return {owned_rows(s.details.seller_id, batches_index(s.details.id)),
-          owned_rows<line_error>(s.details.seller_id, errors_index(s.details.id))};
+          owned_rows<line_error>(s.details.seller_id, errors_index(s.details.id)),
+          owned_rows<line_note>(s.details.seller_id, notes_index(s.details.id))};
 }
 
 RESALEHUB_ENTITY_KIND("import_job", .transitions = table.describe(),
@@ -187,6 +251,7 @@ RESALEHUB_ENTITY_KIND("import_job", .transitions = table.describe(),
                       .personal_data = personal_data_use::exported_view,
                       .indexes = {{"jobs", row_slot::id_ends_key},
                                   {"import_batches", row_slot::id_in_index_name},
-                                  {"line_errors", row_slot::id_in_index_name}})
+                                  {"line_errors", row_slot::id_in_index_name},
+                                  {"line_notes", row_slot::id_in_index_name}})
 
 }  // namespace resalehub::import_job

@@ -1,8 +1,9 @@
 #pragma once
-/// The import of one file of listings (docs/market/selling.md). The gateway has read and checked
+/// The import of one file of listings (docs/market/importing.md). The gateway has read and checked
 /// its lines. The job stores them as rows and sends one batch at a time to the listings, so other
 /// requests of the partition do not wait for it. Every step is a delivery, so the job continues
-/// after a restart and each line takes effect once.
+/// after a restart and each line takes effect once. The pictures of a line are downloaded one after
+/// the other, before its listing is created.
 
 #include "actors/catalog/listing.hpp"
 
@@ -14,8 +15,9 @@ struct valid_line {
   std::uint32_t line;
   listing_id target;
   listing::import_line command;
+  std::vector<std::string> picture_urls = {};  ///< those that are not downloaded yet
 };
-RESALEHUB_DESCRIBE(valid_line, line, target, command)
+RESALEHUB_DESCRIBE(valid_line, line, target, command, picture_urls)
 
 struct line_error {
   std::uint32_t line;
@@ -25,10 +27,26 @@ struct line_error {
 RESALEHUB_DESCRIBE(line_error, line, code, detail)
 line_error make_line_error(std::uint32_t line, const problem& why);
 
+BOOST_DEFINE_ENUM_CLASS(note_kind, imported_before, sold, no_item, kept_as_draft, picture_missing)
+/// Returns true if a line with such a note is left out.
+constexpr bool skips_line(note_kind kind) {
+  return kind != note_kind::kept_as_draft && kind != note_kind::picture_missing;
+}
+
+/// Tells the seller about a line that has no mistake, but is not imported as it stands.
+struct line_note {
+  std::uint32_t line;
+  note_kind kind;
+  std::string detail;
+};
+RESALEHUB_DESCRIBE(line_note, line, kind, detail)
+
 /// Returns the index of a seller's jobs, newest first. The rows have no value.
 std::string seller_jobs_index(const user_id& seller);
 /// Returns the index of a job's errors by line. A value is the JSON of a `line_error`.
 std::string errors_index(const entity_id& job);
+/// Returns the index of a job's notes by line. A value is a `line_note`.
+std::string notes_index(const entity_id& job);
 
 // -- state ----------------------------------------------------------------------------------------
 
@@ -40,6 +58,7 @@ struct details {
 };
 RESALEHUB_DESCRIBE_GROUP(details, id, seller_id, ignored_columns, created_at)
 
+/// Skipped lines are not counted here, so the other three add up to `total` in the end.
 struct line_counts {
   std::uint64_t total = 0;
   std::uint64_t created = 0;
@@ -56,18 +75,23 @@ struct state {
   line_counts progress;
   std::uint64_t batches_sent = 0;
   std::uint64_t unanswered = 0;  ///< lines of the latest batch
+  std::uint64_t skipped = 0;
+  std::uint64_t notes = 0;
   std::uint64_t version = 0;
 };
-RESALEHUB_DESCRIBE(state, details, phase, progress, batches_sent, unanswered, version)
+RESALEHUB_DESCRIBE(state, details, phase, progress, batches_sent, unanswered, version, skipped,
+                   notes)
 
 // -- commands -------------------------------------------------------------------------------------
 
-struct start {  ///< Sent by the seller.
+/// Sent by the seller. The gateway adds notes and pictures only if `has_foreign_imports`.
+struct start {
   std::vector<valid_line> lines = {};
   std::vector<line_error> errors = {};
   std::vector<std::string> ignored_columns = {};
+  std::vector<line_note> notes = {};
 };
-RESALEHUB_DESCRIBE(start, lines, errors, ignored_columns)
+RESALEHUB_DESCRIBE(start, lines, errors, ignored_columns, notes)
 
 // -- events ---------------------------------------------------------------------------------------
 
@@ -82,11 +106,16 @@ BOOST_DEFINE_ENUM_CLASS(line_outcome, created, updated, failed)
 struct line_finished {
   line_outcome outcome;
 };
+struct notes_added {
+  std::uint64_t notes;
+  std::uint64_t skipped;
+};
 struct completed {};
-using event = std::variant<started, batch_sent, line_finished, completed>;
+using event = std::variant<started, batch_sent, line_finished, completed, notes_added>;
 RESALEHUB_DESCRIBE(started, details, progress)
 RESALEHUB_DESCRIBE(batch_sent, lines)
 RESALEHUB_DESCRIBE(line_finished, outcome)
+RESALEHUB_DESCRIBE(notes_added, notes, skipped)
 
 // -- queries --------------------------------------------------------------------------------------
 
@@ -98,8 +127,10 @@ struct view {
   line_counts progress;
   std::string errors_url;
   std::uint64_t version;
+  std::uint64_t skipped = 0;
+  std::uint64_t notes = 0;
 };
-RESALEHUB_DESCRIBE(view, details, status, progress, errors_url, version)
+RESALEHUB_DESCRIBE(view, details, status, progress, errors_url, version, skipped, notes)
 
 RESALEHUB_PROTOCOL(job_id, view,
                    command_list<client_reply<view, start>, no_reply<receive_answer, erase_person>>,

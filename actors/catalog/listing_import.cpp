@@ -36,6 +36,8 @@ result<decision<event>> handle(const state& s, const import_line& line, const co
   d.made.reply.content = reply_value{line.mode != import_mode::update};
   for (const auto& step : commands_of_line(s, line)) {
     auto made = decide(d.s, step, d.ctx);
+    if (!made && made.problem().code == code::already_exists)
+      return problem{code::already_exists, "another import has just created this listing"};
     if (!made) return made;
     for (auto& e : made->events) d.add(std::move(e));
     for (auto& one : made->effects) d.add_effect(std::move(one));

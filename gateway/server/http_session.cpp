@@ -19,6 +19,14 @@
 namespace resalehub {
 namespace {
 
+problem body_too_large_problem(std::uint64_t bytes_max) {
+  constexpr std::uint64_t mib = 1 << 20;
+  const auto limit = bytes_max % mib == 0 ? std::to_string(bytes_max / mib) + " MiB"
+                                          : std::to_string(bytes_max) + " bytes";
+  return problem{code::payload_too_large, "The body is too large: it may have up to " + limit + "."}
+      .with("max_bytes", static_cast<std::int64_t>(bytes_max));
+}
+
 namespace asio = boost::asio;
 
 /// Queued responses are written to the socket as soon as they exceed this size.
@@ -260,7 +268,11 @@ http_session::parse_step http_session::refuse(const request_refusal& refusal) {
       if (equal_ignoring_case(name, "origin")) request.fields.emplace_back("origin", value);
     loop_->assign_request_id(request.request_id);
   }
-  auto response = to_response(problem{refusal.code, std::string(refusal.detail)}, request);
+  problem why{refusal.code, std::string(refusal.detail)};
+  // Only a PUT may exceed this limit, and its route names its own.
+  if (why.code == code::payload_too_large && request.method != http_method::put)
+    why = body_too_large_problem(loop_->limits().body_bytes);
+  auto response = to_response(why, request);
   response.close = refusal.close;
   if (refusal.code == code::method_not_allowed)
     response.fields.emplace_back("Allow", supported_methods);

@@ -1,9 +1,11 @@
-//! The parts of the program that use Rust libraries: consensus (raft.h) and the decoding of
-//! pictures (picture.h). They share a crate because a program can link only one Rust library.
+//! The parts of the program that use Rust libraries: consensus (raft.h), the decoding of pictures
+//! (picture.h) and the reading of workbooks (workbook.h). They share a crate because a program can
+//! link only one Rust library.
 
 mod bytes;
 mod consensus;
 mod picture;
+mod workbook;
 
 use std::cell::RefCell;
 use std::panic::{catch_unwind, set_hook, AssertUnwindSafe, PanicHookInfo};

@@ -20,7 +20,13 @@ set(parsers
   base/problem.cpp
   base/time.cpp
   cluster/network/link_frames.cpp
-  gateway/api/catalog/csv.cpp
+  gateway/api/catalog/imports/code_pages.cpp
+  gateway/api/catalog/imports/csv.cpp
+  gateway/api/catalog/imports/html_text.cpp
+  gateway/api/catalog/imports/picture_urls.cpp
+  gateway/api/catalog/imports/text_encoding.cpp
+  gateway/api/search_aids/geonames.cpp
+  gateway/api/search_aids/towns.cpp
   gateway/auth/base64url.cpp
   gateway/auth/digest.cpp
   gateway/auth/webauthn.cpp
@@ -53,6 +59,7 @@ add_executable(fuzzers
   encodings_fuzz.cpp
   frames_fuzz.cpp
   fuzzers.cpp
+  geonames_fuzz.cpp
   http_fuzz.cpp
   request_fields_fuzz.cpp
   webauthn_fuzz.cpp
@@ -69,7 +76,7 @@ target_compile_options(fuzzers PRIVATE
 # address sanitizer.
 target_link_options(fuzzers PRIVATE ${sanitizers} -no-pie)
 target_link_libraries(fuzzers PRIVATE
-  ${CMAKE_CURRENT_BINARY_DIR}/libpicture_container.a sodium utf8proc)
+  ${CMAKE_CURRENT_BINARY_DIR}/libpicture_container.a icui18n icuuc sodium utf8proc)
 
 include(${root}/cmake/unity.cmake)
 compile_folders_as_units(fuzzers)

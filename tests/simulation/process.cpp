@@ -9,6 +9,7 @@
 #include "base/message_pack.hpp"
 #include "storage/file_keys.hpp"
 #include "storage/storage_failure.hpp"
+#include "tests/simulation/workloads/broken_picture_port.hpp"
 #include "tests/simulation/workloads/flaky_payment_port.hpp"
 
 namespace resalehub::simulation {
@@ -96,6 +97,8 @@ process::process(const process_environment& environment, const process_machine& 
   options.join_request.format = persisted_.program_format;
   open_payment(environment);
   external_ports["webhook"] = &environment.webhook_receiver;
+  pictures_ = std::make_unique<broken_picture_port>();
+  external_ports[std::string{picture_download::port}] = pictures_.get();
   actors_ = hooks_.make_actors ? hooks_.make_actors(*this, options, ports_for(environment))
                                : std::make_unique<node_actors>(options, ports_for(environment));
   links_->start(*actors_);

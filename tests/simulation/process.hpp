@@ -132,6 +132,7 @@ class process {
   std::unique_ptr<external_port> messaging_;
   std::unique_ptr<external_port> payment_;
   std::unique_ptr<external_port> payout_;
+  std::unique_ptr<external_port> pictures_;
   std::unique_ptr<node_actors> actors_;
 };
 

@@ -9,22 +9,13 @@ import re
 import pytest
 
 from harness.advertising import send_file, wait_for_job
+from harness.imports import listings, run_import
 from harness.story import Market, bicycle, euros
 from harness.waiting import wait_until
 
 HEAD = "title;category;condition;price\n"
 CHAIR = 'Stühle "Nora"'
 LINES = 5000 if os.environ.get("RESALEHUB_FULL_SIZE") else 500
-
-
-def run_import(seller, file, *more):
-    """Returns the completed job, and the details of its errors by line."""
-    job = wait_for_job(seller, send_file(seller, file, *more).expect(201))
-    return job, {one["line"]: one["detail"] for one in seller.api.get_all(job["errors_url"])}
-
-
-def listings(seller):
-    return seller.api.get_all("/v1/me/listings")
 
 
 @pytest.mark.parametrize("file", [
@@ -58,8 +49,8 @@ Shifted,home,new,5,50,,,x
 Negative,home,new,-5
 ,,,900,{in_yen['id']}
 """, "?status=published")
-    expected = {4: "ambiguous", 5: "price", 6: "category", 7: "more cells", 8: "id", 9: "fewer",
-                10: "earlier line", 11: "price", 12: "JPY"}
+    expected = {4: "ambiguous", 5: "price", 6: "category", 7: "more cells", 8: "empty the cell",
+                9: "fewer", 10: "earlier line", 11: "price", 12: "JPY"}
     assert errors.keys() == expected.keys()
     assert all(word in errors[line] for line, word in expected.items()), errors
     assert job["progress"] == {"total": 10, "created": 1, "updated": 0, "failed": 9}

@@ -1,6 +1,6 @@
 // The workload "sellers": a seller imports a file and runs a campaign, whose clicks clients report
-// and repeat. Checks that each line and each click takes effect once, and that the balance pays
-// exactly for the counted clicks, within the budget.
+// and repeat. Checks that each line, picture and click takes effect once, and that the balance
+// pays exactly for the counted clicks, within the budget.
 
 #include <set>
 
@@ -42,6 +42,7 @@ class seller_workload final : public client_workload {
       if (job.status != import_job::phase::completed ||
           job.progress != import_job::line_counts{.total = lines, .created = lines})
         return "the import is at " + to_json(job.progress);
+      if (job.skipped != 1 || job.notes != 3) return "the import has the notes of " + to_json(job);
       return {};
     });
   }
@@ -60,6 +61,8 @@ class seller_workload final : public client_workload {
     for (std::uint32_t line = 1; line <= lines; ++line)
       file.lines.push_back(
           {line, {seller_.slot, derive_ulid("imported", std::to_string(line))}, draft});
+    file.lines.back().picture_urls = {"https://example.com/1.jpg", "https://example.com/2.jpg"};
+    file.notes = {{lines + 1, import_job::note_kind::sold, "its quantity is 0"}};
     const campaign::create create{{{file.lines[0].target}, cents(10), cents(budget)},
                                   {cents(1), 2 * budget}};
     return {command_of<campaign::command>(campaign_, seller_, create, "create"),

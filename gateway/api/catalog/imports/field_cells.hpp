@@ -1,5 +1,5 @@
 #pragma once
-/// The fields of categories as the columns `field.<id>` of a CSV file (docs/market/selling.md).
+/// The fields of categories as the columns `field.<id>` of a CSV file (docs/market/importing.md).
 /// This only converts: the listing checks the values. Immutable, so any thread may use it.
 
 #include <map>
@@ -21,6 +21,7 @@ class field_cells {
   explicit field_cells(settings_pointer settings);
 
   bool has_column(std::string_view name) const { return fields_.contains(name); }
+  bool is_text_column(std::string_view name) const;
 
   /// Reads a cell as people type it. `category` is empty if the line names none. The detail of a
   /// problem completes a sentence that begins with the column.

@@ -11,29 +11,24 @@
 
 namespace resalehub::csv {
 
-/// Excel reads a file as UTF-8 only if it starts with these bytes.
-inline constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
-
 /// A sheet of Excel has this many columns.
 inline constexpr std::size_t cells_max = 16'384;
 
-/// Converts UTF-8, UTF-16 with a byte order mark, or Windows-1252 to UTF-8 with line feeds. Fails
-/// for a binary file and for damaged UTF-8.
-result<std::string> decode_text(std::string_view bytes);
+std::string replace_all(std::string_view text, std::string_view from, std::string_view to);
 
 /// Removes spaces, tabs and no-break spaces at both ends.
 std::string_view trim(std::string_view text);
 
-/// Removes the first record from decoded `text` and returns its cells, trimmed and without the
-/// apostrophe that `append_record` adds. Fails if a quotation mark is not closed, or if the record
-/// has more than `cells_max` cells.
+/// Removes the first record from `text` (see text_encoding.hpp) and returns its cells, trimmed and
+/// without the apostrophe that `append_record` adds. Fails if a quotation mark is not closed, or if
+/// the record has more than `cells_max` cells.
 result<std::vector<std::string>> take_record(std::string_view& text, char separator);
 
 /// Puts an apostrophe before each cell that a spreadsheet would run as a formula.
 void append_record(std::string& out, const std::vector<std::string>& cells, char separator);
 
-/// Reads a number such as 1234.5, 1,234.50 or 1.234,50 in units of 10^-`decimals`. Fails for 1,234
-/// if it has two possible meanings, and for more decimal places unless they are zeros.
+/// Reads a number such as 1234.5, 1,234.50, 1.234,50 or 120,- in units of 10^-`decimals`. Fails for
+/// 1,234 if it has two possible meanings, and for more decimal places unless they are zeros.
 result<std::int64_t> read_decimal(std::string_view text, int decimals);
 std::string decimal_text(std::int64_t units, int decimals, char decimal_mark);
 

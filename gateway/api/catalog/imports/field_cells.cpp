@@ -1,4 +1,4 @@
-#include "gateway/api/catalog/field_cells.hpp"
+#include "gateway/api/catalog/imports/field_cells.hpp"
 
 #include <algorithm>
 #include <set>
@@ -6,7 +6,7 @@
 
 #include "actors/market/field_check.hpp"
 #include "actors/market/fields.hpp"
-#include "gateway/api/catalog/csv.hpp"
+#include "gateway/api/catalog/imports/csv.hpp"
 #include "search/words.hpp"
 
 namespace resalehub::listing_files {
@@ -117,6 +117,11 @@ field_cells::field_cells(settings_pointer settings) : settings_(std::move(settin
   for (const auto& [id, category] : settings_->categories())
     for (const auto& field : category.own->fields)
       fields_[std::string{field_column_prefix} + field.id.value].push_back(&field);
+}
+
+bool field_cells::is_text_column(std::string_view name) const {
+  const auto found = fields_.find(name);
+  return found != fields_.end() && found->second.front()->kind != field_kind::number;
 }
 
 result<raw_json> field_cells::read(std::string_view column, std::string_view category,

@@ -1,12 +1,8 @@
-#include "gateway/api/catalog/csv.hpp"
-
-#include <iconv.h>
+#include "gateway/api/catalog/imports/csv.hpp"
 
 #include <algorithm>
 #include <charconv>
 #include <optional>
-
-#include "gateway/server/utf8_scan.hpp"
 
 namespace resalehub::csv {
 namespace {
@@ -14,45 +10,6 @@ namespace {
 constexpr auto npos = std::string_view::npos;
 constexpr std::string_view no_break_space = "\u00a0";
 constexpr std::string_view digits = "0123456789";
-
-std::optional<std::string> to_utf8(std::string bytes, const char* encoding) {
-  auto* converter = iconv_open("UTF-8", encoding);
-  if (converter == reinterpret_cast<iconv_t>(-1)) return std::nullopt;
-  std::string out(3 * bytes.size(), '\0');
-  auto* from = bytes.data();
-  auto* to = out.data();
-  auto unread = bytes.size();
-  auto unused = out.size();
-  iconv(converter, &from, &unread, &to, &unused);
-  iconv_close(converter);
-  if (unread > 0) return std::nullopt;
-  out.resize(out.size() - unused);
-  return out;
-}
-
-/// iconv cannot check this: it accepts code points above U+10FFFF, in up to six bytes.
-bool is_utf8(std::string_view bytes) {
-  utf8_scan scan;
-  for (const char byte : bytes)
-    if (!scan.validate_next(static_cast<unsigned char>(byte))) return false;
-  return scan.at_character_boundary();
-}
-
-std::string replace_all(std::string_view text, std::string_view from, std::string_view to) {
-  std::string out;
-  for (auto at = text.find(from); at != npos; at = text.find(from)) {
-    out.append(text.substr(0, at)).append(to);
-    text.remove_prefix(at + from.size());
-  }
-  return out.append(text);
-}
-
-/// Recognises the accented Latin letters of UTF-8. Their bytes make no sense in Windows-1252.
-bool has_utf8_letter(std::string_view bytes) {
-  return std::ranges::adjacent_find(bytes, [](char first, char second) {
-           return first == '\xC3' && (second & 0xC0) == 0x80;
-         }) != bytes.end();
-}
 
 /// Leading apostrophes are skipped, so that escaping can be undone. A negative number is harmless.
 bool looks_like_formula(std::string_view cell) {
@@ -72,6 +29,21 @@ std::optional<std::string> without_grouping(std::string_view whole, char mark) {
     else if (whole[at] != mark && whole[at] != ' ') return std::nullopt;
   }
   return out;
+}
+
+/// Turns the whole price "120,-" into "120,00".
+std::string with_zeros_for_dash(std::string number) {
+  const auto mark = number.find_last_of(".,");
+  if (mark == npos || number.find_first_of(digits) > mark) return number;
+  for (const auto* dash : {"-", "--", "\u2013", "\u2014"})
+    if (number.substr(mark + 1) == dash) return number.substr(0, mark + 1) + "00";
+  return number;
+}
+
+bool has_exponent(std::string_view number) {
+  const auto at = number.find_first_of("eE");
+  return at != npos && at > 0 && number.find_first_not_of("0123456789.,") == at &&
+         at + 1 < number.size() && number.find_first_not_of("0123456789+-", at + 1) == npos;
 }
 
 /// Returns nothing unless `text` is an unsigned number with this decimal mark.
@@ -94,18 +66,13 @@ std::optional<std::int64_t> read_with_mark(std::string_view text, char mark, int
 
 }  // namespace
 
-result<std::string> decode_text(std::string_view bytes) {
-  const bool is_utf16 = bytes.starts_with("\xFF\xFE") || bytes.starts_with("\xFE\xFF");
-  std::optional<std::string> text;
-  if (is_utf16) text = to_utf8(std::string{bytes}, "UTF-16");
-  else if (is_utf8(bytes)) text = bytes;
-  if (!text && !bytes.starts_with(byte_order_mark) && !has_utf8_letter(bytes))
-    text = to_utf8(std::string{bytes}, "WINDOWS-1252");
-  if (!text || text->find('\0') != npos)
-    return problem{code::validation_failed,
-                   "The file is not text in one encoding. Save it as \"CSV UTF-8\"."};
-  if (text->starts_with(byte_order_mark)) text->erase(0, byte_order_mark.size());
-  return replace_all(replace_all(*text, "\r\n", "\n"), "\r", "\n");
+std::string replace_all(std::string_view text, std::string_view from, std::string_view to) {
+  std::string out;
+  for (auto at = text.find(from); at != npos; at = text.find(from)) {
+    out.append(text.substr(0, at)).append(to);
+    text.remove_prefix(at + from.size());
+  }
+  return out.append(text);
 }
 
 std::string_view trim(std::string_view text) {
@@ -159,7 +126,7 @@ void append_record(std::string& out, const std::vector<std::string>& cells, char
 }
 
 result<std::int64_t> read_decimal(std::string_view text, int decimals) {
-  auto plain = replace_all(text, "\u2212", "-");
+  auto plain = with_zeros_for_dash(replace_all(text, "\u2212", "-"));
   for (const auto* space : {"\u00a0", "\u202f", "\u2019", "'"})
     plain = replace_all(plain, space, " ");
   const int sign = plain.starts_with('-') ? -1 : 1;
@@ -175,6 +142,9 @@ result<std::int64_t> read_decimal(std::string_view text, int decimals) {
   auto units = read_with_mark(plain, first_try, decimals);
   if (!units) units = read_with_mark(plain, first_try == '.' ? ',' : '.', decimals);
   if (units) return sign * *units;
+  // A spreadsheet rounds the numbers that it saves like this.
+  if (has_exponent(plain))
+    return problem{code::validation_failed, "has an exponent; write all of its digits"};
   if (decimals == 0) return problem{code::validation_failed, "must be a whole number"};
   return problem{code::validation_failed,
                  "must be a number with at most " + std::to_string(decimals) + " decimal places"};

@@ -1,0 +1,212 @@
+#include "gateway/api/catalog/imports/import_plan.hpp"
+
+#include <span>
+
+#include "actors/catalog/listing_check.hpp"
+#include "base/text.hpp"
+#include "gateway/api/catalog/imports/code_pages.hpp"
+#include "gateway/api/catalog/listing_quotes.hpp"
+#include "gateway/auth/worker_pool.hpp"
+
+namespace resalehub::listing_files {
+namespace {
+
+constexpr std::string_view xlsx_media_type =
+    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+constexpr std::size_t column_choices_max = 200;
+constexpr std::size_t listings_read_at_once = 200;
+/// How often a seller may delete a listing and import its line again, with doubles still noticed.
+constexpr int deletions_max = 20;
+
+// -- the request ----------------------------------------------------------------------------------
+
+result<layout_choices> layout_choices_of(const parameters& query) {
+  layout_choices choices;
+  if (const auto row = query.integer_value("header_row"))
+    choices.header_row = static_cast<std::uint32_t>(*row);
+  for (const auto choice : query.text_values("column")) {
+    const auto colon = choice.find(':');
+    const auto number = parse_number<std::size_t>(choice.substr(0, colon));
+    if (colon == std::string_view::npos || number.value_or(0) == 0 ||
+        !choices.columns.emplace(*number - 1, choice.substr(colon + 1)).second)
+      return parameter_problem("column", "Write it like 3:price, once for a column.");
+  }
+  return choices;
+}
+
+result<reading_options> reading_options_of(const request_context& context) {
+  const auto type = context.request.field("content-type").value_or("");
+  const bool is_ndjson = type.starts_with("application/x-ndjson");
+  if (!is_ndjson && !type.starts_with("text/csv") && !type.starts_with(xlsx_media_type))
+    return problem{code::unsupported_media, "Send the file as text/csv, application/x-ndjson or " +
+                                                std::string{xlsx_media_type} + "."};
+  const auto& query = context.query_parameters;
+  const auto text_of = [&](const char* name) {
+    return std::string{query.text_value(name).value_or("")};
+  };
+  const auto settings = context.services().settings();
+  const auto category = text_of("category");
+  if (!category.empty() && settings->find_category(category) == nullptr)
+    return parameter_problem("category", "Name the id of a category: see GET /v1/categories.");
+  TRY(layout, layout_choices_of(query));
+  return reading_options{.settings = settings,
+                         .sellers_slot = context.user().slot,
+                         .is_ndjson = is_ndjson,
+                         .code_page = text_of("encoding"),
+                         .sheet = text_of("sheet"),
+                         .layout = std::move(layout),
+                         .defaults = {.category = category, .condition = text_of("condition")}};
+}
+
+// -- checks that need no other entity -------------------------------------------------------------
+
+/// A new listing checks its details again. Doing it here shows the mistake in the preview, and
+/// spares the download of the pictures.
+std::optional<problem> check_line(const file_line& line, const reading_options& options,
+                                  std::uint32_t format, std::set<listing_id>& changed) {
+  TRY_VOID(listing::check_for_older_nodes(line.fields.values, *options.settings, format));
+  if (!line.id) {
+    resalehub::context rules{};
+    rules.format = format;
+    rules.settings = options.settings;
+    TRY_VOID(listing::check_details(line.fields.values, nullptr, rules));
+    return std::nullopt;
+  }
+  // The lines of a batch are carried out in any order.
+  if (!changed.insert(*line.id).second)
+    return invalid_field("/id", code::validation_failed, "is also in an earlier line");
+  if (line.id->is_none() || line.id->slot != options.sellers_slot)
+    return problem{code::not_found,
+                   "you have no listing with this id; empty the cell to create a new listing"};
+  return std::nullopt;
+}
+
+result<listing_file> read_and_check(std::string_view bytes, const reading_options& options,
+                                    std::uint32_t format) {
+  TRY(file, read_listing_file(bytes, options));
+  std::set<listing_id> changed;
+  std::map<std::string, std::size_t> times_seen;
+  for (auto& line : file.lines) {
+    if (line.is_carried_out()) line.refusal = check_line(line, options, format, changed);
+    // Equal lines in one file are several items.
+    if (line.is_carried_out() && !line.id)
+      line.identity += std::to_string(times_seen[line.identity]++);
+  }
+  return std::move(file);
+}
+
+// -- earlier imports ------------------------------------------------------------------------------
+
+listing_id id_for_line(const request_context& context, const file_line& line, int deletions) {
+  const auto hash =
+      mac_of(context.services().keys.fingerprint, to_text(context.user()) + line.identity);
+  return {context.user().slot, derive_ulid("imported line", hash, std::to_string(deletions))};
+}
+
+/// Gives each line a free id, or a note that it was imported before. A deleted listing keeps its
+/// id, so its line tries the next one.
+task<std::optional<problem>> find_free_ids(request_context& context,
+                                           std::vector<file_line*> lines) {
+  for (int deletions = 0; deletions < deletions_max && !lines.empty(); ++deletions) {
+    std::vector<listing_id> ids;
+    for (const auto* line : lines) ids.push_back(id_for_line(context, *line, deletions));
+    context.deadline = context.services().deadline();
+    const auto listings = co_await context.call_each(ids, listing::read{});
+    std::vector<file_line*> deleted;
+    for (std::size_t at = 0; at < ids.size(); ++at) {
+      const auto& found = listings[at];
+      if (!found && found.problem().code != code::not_found) co_return found.problem();
+      if (!found) lines[at]->new_id = ids[at];
+      else if (found->status == listing::phase::removed) deleted.push_back(lines[at]);
+      else lines[at]->add_note(note_kind::imported_before, "it is the listing " + to_text(ids[at]));
+    }
+    lines = std::move(deleted);
+  }
+  co_return std::nullopt;
+}
+
+task<std::optional<problem>> skip_imported_lines(request_context& context, listing_file& file) {
+  std::vector<file_line*> some;
+  for (auto& line : file.lines) {
+    if (line.is_carried_out() && !line.id) some.push_back(&line);
+    if (some.size() < listings_read_at_once && &line != &file.lines.back()) continue;
+    CO_TRY_VOID(co_await find_free_ids(context, some));
+    some.clear();
+  }
+  co_return std::nullopt;
+}
+
+/// Leaves one note that says why a line is skipped, and none that does not matter any more.
+void drop_needless_notes(file_line& line, bool publishes) {
+  auto& notes = line.notes;
+  if (line.refusal) return notes.clear();
+  const auto skip =
+      std::ranges::find_if(notes, import_job::skips_line, &import_job::line_note::kind);
+  if (skip != notes.end()) notes = {*skip};
+  std::erase_if(
+      notes, [&](const auto& note) { return note.kind == note_kind::kept_as_draft && !publishes; });
+}
+
+}  // namespace
+
+parameter_specs import_parameters() {
+  using enum parameter_kind;
+  return {{.name = "status",
+           .kind = choice,
+           .description = "The status of the new listings, unless their line says otherwise.",
+           .choices = "draft|published",
+           .default_value = "draft"},
+          {.name = "duplicates",
+           .kind = choice,
+           .description = "What happens to a line that was imported before. The default is `skip`.",
+           .choices = "skip|create"},
+          {.name = "encoding",
+           .kind = choice,
+           .description = "The encoding of a text file that is not Unicode.",
+           .choices = code_pages::all_names()},
+          {.name = "sheet", .description = "The name of the workbook's sheet to read."},
+          {.name = "header_row",
+           .kind = integer,
+           .description = "The number of the row that names the columns, or 0 if there is none.",
+           .low = 0,
+           .high = sheet_rows_max},
+          {.name = "column",
+           .description = "The meaning of a column, counted from 1: `3:price`. `3:` ignores it.",
+           .times_max = column_choices_max},
+          {.name = "category",
+           .description = "The id of the category for new listings whose row has none of this "
+                          "market."},
+          {.name = "condition",
+           .kind = choice,
+           .description = "The condition for new listings whose row has none.",
+           .choices = "new|like_new|good|fair|poor"}};
+}
+
+task<result<listing_file>> plan_import(request_context& context) {
+  CO_TRY_VOID(co_await check_seller(context));
+  CO_TRY(options, reading_options_of(context));
+  auto& services = context.services();
+  const auto format = services.ports.entities.cluster_format();
+  result<listing_file> file = problem{code::overloaded, "Too many files are being read."};
+  const std::function<void()> read = [&] {
+    file = read_and_check(context.request.body, options, format);
+  };
+  co_await services.import_thread->run(read);
+  if (!file) co_return file;
+  const auto& query = context.query_parameters;
+  if (query.text_value("duplicates") != "create")
+    CO_TRY_VOID(co_await skip_imported_lines(context, *file));
+  for (auto& line : file->lines)
+    drop_needless_notes(line, query.text_value("status") == "published");
+  context.deadline = services.deadline();
+  co_return file;
+}
+
+listing::import_mode mode_of_line(const file_line& line, const parameters& query) {
+  if (line.id) return listing::import_mode::update;
+  const bool is_published =
+      query.text_value("status") == "published" && !line.has_note(note_kind::kept_as_draft);
+  return is_published ? listing::import_mode::published : listing::import_mode::draft;
+}
+
+}  // namespace resalehub::listing_files

@@ -1,0 +1,279 @@
+#include "gateway/api/catalog/imports/line_values.hpp"
+
+#include "base/json.hpp"
+#include "base/text.hpp"
+#include "base/utf8.hpp"
+#include "gateway/api/catalog/imports/csv.hpp"
+#include "gateway/api/catalog/imports/picture_urls.hpp"
+#include "gateway/auth/digest.hpp"
+
+namespace resalehub::listing_files {
+namespace {
+
+using json_fields = std::map<std::string, raw_json>;
+
+/// The fields of a change that a `listing::edit_body` lacks.
+struct change_target {
+  listing_id id;
+  std::optional<bounded_integer<0, listing::quantity_max>> quantity;
+};
+RESALEHUB_DESCRIBE(change_target, id, quantity)
+
+/// Excel and Word save a line break inside of a paragraph as a vertical tab.
+std::string with_line_feeds(std::string_view cell) {
+  std::string out{cell};
+  std::ranges::replace_if(
+      out, [](char c) { return c == '\v' || c == '\f'; }, '\n');
+  for (const auto* separator : {"\u0085", "\u2028", "\u2029"})
+    out = csv::replace_all(out, separator, "\n");
+  return out;
+}
+
+/// Puts one space for line breaks and tabs, and the spaces around them.
+std::string on_one_line(std::string_view cell) {
+  const auto lines = with_line_feeds(cell);
+  std::string out;
+  for (std::string_view rest = lines; !rest.empty();) {
+    const auto line = rest.substr(0, rest.find_first_of("\n\t"));
+    if (const auto words = csv::trim(line); !words.empty())
+      out.append(out.empty() ? "" : " ").append(words);
+    rest.remove_prefix(std::min(line.size() + 1, rest.size()));
+  }
+  return out;
+}
+
+/// Removes the code or the sign of this currency from an amount.
+std::string_view without_currency(std::string_view amount, const currency& unit) {
+  const auto name = unit.text();
+  for (const auto label : {std::string_view{name}, sign_of_currency(unit)}) {
+    if (amount.starts_with(label)) amount.remove_prefix(label.size());
+    else if (amount.ends_with(label)) amount.remove_suffix(label.size());
+  }
+  return csv::trim(amount);
+}
+
+/// Converts the cells of one line to the fields of a listing, and collects their problems.
+class cell_converter {
+ public:
+  cell_converter(const cells& given, const vocabulary& words, const line_defaults& defaults)
+      : cells_(given), words_(words), unit_(words.settings().document().currency) {
+    if (!cells_.contains("id")) defaults_ = defaults;
+  }
+
+  bool has_default_category() const { return has_default_category_; }
+
+  result<json_fields> convert() {
+    if (cells_.contains("id")) put("id", cells_.at("id"));
+    if (cells_.contains("title")) put("title", on_one_line(cells_.at("title")));
+    if (cells_.contains("description"))
+      put("description", with_line_feeds(cells_.at("description")));
+    if (cells_.contains("language")) put("language", to_identifier(cells_.at("language")));
+    convert_category();
+    convert_condition();
+    if (const auto quantity = number("quantity", 0)) put("quantity", *quantity);
+    convert_prices();
+    convert_location();
+    convert_category_fields();
+    if (cells_.contains("allow_offers")) put("allow_offers", is_yes("allow_offers"));
+    if (!refusal_.errors.empty()) return refusal_;
+    return fields_;
+  }
+
+ private:
+  template <class T>
+  void put(const std::string& name, const T& value) {
+    fields_[name].text = to_json(value);
+  }
+  void refuse(const std::string& column, const std::string& why) {
+    refusal_.errors.push_back({'/' + column, code::validation_failed, why});
+  }
+
+  std::optional<std::int64_t> number(const std::string& column, int decimals) {
+    if (!cells_.contains(column)) return std::nullopt;
+    const auto read = csv::read_decimal(without_currency(cells_.at(column), unit_), decimals);
+    if (!read) refuse(column, read.problem().detail);
+    return read ? *read : 0;
+  }
+
+  bool is_yes(const std::string& column) {
+    const auto read = csv::read_yes_or_no(cells_.at(column));
+    if (!read) refuse(column, read.problem().detail);
+    return read && *read;
+  }
+
+  std::string upper_case(const std::string& column) const {
+    std::string out;
+    for (const unsigned char c : cells_.at(column)) out += static_cast<char>(std::toupper(c));
+    return out;
+  }
+
+  void convert_category() {
+    category_ = defaults_.category;
+    has_default_category_ = true;
+    if (cells_.contains("category")) {
+      const auto& cell = cells_.at("category");
+      const auto found = words_.find_category(cell);
+      has_default_category_ = !found;
+      if (found) category_ = *found;
+      // A listing may stay in a category that was deleted.
+      else if (cells_.contains("id")) category_ = to_identifier(cell);
+      else if (category_.empty()) refuse("category", found.problem().detail);
+    }
+    if (!category_.empty()) put("category", category_);
+  }
+
+  void convert_condition() {
+    if (!cells_.contains("condition")) {
+      if (!defaults_.condition.empty()) put("condition", defaults_.condition);
+    } else if (const auto found = words_.find_condition(cells_.at("condition"))) {
+      put("condition", *found);
+    } else {
+      refuse("condition", "must be new, like new, good, fair or poor, or the shop's word for one");
+    }
+  }
+
+  void convert_prices() {
+    if (cells_.contains("currency")) {
+      const auto named = currency::from_text(upper_case("currency"));
+      if (!named) return refuse("currency", "must be a currency such as EUR");
+      unit_ = *named;
+    }
+    if (const auto amount = number("price", unit_.decimal_places()))
+      put("price", money{*amount, unit_});
+    shipping_options options;
+    for (const auto method : enum_values<shipping_method>)
+      if (const auto amount = number(shipping_column(method), unit_.decimal_places()))
+        options.push_back({.method = method, .price = money{*amount, unit_}});
+    if (!options.empty()) put("shipping_options", options);
+  }
+
+  void convert_location() {
+    const auto latitude = number("latitude", degree_decimals);
+    const auto longitude = number("longitude", degree_decimals);
+    if (latitude.has_value() != longitude.has_value())
+      return refuse(latitude ? "longitude" : "latitude", "is missing");
+    if (!latitude && !cells_.contains("place") && !cells_.contains("country")) return;
+    item_location location{};
+    if (cells_.contains("place")) location.place.value = on_one_line(cells_.at("place"));
+    if (latitude) location.coordinates = coordinates{*latitude, *longitude};
+    if (cells_.contains("country")) location.country = upper_case("country");
+    put("location", location);
+  }
+
+  void convert_category_fields() {
+    market::field_values values;
+    for (const auto& [column, cell] : cells_) {
+      if (!words_.fields().has_column(column)) continue;
+      auto value = words_.fields().read(column, category_, on_one_line(cell));
+      if (value) values[column.substr(field_column_prefix.size())] = *std::move(value);
+      else refuse(column, value.problem().detail);
+    }
+    if (!values.empty()) put("fields", values);
+  }
+
+  const cells& cells_;
+  const vocabulary& words_;
+  currency unit_;
+  line_defaults defaults_;
+  std::string category_;
+  bool has_default_category_ = false;
+  json_fields fields_;
+  problem refusal_{code::validation_failed, "some cells are invalid"};
+};
+
+std::optional<problem> read_fields(file_line& line, json_fields fields) {
+  for (const auto* only_exported : {"available", "status", "images"}) fields.erase(only_exported);
+  if (!fields.contains("id")) {
+    fields.try_emplace("description", raw_json{R"("")"});
+    fields.try_emplace("quantity", raw_json{"1"});
+    TRY(body, from_json<listing::create_body>(to_json(fields)));
+    line.fields.values = std::move(body.details);
+    line.fields.present = (std::uint64_t{1} << members_of<listing::details>.places.size()) - 1;
+    line.quantity = body.quantity.value;
+    return std::nullopt;
+  }
+  json_fields others;
+  for (const auto* name : {"id", "quantity"}) others.insert(fields.extract(name));
+  TRY(target, from_json<change_target>(to_json(others)));
+  TRY(changes, from_json<listing::edit_body>(to_json(fields)));
+  line.id = target.id;
+  line.fields = std::move(changes);
+  if (target.quantity) line.quantity = target.quantity->value;
+  return std::nullopt;
+}
+
+/// A status that we do not know may mean "sold", so it keeps the listing off sale.
+void note_status(file_line& line, std::string_view status) {
+  constexpr std::size_t shown_bytes_max = 40;
+  const auto state = status.empty() ? sale_state::on_sale : read_sale_state(status);
+  if (state == sale_state::on_sale) return;
+  line.add_note(state == sale_state::sold ? note_kind::sold : note_kind::kept_as_draft,
+                "its status is \"" + std::string{utf8_prefix(status, shown_bytes_max)} + '"');
+}
+
+void read_picture_cell(file_line& line) {
+  auto found = split_picture_urls(line.cell("pictures"));
+  const auto note = [&](std::string why) {
+    line.add_note(note_kind::picture_missing, std::move(why));
+  };
+  if (line.id && !found.urls.empty())
+    return note("an import does not change the pictures of an existing listing");
+  if (found.has_other_text) note("a picture needs an address that starts with https:// or http://");
+  if (found.urls.size() > listing::images_max) {
+    note("a listing may have up to 12 pictures");
+    found.urls.resize(listing::images_max);
+  }
+  line.picture_urls = std::move(found.urls);
+}
+
+/// An article number stands for its item even after the price has changed. The title is added
+/// because some sellers number each file from 1. Without a number, only an equal line is the same
+/// item. Changing this makes the next import of an old file create its listings again.
+std::string identity_of(const file_line& line, bool has_own_category, bool has_own_condition) {
+  const auto& of = line.fields.values;
+  std::vector<std::string> parts{of.title.value, std::string{line.cell("sku")}};
+  if (parts.back().empty()) {
+    parts.insert(parts.end(), {of.description.value, has_own_category ? of.category.value : "",
+                               has_own_condition ? std::string{name_of(of.condition)} : "",
+                               to_json(of.price.value), std::to_string(*line.quantity),
+                               of.location ? of.location->place.value : "", to_json(of.fields)});
+    parts.insert(parts.end(), line.picture_urls.begin(), line.picture_urls.end());
+  }
+  return sha256_digest(to_json(parts));
+}
+
+}  // namespace
+
+void read_cells(file_line& line, const vocabulary& words, const line_defaults& defaults) {
+  if (line.refusal) return;
+  if (!line.cells.contains("id")) {
+    note_status(line, line.cell("status"));
+    if (const auto quantity = csv::read_decimal(line.cell("quantity"), 0);
+        quantity && *quantity == 0)
+      line.add_note(note_kind::sold, "its quantity is 0");
+  }
+  if (line.is_skipped()) return;
+  cell_converter converter{line.cells, words, defaults};
+  auto fields = converter.convert();
+  line.refusal = fields ? read_fields(line, *std::move(fields)) : fields.problem();
+  if (line.refusal) return;
+  read_picture_cell(line);
+  if (!line.id)
+    line.identity =
+        identity_of(line, !converter.has_default_category(), line.cells.contains("condition"));
+}
+
+void read_json_line(file_line& line, std::string_view json) {
+  auto fields = from_json<json_fields>(json);
+  if (!fields) {
+    line.refusal = fields.problem();
+    return;
+  }
+  std::erase_if(*fields, [](const auto& field) { return field.second.text == "null"; });
+  if (!fields->contains("id") && fields->contains("status"))
+    note_status(line, trimmed(fields->at("status").text, "\""));
+  line.refusal = read_fields(line, *std::move(fields));
+  if (!line.refusal && !line.id) line.identity = identity_of(line, true, true);
+}
+
+}  // namespace resalehub::listing_files
