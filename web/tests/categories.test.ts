@@ -35,6 +35,7 @@ test.each([
   ['12 000', 12_000],
   ['', undefined],
   ['5o', undefined],
+  ['54 56', undefined],
   ['54 or 56', undefined],
   ['1.2345', undefined],
 ])('"%s" is read as the number %s', (typed, number) => {

@@ -11,16 +11,26 @@ test.each([
   ['1.250,00 €', 125000],
   ['1,250', 125000],
   ['0', 0],
+  ['.5', 50],
+  ['19.99', 1999],
+  ['€ 1 250,5', 125050],
+  ['1,234,567.89', 123456789],
+  ['12 eur', 1200],
+  ['120,-', 12000],
+  ['1.200,– €', 120000],
 ])('"%s" is read as %d cents', (typed, amount) => {
   expect(parseMoney(typed, 'EUR')).toEqual({ amount, currency: 'EUR' });
 });
 
-test.each(['', 'free', '-5'])('"%s" is no amount', (typed) => {
+const severalNumbers = ['15 or 2 for 25', '1 2', '10-15', '1,2,3', '12.50.1', '1,23,456', '€5€'];
+const mistyped = ['1o', 'o.50', '1e3', '5k', '$5', '1.250', '1.000', '0,999', '.', ',-', '9'.repeat(20)];
+test.each(['', 'free', '-5', ...severalNumbers, ...mistyped])('"%s" is no amount', (typed) => {
   expect(parseMoney(typed, 'EUR')).toBeUndefined();
 });
 
 test('a currency without cents has no decimals', () => {
   expect(parseMoney('1500', 'JPY')).toEqual({ amount: 1500, currency: 'JPY' });
+  expect(parseMoney('15.5', 'JPY')).toBeUndefined();
   expect(formatMoney({ amount: 1500, currency: 'JPY' })).toBe('¥1,500');
 });
 

@@ -1,5 +1,6 @@
 /** The values that listings have in the fields of their category: reading typed ones, and showing stored ones. */
 import { type CategoryField, fieldsOf, translate } from '../market/storefront';
+import { parseDecimal } from '../texts/format';
 import { currentLanguage, currentTexts } from '../texts/language';
 
 export type FieldValue = string | string[] | number | boolean;
@@ -13,11 +14,10 @@ export function fits(field: CategoryField, value: unknown): value is FieldValue 
 
 /** Reads "54.5", "54,5" and, in English, "12,000". Returns undefined for anything but one number. */
 export function parseNumber(typed: string): number | undefined {
-  const text = typed.replace(/\s/g, '');
-  const group = new Intl.NumberFormat(currentLanguage()).formatToParts(1e6).find(({ type }) => type === 'group')?.value;
-  const isGrouped = text.match(/^-?[1-9]\d{0,2}(\D)\d{3}(\1\d{3})*$/)?.[1] === group;
-  const plain = group && isGrouped ? text.replaceAll(group, '') : text.replace(',', '.');
-  return /^-?\d{1,10}(\.\d{1,3})?$/.test(plain) ? Number(plain) : undefined;
+  const text = typed.trim();
+  const thousandths = parseDecimal(text.replace(/^[-−]/, ''), 3);
+  if (thousandths === undefined || thousandths >= 1e13) return undefined;
+  return (/^[-−]/.test(text) ? -thousandths : thousandths) / 1000;
 }
 
 export const numberForField = (value: number) => value.toLocaleString(currentLanguage(), { useGrouping: false });

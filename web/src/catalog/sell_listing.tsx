@@ -11,7 +11,8 @@ import type { Listing } from '../api/types';
 import { textOf, useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
-import { Field, Form } from '../ui/forms/form';
+import { Form } from '../ui/forms/form';
+import { WholeNumberField } from '../ui/forms/whole_number_field';
 import { Picture, Price } from '../ui/listing';
 import { AdActions, adStateOf } from './classified';
 import { ListingForm } from './listing_form';
@@ -137,11 +138,11 @@ function Status({ listing }: { listing: Listing }) {
             );
           }}
         >
-          <Field
+          <WholeNumberField
             name="delta"
             label={t.sell.moreStock}
             hint={t.sell.moreStockHint}
-            type="number"
+            isSigned
             defaultValue="1"
             isRequired
           />

@@ -5,7 +5,7 @@ import { api, bodyOf, keyed } from '../api/client';
 import { queryClient, useMe } from '../api/queries';
 import { useTexts } from '../texts/language';
 import { Button } from '../ui/button';
-import { Field } from '../ui/forms/form';
+import { WholeNumberField } from '../ui/forms/whole_number_field';
 import { ListingForm } from './listing_form';
 import { notify } from '../ui/notices';
 import { Page } from '../ui/page';
@@ -38,15 +38,7 @@ export default function SellNew() {
           </Button>
         }
       >
-        <Field
-          name="quantity"
-          label={t.listing.quantity}
-          type="number"
-          defaultValue="1"
-          inputMode="numeric"
-          pattern="[0-9]+"
-          isRequired
-        />
+        <WholeNumberField name="quantity" label={t.listing.quantity} defaultValue="1" isRequired />
       </ListingForm>
     </Page>
   );

@@ -11,6 +11,7 @@ import { useToolTexts } from '../texts/tool_texts';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { Field, Form } from '../ui/forms/form';
+import { WholeNumberField } from '../ui/forms/whole_number_field';
 import { OneOf } from '../ui/next_step';
 import { Load } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
@@ -98,7 +99,7 @@ function RuleForm({ rule, onClose }: { rule: Partial<Rule>; onClose: () => void 
         <Field key={type} name="values" label={t.ruleValues[type]} rows={5} defaultValue={rule.values?.join('\n')} />
       )}
       {type === 'speed' && (
-        <Field name="per_hour" label={t.perHour} type="number" defaultValue={String(rule.per_hour ?? 20)} isRequired />
+        <WholeNumberField name="per_hour" label={t.perHour} defaultValue={String(rule.per_hour ?? 20)} isRequired />
       )}
       <fieldset className="field-group">
         <legend>{t.appliesTo}</legend>

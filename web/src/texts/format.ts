@@ -27,15 +27,38 @@ export function formatMoney({ amount, currency }: Money, form: 'full' | 'short' 
   }).format(value);
 }
 
-/** Reads an amount as people type it: "12.50", "12,50", "1.250,00", "1250 €". Returns undefined if it is none. */
+/**
+ * Reads one number with at most `places` decimals, in units of the last of them: "12.5", "12,50", "1 250", "1.250,00".
+ * In "1,250" the language of the page decides what the comma means. Returns undefined for any other text.
+ */
+export function parseDecimal(typed: string, places: number): number | undefined {
+  const text = typed.trim().replace(/[\s'’]/g, ' ');
+  const ownMark = (1.5).toLocaleString(currentLanguage(), { numberingSystem: 'latn' })[1];
+  const grouped = text.match(/^([1-9]\d{0,2}([., ])\d{3}(?:\2\d{3})*)(?:(?!\2)[.,](\d*))?$/);
+  const plain = text.match(/^(\d*)()(?:[.,](\d*))?$/);
+  const [, whole, , decimals = ''] = (plain && grouped?.[2] === ownMark ? plain : (grouped ?? plain)) ?? [];
+  // Three zeros may also be meant as thousands.
+  const isTooLong = decimals.length > places && !/^00?$/.test(decimals);
+  if (whole === undefined || !/\d/.test(text) || isTooLong) return undefined;
+  const units = Number(whole.replace(/\D/g, '') + decimals.padEnd(places, '0').slice(0, places));
+  return Number.isSafeInteger(units) ? units : undefined;
+}
+
+/** Reads one amount, which may have the code or sign of this currency: "12,50", "1250 €", "120,-". */
 export function parseMoney(typed: string, currency: string): Money | undefined {
-  const text = typed.replace(/[^\d.,]/g, '');
-  if (!/\d/.test(text) || /-/.test(typed)) return undefined;
-  // The last separator starts the decimals, unless three digits follow it and the currency has fewer.
-  const form = digitsOf(currency) === 3 ? /^(.*?)(?:[.,](\d{0,3}))?$/ : /^(.*?)(?:[.,](\d{0,2}))?$/;
-  const [, whole = '', decimals = ''] = text.match(form) ?? [];
-  const value = Number(`${whole.replace(/[.,]/g, '')}.${decimals}`);
-  return Number.isFinite(value) ? { amount: Math.round(value * 10 ** digitsOf(currency)), currency } : undefined;
+  const text = typed.trim().toUpperCase();
+  if (!text) return undefined;
+  const signs = (['code', 'symbol', 'narrowSymbol'] as const).map((currencyDisplay) => {
+    const format = new Intl.NumberFormat(currentLanguage(), { style: 'currency', currency, currencyDisplay });
+    return format
+      .formatToParts(1)
+      .find(({ type }) => type === 'currency')!
+      .value.toUpperCase();
+  });
+  const sign = signs.find((one) => text.startsWith(one) || text.endsWith(one)) ?? '';
+  const number = text.replace(sign, '').trim();
+  const amount = parseDecimal(number.replace(/(\d[.,])[-–—]+$/, '$1'), digitsOf(currency));
+  return amount === undefined ? undefined : { amount, currency };
 }
 
 /** The amount as it is typed into a field: "12.50" or "12,50". */

@@ -5,7 +5,7 @@ import { api, bodyOf, Problem } from '../api/client';
 import { reloadAccountData } from '../api/queries';
 import type { Coupon, CouponPage } from '../api/types';
 import { useStorefront } from '../market/storefront';
-import { endOfDay, formatDate, formatMoney } from '../texts/format';
+import { endOfDay, formatDate, formatMoney, parseDecimal } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
@@ -17,6 +17,7 @@ import { BackLink, Load, Page } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
 import { usePages } from '../ui/rows';
 import { Select } from '../ui/forms/select';
+import { WholeNumberField } from '../ui/forms/whole_number_field';
 
 export default function SellCoupons() {
   const t = useTexts();
@@ -87,7 +88,7 @@ function CouponForm({ currency }: { currency: string }) {
     const body = {
       code: values.code!.trim(),
       ...(values.unit === '%'
-        ? { percent_off: count('discount') || 0 }
+        ? { percent_off: parseDecimal(values.discount!.replace(/%\s*$/, ''), 0) ?? 0 }
         : { amount_off: moneyIn(values, 'discount', currency) }),
       minimum_spend: values.minimum_spend ? moneyIn(values, 'minimum_spend', currency) : undefined,
       uses_max: count('uses_max'),
@@ -122,10 +123,9 @@ function CouponForm({ currency }: { currency: string }) {
         />
       </div>
       <div className="side-by-side">
-        <Field name="uses_max" type="number" label={t.coupons.usesMax} placeholder={t.coupons.noLimit} />
-        <Field
+        <WholeNumberField name="uses_max" label={t.coupons.usesMax} placeholder={t.coupons.noLimit} />
+        <WholeNumberField
           name="uses_per_person_max"
-          type="number"
           label={t.coupons.perPerson}
           placeholder={t.coupons.noLimit}
           defaultValue="1"

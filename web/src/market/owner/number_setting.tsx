@@ -1,6 +1,6 @@
 import { useState } from 'react';
 
-import { currentLanguage } from '../../texts/language';
+import { currentLanguage, useTexts } from '../../texts/language';
 import { type SettingProps, TextSetting } from './fields';
 import { LocalProblem } from './local_problem';
 import { isTypable, readTyped, writeTyped } from './typed_number';
@@ -15,24 +15,28 @@ interface NumberProps extends SettingProps<number | null> {
   problem?: string;
 }
 
-/** Ignores keys that do not lead to a number, so the draft always has the value that the field shows. */
+/** A text that is no number stays in the field as a mistake, and the draft gets back the value that it had at first. */
 export function NumberSetting({ value, onChange, places = 0, isSigned, empty = null, problem, ...field }: NumberProps) {
+  const t = useTexts();
   const [typed, setTyped] = useState('');
-  const valueOf = (text: string) => readTyped(text, places) ?? empty;
+  const [firstValue] = useState(value);
+  const numberIn = (text: string) => text.replace(/%\s*$/, '').trim();
+  const isNumber = (text: string) => isTypable(numberIn(text), places, isSigned);
+  const valueOf = (text: string) => (isNumber(text) ? (readTyped(numberIn(text), places) ?? empty) : firstValue);
   function type(text: string) {
-    const number = text.replace(/[\s%]/g, '');
-    if (!isTypable(number, places, isSigned)) return;
-    setTyped(number);
-    onChange(valueOf(number));
+    setTyped(text);
+    onChange(valueOf(text));
   }
+  const showsTyped = valueOf(typed) === value;
+  const mistake = places > 0 ? t.fields.notANumber : t.fields.notAWholeNumber;
   const written = value === null || value === empty ? '' : writeTyped(value, places, currentLanguage());
   return (
-    <LocalProblem pointer={field.pointer} text={problem}>
+    <LocalProblem pointer={field.pointer} text={showsTyped && !isNumber(typed) ? mistake : problem}>
       <TextSetting
         {...field}
         // The decimal keyboards of phones have no minus sign.
         inputMode={isSigned ? 'text' : 'decimal'}
-        value={valueOf(typed) === value ? typed : written}
+        value={showsTyped ? typed : written}
         onChange={type}
       />
     </LocalProblem>
