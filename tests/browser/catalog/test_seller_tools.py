@@ -10,7 +10,7 @@ def test_import_advertise_and_export(browse, market):
     page.goto("/sell/import")
     rows = [f"Flöte {number};music;good;12,50" for number in range(5)]
     file = "\r\n".join(["title;category;condition;price", *rows, "Horn;music;good;cheap"])
-    page.get_by_label("CSV or NDJSON file").set_input_files(
+    page.get_by_label("File: CSV").set_input_files(
         {"name": "stock.csv", "mimeType": "text/csv", "buffer": file.encode("cp1252")})
     page.get_by_label("up for sale at once").check()
     page.get_by_role("button", name="Import").click()

@@ -1,27 +1,25 @@
-/** Imports listings from a file, shows the progress and the errors of imports, and exports listings. */
+/** Imports listings from a file, shows the progress, errors and notes of imports, and exports listings. */
 import '../ui/account.css';
 import './sell_import.css';
 
 import { useQuery } from '@tanstack/react-query';
-import { useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 
-import { api, bodyOf, keyed, type Problem } from '../api/client';
+import { api, bodyOf } from '../api/client';
 import { queryClient } from '../api/queries';
 import type { ImportJob } from '../api/types';
 import { formatDate } from '../texts/format';
 import { useToolTexts } from '../texts/tool_texts';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
-import { Checkbox } from '../ui/forms/checkbox';
-import { Form } from '../ui/forms/form';
 import { BackLink, Page } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
 import { Rows, usePages } from '../ui/rows';
 import { saveFile } from '../ui/save_file';
-import { categoryChoices } from './category';
+import { ImportForm } from './imports/import_form';
+import { NoteText } from './imports/note_text';
 
 const formats = ['csv', 'csv_semicolon', 'ndjson'] as const;
-const fileBytesMax = 1 << 20;
 
 /** Saves each part of the export as a file. */
 async function download(format: (typeof formats)[number], cursor?: string, part = 1): Promise<void> {
@@ -37,46 +35,12 @@ async function download(format: (typeof formats)[number], cursor?: string, part 
 
 export default function SellImport() {
   const { imports: t, nav } = useToolTexts();
-  const [file, setFile] = useState<File>();
-  const [refusal, setRefusal] = useState('');
   const jobs = usePages(['jobs'], (cursor) => bodyOf(api.GET('/v1/jobs', { params: { query: { cursor } } })));
   const save = useAction((format: (typeof formats)[number]) => download(format));
 
-  async function upload(values: Record<string, string>) {
-    setRefusal('');
-    if (file!.size > fileBytesMax) return setRefusal(t.tooLarge);
-    const call = api.POST('/v1/imports', {
-      params: { header: keyed, query: { status: values.publish ? 'published' : 'draft' } },
-      headers: { 'Content-Type': /\.(ndjson|jsonl?)$/i.test(file!.name) ? 'application/x-ndjson' : 'text/csv' },
-      body: file as never, // the schema has only JSON bodies
-      bodySerializer: (body) => body,
-    });
-    await bodyOf(call).catch((error: Problem) =>
-      error.status === 422 ? setRefusal(error.detail) : Promise.reject(error),
-    );
-    await jobs.refetch();
-  }
   return (
     <Page title={t.title} width="narrow" above={<BackLink to="/sell" name={nav.sell} />}>
-      <Form submit={t.import} onSubmit={upload} resets>
-        <p className="quiet">{t.text}</p>
-        <pre className="import-example">{t.example({ category: categoryChoices()[0]?.id ?? '' })}</pre>
-        <label className="field">
-          <span className="react-aria-Label">{t.file}</span>
-          <input
-            type="file"
-            accept=".csv,.tsv,.txt,.ndjson,.jsonl"
-            onChange={({ target }) => setFile(target.files?.[0])}
-            required
-          />
-        </label>
-        <Checkbox name="publish">{t.publish}</Checkbox>
-        {refusal && (
-          <ProblemNote>
-            {t.refused} {refusal}
-          </ProblemNote>
-        )}
-      </Form>
+      <ImportForm onStarted={jobs.refetch} />
       <section aria-labelledby="imports">
         <h2 id="imports">{t.history}</h2>
         <Rows query={jobs} none={t.none}>
@@ -101,8 +65,7 @@ export default function SellImport() {
 
 function JobRow({ listed }: { listed: ImportJob }) {
   const t = useToolTexts().imports;
-  const [isOpen, setOpen] = useState(false);
-  const { id, status, progress, ignored_columns, created_at } = useQuery({
+  const { id, status, progress, skipped, notes, ignored_columns, created_at } = useQuery({
     queryKey: ['job', listed.id],
     queryFn: () => bodyOf(api.GET('/v1/jobs/{id}', { params: { path: { id: listed.id } } })),
     initialData: listed,
@@ -124,18 +87,53 @@ function JobRow({ listed }: { listed: ImportJob }) {
           ? t.running
           : t.result({ created: progress.created, updated: progress.updated, failed: progress.failed })}
       </p>
+      {skipped > 0 && <p>{t.skipped({ count: skipped })}</p>}
       {ignored_columns.length > 0 && (
         <p className="quiet">
           {t.ignored} {ignored_columns.join(', ')}
         </p>
       )}
       {status !== 'running' && progress.failed > 0 && (
-        <details onToggle={(event) => setOpen(event.currentTarget.open)}>
-          <summary>{t.showErrors}</summary>
-          {isOpen && <LineErrors id={id} />}
-        </details>
+        <Disclosure summary={t.showErrors}>
+          <LineErrors id={id} />
+        </Disclosure>
+      )}
+      {status !== 'running' && notes > 0 && (
+        <Disclosure summary={t.showNotes}>
+          <LineNotes id={id} />
+        </Disclosure>
       )}
     </li>
+  );
+}
+
+/** Mounts its children only while it is open, so that they load nothing before. */
+function Disclosure({ summary, children }: { summary: string; children: ReactNode }) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>{summary}</summary>
+      {isOpen && children}
+    </details>
+  );
+}
+
+function LineNotes({ id }: { id: string }) {
+  const t = useToolTexts().imports;
+  const query = usePages(['job', id, 'notes'], (cursor) =>
+    bodyOf(api.GET('/v1/jobs/{id}/notes', { params: { path: { id }, query: { cursor } } })),
+  );
+  return (
+    <Rows query={query}>
+      {(note) => (
+        <li key={`${note.line} ${note.detail}`} className="row">
+          <strong>{t.line({ number: note.line })}</strong>
+          <span className="row-text">
+            <NoteText note={note} />
+          </span>
+        </li>
+      )}
+    </Rows>
   );
 }
 
