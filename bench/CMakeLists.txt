@@ -18,7 +18,9 @@ add_executable(resalehub_bench EXCLUDE_FROM_ALL
   load.cpp
   local_nodes.cpp
   main.cpp
+  meilisearch.cpp
   memory.cpp
+  pages.cpp
   postgres.cpp
   process.cpp
   purchase_sql.cpp

@@ -9,11 +9,13 @@ namespace resalehub::bench {
 
 void measure_commits(const settings& all, report& into);
 void measure_reads(const settings& all, report& into);
+void measure_pages(const settings& all, report& into);
 void measure_checkout(const settings& all, report& into);
 void measure_hot(const settings& all, report& into);
 void measure_channel(const settings& all, report& into);
 void measure_consumer(const settings& all, report& into);
 void measure_search_queries(const settings& all, report& into);
+void measure_search_meilisearch(const settings& all, report& into);
 void measure_search_fields(const settings& all, report& into);
 void measure_search_rebuild(const settings& all, report& into);
 void measure_memory(const settings& all, report& into);

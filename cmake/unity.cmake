@@ -5,7 +5,7 @@
 # These folders are one unit together with their subfolders.
 set(whole_folders "actors/runtime|app|tests/gateway/api")
 # These folders are too small for units of their own, and share one in each target.
-set(small_folders "actors(/market|/promotion)?|gateway(/pages|/api/(market|promotion|shared))?")
+set(small_folders "actors(/market|/promotion)?|gateway(/api/(market|promotion|shared))?")
 # Each of these folders is split into two units, so that a rebuild after an edit is quick.
 set(large_folders "gateway/api/(accounts|catalog|trade)")
 

@@ -12,7 +12,8 @@ file(GLOB_RECURSE web_sources CONFIGURE_DEPENDS ${web}/src/* ${web}/public/*
      ${CMAKE_SOURCE_DIR}/config/texts/*.json)
 list(FILTER web_sources EXCLUDE REGEX "/keys\\.d\\.ts$")  # `npm run check` writes it
 list(APPEND web_sources ${web}/index.html ${web}/package.json ${web}/tsconfig.json
-     ${web}/vite.config.ts ${web}/compile_texts.ts ${web}/console.html)
+     ${web}/vite.config.ts ${web}/compile_texts.ts ${web}/emit_licences.ts ${web}/console.html
+     ${web}/server_manifest.ts)
 
 add_custom_command(
   OUTPUT ${installed}

@@ -8,9 +8,11 @@
 #include <boost/asio/use_awaitable.hpp>
 
 #include "base/check.hpp"
+#include "gateway/api/catalog/imports/picture_downloader.hpp"
 #include "gateway/api/catalog/picture_decoder.hpp"
 #include "gateway/api/live/live_messages.hpp"
 #include "gateway/api/live/live_session.hpp"
+#include "gateway/api/search_aids/missed_search_counter.hpp"
 #include "gateway/api/shared/routes.hpp"
 #include "gateway/auth/worker_pool.hpp"
 #include "gateway/pages/pages.hpp"
@@ -18,6 +20,8 @@
 
 namespace resalehub {
 namespace {
+
+constexpr std::size_t import_files_waiting_max = 16;
 
 using loop_timer = boost::asio::basic_waitable_timer<
     std::chrono::steady_clock, boost::asio::wait_traits<std::chrono::steady_clock>, loop_executor>;
@@ -58,51 +62,61 @@ class push_broadcaster final : public push_sink {
   gateway_services& shared_;
 };
 
-/// The timer of recheck_sessions_until_stopped(). Use it only on its event loop.
-struct session_recheck_timer {
-  explicit session_recheck_timer(loop_executor loop) : timer(loop) {}
+/// The timer of repeat_until_stopped(). Use it only on its event loop.
+struct repeat_timer {
+  explicit repeat_timer(loop_executor loop) : timer(loop) {}
   loop_timer timer;
   bool stopped = false;
 };
 
-task<void> recheck_sessions_until_stopped(loop_state& loop,
-                                          std::shared_ptr<session_recheck_timer> recheck) {
+task<void> repeat_until_stopped(loop_state& loop, std::shared_ptr<repeat_timer> pause,
+                                milliseconds interval, task<void> (*work)(loop_state&)) {
   boost::system::error_code ignored;  // stop() cancels the timer
-  while (!recheck->stopped) {
-    recheck->timer.expires_after(std::chrono::milliseconds{loop.shared.options.session_recheck_ms});
-    co_await recheck->timer.async_wait(
+  while (!pause->stopped) {
+    pause->timer.expires_after(interval);
+    co_await pause->timer.async_wait(
         boost::asio::redirect_error(boost::asio::use_awaitable_t<loop_executor>{}, ignored));
-    if (!recheck->stopped) co_await recheck_live_sessions(loop, loop.channels.connections());
+    if (!pause->stopped) co_await work(loop);
   }
+}
+
+task<void> recheck_all_live_sessions(loop_state& loop) {
+  co_await recheck_live_sessions(loop, loop.channels.connections());
 }
 
 }  // namespace
 
 struct gateway::parts {
-  parts(gateway_options options, gateway_ports ports, const secret_key& secret)
+  parts(gateway_options options, gateway_ports ports, const secret_key& secret,
+        std::size_t loop_count)
       : shared{.options = options,
                .ports = ports,
                .keys = derive_secrets(secret),
                .tokens = access_token_signer{derive_secrets(secret).signing_seed, options.tokens},
                .pictures = std::make_shared<picture_decoder>(*options.set),
                .passwords = make_argon2_hasher(options.passwords),
-               .verify_thread = std::make_shared<worker_pool>(1, SIZE_MAX)},
-        public_api(shared, listener::public_api, api_resources(), try_make_web_response),
+               .verify_thread = std::make_shared<worker_pool>(1, SIZE_MAX),
+               .import_thread = std::make_shared<worker_pool>(1, import_files_waiting_max)},
+        site(loop_count),
+        public_api(shared, listener::public_api, api_resources(),
+                   std::bind_front(&shop_site::respond, &site)),
         admin(shared, listener::admin, api_resources(), nullptr),
         pushes(shared) {
+    shared.missed_searches = std::make_shared<missed_search_counter>(ports.clock, ports.entropy);
     if (ports.broadcast == nullptr) shared.ports.broadcast = &pushes;
   }
 
   gateway_services shared;
+  shop_site site;
   request_dispatcher public_api;
   request_dispatcher admin;
   push_broadcaster pushes;
-  std::vector<std::shared_ptr<session_recheck_timer>> recheck_timers;
+  std::vector<std::shared_ptr<repeat_timer>> timers;
 };
 
 gateway::gateway(gateway_options options, gateway_ports ports, const secret_key& secret,
                  const std::vector<loop_executor>& loops)
-    : parts_(std::make_unique<parts>(std::move(options), ports, secret)) {
+    : parts_(std::make_unique<parts>(std::move(options), ports, secret, loops.size())) {
   check(!loops.empty(), "the gateway has at least one loop");
   for (const auto& loop : loops)
     parts_->shared.loops.push_back(std::make_unique<loop_state>(parts_->shared, loop));
@@ -114,20 +128,28 @@ http_application& gateway::public_application() { return parts_->public_api; }
 http_application& gateway::admin_application() { return parts_->admin; }
 push_sink& gateway::pushes() { return parts_->pushes; }
 
+std::unique_ptr<external_port> gateway::make_picture_download_port(
+    decltype(gateway_ports::fetch) fetch) {
+  return make_picture_downloader(parts_->shared.first_loop(), std::move(fetch));
+}
+
 void gateway::start() {
-  for (const auto& loop : parts_->shared.loops) {
-    auto recheck = std::make_shared<session_recheck_timer>(loop->executor);
-    parts_->recheck_timers.push_back(recheck);
-    boost::asio::co_spawn(loop->executor, recheck_sessions_until_stopped(*loop, recheck),
+  const auto repeat = [&](loop_state& loop, milliseconds interval, auto* work) {
+    const auto& timer = parts_->timers.emplace_back(std::make_shared<repeat_timer>(loop.executor));
+    boost::asio::co_spawn(loop.executor, repeat_until_stopped(loop, timer, interval, work),
                           boost::asio::detached);
-  }
+  };
+  const auto& shared = parts_->shared;
+  for (const auto& loop : shared.loops)
+    repeat(*loop, milliseconds{shared.options.session_recheck_ms}, recheck_all_live_sessions);
+  repeat(shared.first_loop(), missed_searches_store_interval, store_missed_searches);
 }
 
 void gateway::stop() {
-  for (std::size_t i = 0; i < parts_->recheck_timers.size(); ++i)
-    boost::asio::post(parts_->shared.loops[i]->executor, [recheck = parts_->recheck_timers[i]] {
-      recheck->stopped = true;
-      recheck->timer.cancel();
+  for (const auto& one : parts_->timers)
+    boost::asio::post(one->timer.get_executor(), [one] {
+      one->stopped = true;
+      one->timer.cancel();
     });
 }
 

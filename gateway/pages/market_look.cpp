@@ -3,8 +3,9 @@
 #include "base/json.hpp"
 #include "base/text.hpp"
 #include "gateway/api/market/storefront.hpp"
-#include "gateway/api/shared/html.hpp"
 #include "gateway/auth/digest.hpp"
+#include "gateway/auth/session_cookies.hpp"
+#include "gateway/pages/addresses.hpp"
 
 namespace resalehub {
 namespace {
@@ -53,24 +54,14 @@ std::string palette_css(const market::active_settings& settings) {
   return css + '}';
 }
 
-/// Only `<` can end a script element, and JSON has it only in strings.
-std::string json_element(std::string_view id, std::string_view json) {
-  auto element = R"(<script type="application/json" id=")" + std::string{id} + "\">";
-  for (const char c : json)
-    if (c == '<') element += "\\u003c";
-    else element += c;
-  return element + "</script>";
-}
-
 }  // namespace
 
 const market::market_language& choose_page_language(const market::active_settings& settings,
                                                     const http_request& request) {
-  constexpr std::string_view cookie_start = "language=";
-  for (auto cookies = request.field("cookie").value_or(""); !cookies.empty();)
-    if (const auto cookie = take_header_item(cookies, ';'); cookie.starts_with(cookie_start))
-      if (const auto* found = settings.find_language(cookie.substr(cookie_start.size())))
-        return *found;
+  if (const auto named = find_query_value(request.query, language_parameter))
+    if (const auto* found = settings.find_language(*named)) return *found;
+  if (const auto chosen = cookie_of(request, "language"))
+    if (const auto* found = settings.find_language(*chosen)) return *found;
   // Browsers send the languages in the order of their weights.
   for (auto accepted = request.field("accept-language").value_or(""); !accepted.empty();) {
     auto range = take_header_item(accepted, ',');
@@ -83,16 +74,21 @@ std::string palette_style_source(const market::active_settings& settings) {
   return "'sha256-" + to_padded_base64(sha256_digest(palette_css(settings))) + '\'';
 }
 
-std::string market_elements(const market::active_settings& settings,
-                            const market::market_language& language) {
-  const auto icon = escape_html(icon_path_of(settings));
-  auto elements = R"(<link rel="icon" href=")" + icon + "\">";
-  if (settings.document().icon) elements += R"(<link rel="apple-touch-icon" href=")" + icon + "\">";
-  elements += R"(<link rel="manifest" href=")" + std::string{manifest_path} + "\">";
-  elements += R"(<style id="palette">)" + palette_css(settings) + "</style>";
-  elements += json_element("market", to_json(market::storefront_of(settings)));
-  return elements + json_element("market-texts",
-                                 to_json(market::own_texts{language.code.value, language.texts}));
+html look_elements(const market::active_settings& settings) {
+  const auto icon = icon_path_of(settings);
+  auto out = make_html(R"(<link rel="icon" href="{}">)", icon);
+  if (settings.document().icon) out.add(R"(<link rel="apple-touch-icon" href="{}">)", icon);
+  out.add(R"(<link rel="manifest" href="{}"><style id="palette">{}</style>)", manifest_path,
+          html::trusted(palette_css(settings)));
+  return out;
+}
+
+html settings_elements(const market::active_settings& settings,
+                       const market::market_language& language) {
+  return make_html(R"(<script type="application/json" id="market">{}</script>)"
+                   R"(<script type="application/json" id="market-texts">{}</script>)",
+                   html::json(to_json(market::storefront_of(settings))),
+                   html::json(to_json(market::own_texts{language.code.value, language.texts})));
 }
 
 std::string manifest_json(const market::active_settings& settings,
@@ -112,12 +108,12 @@ std::string default_icon_svg(const market::active_settings& settings) {
   const std::string letter(name.begin(),
                            std::find_if_not(name.begin() + 1, name.end(), is_continuation));
   const auto& colours = settings.palette().light;
-  return R"(<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 64 64">)"
-         R"(<rect width="64" height="64" rx="14" fill=")" +
-         colours.action +
-         R"("/><text x="32" y="46" font-family="sans-serif" font-size="40" font-weight="700" )"
-         R"(text-anchor="middle" fill=")" +
-         colours.on_action + "\">" + escape_html(letter) + "</text></svg>";
+  return make_html(R"(<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 64 64">)"
+                   R"(<rect width="64" height="64" rx="14" fill="{}"/>)"
+                   R"(<text x="32" y="46" font-family="sans-serif" font-size="40" )"
+                   R"(font-weight="700" text-anchor="middle" fill="{}">{}</text></svg>)",
+                   colours.action, colours.on_action, letter)
+      .release();
 }
 
 }  // namespace resalehub

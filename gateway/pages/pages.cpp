@@ -1,49 +1,21 @@
 #include "gateway/pages/pages.hpp"
 
-#include "actors/catalog/listing.hpp"
-#include "actors/catalog/picture.hpp"
-#include "actors/market/fees.hpp"
-#include "actors/ports/bucket.hpp"
-#include "base/check.hpp"
-#include "base/utf8.hpp"
-#include "gateway/api/catalog/listing_search.hpp"
-#include "gateway/api/shared/html.hpp"
+#include "gateway/pages/addresses.hpp"
 #include "gateway/pages/market_look.hpp"
+#include "gateway/pages/page_frame.hpp"
+#include "gateway/pages/product_feed.hpp"
+#include "gateway/pages/public_pages.hpp"
+#include "gateway/pages/shop_build.hpp"
+#include "gateway/pages/sitemap.hpp"
+#include "gateway/pages/visitor_api.hpp"
 #include "gateway/pages/web_files.hpp"
 #include "gateway/routing/content_negotiation.hpp"
-#include "gateway/routing/request_context.hpp"
 
 namespace resalehub {
 namespace {
 
-constexpr std::string_view listing_path = "/listings/";
 constexpr std::string_view console_page_path = "/console.html";
-/// Maximum length of a page's description: link previews in messengers show about 200 bytes.
-constexpr std::size_t description_bytes_max = 200;
-constexpr std::uint32_t sitemap_listings_max = 1000;
-
-/// No other site can show the pages in a frame, and they load nothing from other servers except the
-/// card form (https://docs.stripe.com/security/guide). All pages allow it, because the browser
-/// reaches the checkout without a new document. React sets styles through the DOM, which is
-/// allowed.
-std::string security_policy(const gateway_services& shared,
-                            const market::active_settings& settings) {
-  auto sources = "style-src 'self' " + palette_style_source(settings) + "; connect-src 'self'";
-  if (shared.ports.bucket != nullptr) sources += ' ' + shared.ports.bucket->origin();  // uploads
-  if (!shared.options.set->stripe_publishable_key->empty())
-    sources +=
-        " https://api.stripe.com; "
-        "script-src 'self' https://js.stripe.com https://*.js.stripe.com; "
-        "frame-src https://js.stripe.com https://*.js.stripe.com https://hooks.stripe.com";
-  return "default-src 'self'; img-src 'self' data: blob:; " + sources +
-         "; object-src 'none'; base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
-}
-
-/// Returns the address of this web site as the client sees it, such as "https://shop.example".
-std::string site_base_url(const http_request& request) {
-  return (request.uses_tls ? "https://" : "http://") +
-         std::string{request.field("host").value_or("")};
-}
+constexpr milliseconds legal_list_lifetime{2'000};
 
 // -- files ----------------------------------------------------------------------------------------
 
@@ -66,72 +38,6 @@ http_response file_response(const http_request& request, const web_file& file) {
   return out;
 }
 
-// -- pages ----------------------------------------------------------------------------------------
-
-/// The metadata in a page's head, for search engines and for previews in messengers.
-struct page_head {
-  std::string_view type;  ///< of Open Graph
-  std::string title;
-  std::string description;
-  std::string picture_path;
-};
-
-std::string preview_elements(const page_head& head, const http_request& request) {
-  const auto title = escape_html(head.title);
-  const auto description = escape_html(head.description);
-  const auto site = escape_html(site_base_url(request));
-  std::string elements = "<title>" + title + "</title>";
-  elements += "<meta name=\"description\" content=\"" + description + "\">";
-  elements += "<meta property=\"og:type\" content=\"" + std::string{head.type} + "\">";
-  elements += "<meta property=\"og:title\" content=\"" + title + "\">";
-  elements += "<meta property=\"og:description\" content=\"" + description + "\">";
-  elements += "<meta property=\"og:url\" content=\"" + site + escape_html(request.path) + "\">";
-  if (!head.picture_path.empty())
-    elements += "<meta property=\"og:image\" content=\"" + site + head.picture_path + "\">";
-  return elements;
-}
-
-page_head head_of_market(const market::active_settings& settings, std::string_view language) {
-  const auto& document = settings.document();
-  return {.type = "website",
-          .title = document.name.value,
-          .description = std::string{settings.translate(document.slogan, language)},
-          .picture_path = document.logo ? market::picture_path(*document.logo) : ""};
-}
-
-/// Replaces the first part of index.html from `begin` to `end`, with both.
-void replace_in_page(std::string& page, std::string_view begin, std::string_view end,
-                     const std::string& replacement) {
-  const auto from = page.find(begin);
-  const auto to = page.find(end, from);
-  check(to != std::string::npos, "index.html has the elements that the server replaces");
-  page.replace(from, to + end.size() - from, replacement);
-}
-
-/// Returns index.html with this head, or else with that of the market. The browser then renders the
-/// page that the address names.
-http_response page_response(const loop_state& loop, const http_request& request, int status,
-                            const std::optional<page_head>& head) {
-  const auto& stripe_key = *loop.shared.options.set->stripe_publishable_key;
-  const auto settings = loop.shared.settings();
-  const auto& language = choose_page_language(*settings, request);
-  const auto* index = find_web_file("/index.html");
-  check(index != nullptr, "the web build has an index.html");
-  http_response out{.status = status, .content_type = "text/html; charset=utf-8", .route = "pages"};
-  out.fields = {{"Cache-Control", "no-cache"},
-                {"Content-Security-Policy", security_policy(loop.shared, *settings)},
-                {"Referrer-Policy", "strict-origin-when-cross-origin"}};
-  auto elements =
-      preview_elements(head ? *head : head_of_market(*settings, language.code.value), request);
-  elements += market_elements(*settings, language);
-  if (!stripe_key.empty())
-    elements += "<meta name=\"stripe-key\" content=\"" + escape_html(stripe_key) + "\">";
-  out.body = index->content;
-  replace_in_page(out.body, "<html", ">", "<html lang=\"" + language.code.value + "\">");
-  replace_in_page(out.body, "<title>", "</title>", elements);
-  return out;
-}
-
 /// Returns the manifest or the default icon.
 http_response look_response(const loop_state& loop, const http_request& request) {
   const auto settings = loop.shared.settings();
@@ -144,70 +50,49 @@ http_response look_response(const loop_state& loop, const http_request& request)
   return out;
 }
 
-/// Returns the path of the placeholder picture for a category such as "bikes.city",
-/// or nothing.
-std::string category_picture_path(std::string_view category) {
-  const auto path = "/pictures/" + std::string{category.substr(0, category.find('.'))} + ".png";
-  return find_web_file(path) == nullptr ? std::string{} : path;
+http_response front_page_redirect() {
+  return {.status = 301,
+          .content_type = "text/plain; charset=utf-8",
+          .fields = {{"Location", "/"}},
+          .route = "pages"};
 }
 
-/// Returns the page of a listing, with status 404 if the listing does not exist or is not public.
-/// While the listing cannot be read, the page has no description.
-task<http_response> listing_page_response(loop_state& loop, const http_request& request) {
-  const auto id =
-      id_from_text<listing_id>(std::string_view{request.path}.substr(listing_path.size()));
-  if (!id) co_return page_response(loop, request, 404, std::nullopt);
-  const auto shown =
-      co_await loop.entities->call(request_to(*id, listing::read{}, {}, loop.shared.deadline()));
-  if (!shown) {
-    const bool is_missing = shown.problem().code == code::not_found;
-    co_return page_response(loop, request, is_missing ? 404 : 200, std::nullopt);
-  }
-  const auto& details = shown->details;
-  const auto price =
-      market::buyer_price(*loop.shared.settings(), details.category.value, details.price.value);
-  page_head head{
-      .type = "product",
-      .title = details.title.value + " · " + to_text(price),
-      .description = std::string{utf8_prefix(details.description.value, description_bytes_max)},
-      .picture_path = category_picture_path(details.category.value)};
-  if (details.images && !details.images->empty())
-    head.picture_path = picture::media_path(details.images->front());
-  co_return page_response(loop, request, 200, head);
+// -- pages ----------------------------------------------------------------------------------------
+
+using page_writer = page_result (*)(const page_visit& visit, std::string_view name);
+
+/// Returns null for the pages that only the shop renders.
+page_writer find_page_writer(std::string_view first_segment) {
+  if (first_segment.empty() || first_segment == "categories") return write_browse_page;
+  if (first_segment == "listings") return write_listing_page;
+  if (first_segment == "people") return write_person_page;
+  if (first_segment == "pages") return write_own_page;
+  return first_segment == "legal" ? write_legal_page : nullptr;
 }
 
-/// Lists the newest listings for search engines, which read this file again and again.
-task<http_response> sitemap_response(loop_state& loop, const http_request& request) {
-  const search::request newest{.limit = sitemap_listings_max,
-                               .with_counts = false,
-                               .with_json = false};
-  const auto found = co_await run_search(loop, newest, loop.shared.deadline(), nullptr);
-  if (!found) co_return to_response(found.problem(), request);
-  const auto site = escape_html(site_base_url(request));
-  http_response out{.content_type = "application/xml; charset=utf-8", .route = "pages"};
-  out.fields = {{"Cache-Control", "public, max-age=3600"}};
-  out.body =
-      "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
-      "<urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n"
-      "<url><loc>" +
-      site + "/</loc></url>\n";
-  for (const auto& hit : found->hits)
-    out.body +=
-        "<url><loc>" + site + std::string{listing_path} + to_text(hit.id) + "</loc></url>\n";
-  out.body += "</urlset>\n";
+/// After a failure, footers keep the last list that was read.
+task<void> read_legal_list(const page_visit& visit) {
+  const auto list = co_await get_as_visitor(visit, "/v1/legal");
+  if (!list) co_return;
+  visit.cache.legal = body_as<legal_pages::view>(*list);
+  visit.cache.legal_fresh_until = visit.loop.shared.ports.clock.steady_now() + legal_list_lifetime;
+}
+
+task<http_response> public_page_response(const page_visit& visit, page_writer write,
+                                         std::string_view name) {
+  // One entity has the list, and crawlers ask for thousands of listings.
+  if (write != write_listing_page ||
+      visit.loop.shared.ports.clock.steady_now() >= visit.cache.legal_fresh_until)
+    co_await read_legal_list(visit);
+  auto page = co_await write(visit, name);
+  if (page) co_return framed_page_response(visit, 200, *std::move(page));
+  // A refused cursor or revision is an unknown address, too.
+  if (to_response(page.problem(), visit.request).status < 500)
+    co_return framed_page_response(visit, 404, write_missing_page(visit));
+  // A crawler comes back later, and the shop keeps trying.
+  auto out = framed_page_response(visit, 503, {});
+  out.fields.emplace_back("Retry-After", "10");
   co_return out;
-}
-
-http_response robots_response(const http_request& request) {
-  http_response out{.content_type = "text/plain; charset=utf-8", .route = "pages"};
-  out.fields = {{"Cache-Control", "public, max-age=3600"}};
-  // Search engines render the pages, which load their content from the allowed routes.
-  out.body =
-      "User-agent: *\nAllow: /v1/listings\nAllow: /v1/categories\nAllow: /v1/users\n"
-      "Allow: /v1/market\n"
-      "Disallow: /v1/\nSitemap: " +
-      site_base_url(request) + "/sitemap.xml\n";
-  return out;
 }
 
 /// Returns whether a browser asks for a page. Programs that look for an unknown resource of the API
@@ -219,21 +104,56 @@ bool wants_html_page(const http_request& request) {
   return request.field("accept").value_or("").find("text/html") != std::string_view::npos;
 }
 
+task<std::optional<http_response>> try_make_page_response(const page_visit& visit) {
+  std::string_view rest = visit.request.path;
+  const bool is_known = is_shop_route(rest);
+  const auto write = find_page_writer(take_path_segment(rest));
+  if (is_known && write != nullptr)
+    co_return co_await public_page_response(visit, write, take_path_segment(rest));
+  if (!wants_html_page(visit.request)) co_return std::nullopt;
+  if (is_known) co_return framed_page_response(visit, 200, {});
+  co_await read_legal_list(visit);
+  co_return framed_page_response(visit, 404, write_missing_page(visit));
+}
+
+http_response response_or_problem(result<http_response> outcome, const http_request& request) {
+  return outcome ? *std::move(outcome) : to_response(outcome.problem(), request);
+}
+
 }  // namespace
 
-task<std::optional<http_response>> try_make_web_response(loop_state& loop,
-                                                         const http_request& request) {
+struct shop_site::loop_caches {
+  page_cache pages;
+  sitemap_cache sitemap;
+};
+
+shop_site::shop_site(std::size_t loop_count)
+    : caches_(std::make_unique<loop_caches[]>(loop_count)) {}
+
+shop_site::~shop_site() = default;
+
+task<std::optional<http_response>> shop_site::respond(loop_state& loop,
+                                                      const http_request& request) {
   const std::string_view path = request.path;
-  if (path == "/" || path == "/index.html")
-    co_return page_response(loop, request, 200, std::nullopt);
-  if (path == console_page_path) co_return std::nullopt;
+  if (path == console_page_path || path == server_manifest_path) co_return std::nullopt;
+  if (path == "/index.html") co_return front_page_redirect();
   if (path == manifest_path || path == default_icon_path) co_return look_response(loop, request);
-  if (path == "/robots.txt") co_return robots_response(request);
-  if (path == "/sitemap.xml") co_return co_await sitemap_response(loop, request);
-  if (path.starts_with(listing_path)) co_return co_await listing_page_response(loop, request);
   if (const auto* file = find_web_file(path)) co_return file_response(request, *file);
-  if (wants_html_page(request)) co_return page_response(loop, request, 200, std::nullopt);
-  co_return std::nullopt;
+
+  std::size_t number = 0;
+  while (loop.shared.loops[number].get() != &loop) ++number;
+  auto& caches = caches_[number];
+  const page_visit visit{loop, caches.pages, request};
+  if (path == "/robots.txt") co_return robots_response(visit);
+  if (path == product_feed_path)
+    co_return response_or_problem(co_await product_feed_response(visit), request);
+  if (path == sitemap_index_path)
+    co_return response_or_problem(co_await sitemap_index_response(visit, caches.sitemap), request);
+  if (path.starts_with(sitemaps_folder)) {
+    co_await read_legal_list(visit);
+    co_return response_or_problem(co_await sitemap_response(visit), request);
+  }
+  co_return co_await try_make_page_response(visit);
 }
 
 handler_result serve_console_file(request_context& context) {

@@ -1,15 +1,28 @@
 #pragma once
-/// Serves the shop: the files embedded in the program, and what search engines and messengers read
-/// of its pages. The browser renders the pages itself (web/).
+/// Serves the shop: the files embedded in the program, its pages, and the files for search engines.
+/// Public pages arrive as complete HTML, which the shop (web/) takes over. The others have only the
+/// top bar. See docs/internals/web.md.
+
+#include <memory>
 
 #include "gateway/routing/request_dispatcher.hpp"
 
 namespace resalehub {
 
-/// Responds to a GET request for a path that belongs to no route of the API. Returns nothing if it
-/// is neither a file nor a page of the shop. See request_dispatcher.
-task<std::optional<http_response>> try_make_web_response(loop_state& loop,
-                                                         const http_request& request);
+/// Each loop of the gateway may call it.
+class shop_site {
+ public:
+  explicit shop_site(std::size_t loop_count);
+  ~shop_site();
+
+  /// Responds to a GET request for a path that belongs to no route of the API. Returns nothing if
+  /// a program asks for an unknown path. See request_dispatcher.
+  task<std::optional<http_response>> respond(loop_state& loop, const http_request& request);
+
+ private:
+  struct loop_caches;
+  std::unique_ptr<loop_caches[]> caches_;  ///< in the order of `gateway_services::loops`
+};
 
 /// Serves the operator's console on the admin listener: its page, or the asset that the path names.
 handler_result serve_console_file(request_context& context);

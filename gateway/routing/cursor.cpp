@@ -18,6 +18,14 @@ std::string issue_cursor(const secret_key& key, std::string_view scope, std::str
   return to_signed_text(key, message);
 }
 
+std::string without_expiry(const secret_key& key, std::string_view cursor) {
+  std::string issued;
+  check(verify_signed_text(key, cursor, issued), "the cursor is one that this node has issued");
+  std::string message;
+  append_u64(message, INT64_MAX);
+  return to_signed_text(key, message + issued.substr(message.size()));
+}
+
 result<std::string> read_cursor(const secret_key& key, std::string_view scope,
                                 std::string_view text, instant now) {
   problem refused{

@@ -2,15 +2,10 @@
 
 #include "actors/runtime/feed/audit_log.hpp"
 #include "gateway/routing/cursor.hpp"
+#include "gateway/routing/list_page.hpp"
 
 namespace resalehub {
 namespace {
-
-struct list_page {
-  std::vector<document_ptr> data;
-  page_position page;
-};
-RESALEHUB_DESCRIBE(list_page, data, page)
 
 /// A cursor is valid only for the list, filters, order and caller that it was issued for.
 std::string cursor_scope(const request_context& context) {

@@ -195,7 +195,10 @@ void add_route_headers(const request_context& context, const rate_limit_result& 
 request_dispatcher::request_dispatcher(gateway_services& shared, listener served_on,
                                        const std::vector<api_resource>& resources,
                                        web_page_handler pages)
-    : shared_(shared), listener_(served_on), matcher_(resources, served_on), pages_(pages) {}
+    : shared_(shared),
+      listener_(served_on),
+      matcher_(resources, served_on),
+      pages_(std::move(pages)) {}
 
 task<http_response> request_dispatcher::respond(http_request& request) {
   const auto sent = request.field("traceparent").value_or("");
@@ -268,6 +271,7 @@ task<http_response> request_dispatcher::dispatch(http_request& request) {
 
 result<std::shared_ptr<void>> request_dispatcher::admit_large_body(const http_request& request,
                                                                    std::uint64_t bytes) {
+  TRY_VOID(check_admin_token(request));
   const auto matched = matcher_.match(request.method, request.path);
   if (!matched || matched->row == nullptr || matched->row->admit_large_body == nullptr)
     return http_application::admit_large_body(request, bytes);

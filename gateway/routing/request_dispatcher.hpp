@@ -12,8 +12,8 @@ namespace resalehub {
 
 /// Responds to a GET request whose path belongs to no route. Returns nothing if there is no page or
 /// file at this address either.
-using web_page_handler = task<std::optional<http_response>> (*)(loop_state& loop,
-                                                                const http_request& request);
+using web_page_handler = std::function<task<std::optional<http_response>>(
+    loop_state& loop, const http_request& request)>;
 
 class request_dispatcher final : public http_application {
  public:

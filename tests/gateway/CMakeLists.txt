@@ -21,6 +21,9 @@ resalehub_test(gateway
   api/live/live_connection_test.cpp
   api/live/live_messages_test.cpp
   api/money/payments_test.cpp
+  api/search_aids/missed_searches_test.cpp
+  api/search_aids/place_index_test.cpp
+  api/search_aids/places_test.cpp
   api/shared/message_catalog_test.cpp
   api/shared/message_checks_test.cpp
   api/shared/message_renderer_test.cpp
@@ -32,6 +35,7 @@ resalehub_test(gateway
   auth/access_token_test.cpp
   auth/rate_limiter_test.cpp
   auth/web_push_crypto_test.cpp
+  pages/page_parts_test.cpp
   pages/pages_test.cpp
   routing/access_matrix_test.cpp
   routing/cors_test.cpp

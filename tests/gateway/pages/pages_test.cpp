@@ -1,5 +1,6 @@
 #include <catch2/catch.hpp>
 
+#include "actors/market/presets.hpp"
 #include "gateway/pages/web_files.hpp"
 #include "gateway/routing/compression.hpp"
 #include "tests/support/gateway_fixture.hpp"
@@ -27,7 +28,8 @@ std::string script_path() {
 
 TEST_CASE("a browser gets the shop at every address of a page, with a security policy") {
   gateway_fixture api;
-  for (const auto* path : {"/", "/cart", "/messages/room_1", "/no/such/page"}) {
+  for (const auto* path : {"/", "/cart", "/cart/", "/messages/room_1", "/wishlist/searches",
+                           "/owner", "/owner/fees", "/setup", "/staff/people/usr_1"}) {
     CAPTURE(path);
     const auto page = api.call("GET", path, as_browser);
     CHECK(page.status == 200);
@@ -57,28 +59,108 @@ TEST_CASE("files with a hash in their name are cached for a year, and compressed
   CHECK(known.text.empty());
 }
 
-TEST_CASE("the page of a listing describes it for messengers and search engines") {
+TEST_CASE("an unknown address answers 404") {
   gateway_fixture api;
   const auto anna = api.sign_up("anna");
-  const auto listing = api.sell(anna, 4500, 1);
-  const std::string path = "/listings/" + std::string{listing["id"]};
-  api.call(
-      "PATCH", "/v1" + path,
-      {.token = anna.token, .body = {{"title", "Lamp \"Mond\" <1>"}, {"description", "a & b"}}});
-  const auto page = api.call("GET", path, as_browser);
-  CHECK(page.status == 200);
-  CHECK(contains(page.text, "<title>Lamp &quot;Mond&quot; &lt;1&gt; · 45.00 EUR</title>"));
-  CHECK(contains(page.text, "<meta name=\"description\" content=\"a &amp; b\">"));
-  CHECK(contains(page.text, "content=\"http://shop.test" + path + "\""));
-  CHECK(api.call("GET", "/listings/lst_00000000000000000000000000000", as_browser).status == 404);
-  CHECK(api.call("GET", "/listings/x", as_browser).status == 404);
+  for (const std::string& path : std::vector<std::string>{
+           "/nonsense", "/cart/1", "/owner/nope", "/people/nope", "/people/" + anna.id + "/more",
+           "/people/usr_00000000000000000000000000000", "/listings/x", "/listings",
+           "/listings/lst_00000000000000000000000000000/lamp", "/categories/nope", "/pages/nope",
+           "/legal/nope", "/legal/terms", "/legal/terms?revision=x", "/?cursor=forged"}) {
+    CAPTURE(path);
+    const auto page = api.call("GET", path, as_browser);
+    CHECK(page.status == 404);
+    CHECK(contains(page.text, "<h1>There is nothing here</h1>"));
+    CHECK(contains(page.text, R"(<meta name="robots" content="noindex">)"));
+  }
+  for (const auto* path : {"/server_manifest.json", "/sitemaps/listings-5-5.xml",
+                           "/sitemaps/listings--1-5.xml", "/sitemaps/listings-.xml"})
+    CHECK(api.call("GET", path).status == 404);
+}
 
-  CHECK(contains(api.call("GET", "/sitemap.xml", as_browser).text,
-                 "<loc>http://shop.test" + path + "</loc>"));
-  CHECK(contains(api.call("GET", "/robots.txt", as_browser).text,
-                 "Sitemap: http://shop.test/sitemap.xml"));
-  for (const std::string allowed : {"/v1/listings", "/v1/categories", "/v1/users"})
-    CHECK(contains(api.call("GET", "/robots.txt", as_browser).text, "Allow: " + allowed));
+TEST_CASE("the page of a listing describes it for messengers and search engines") {
+  gateway_fixture api;
+  const auto listing = api.sell(api.sign_up("anna"), 4500, 1,
+                                {{"title", "Lämp \"Mond\" <1>"}, {"description", "a &\n\nb"}});
+  const std::string path = "/listings/" + std::string{listing["id"]};
+  const auto url = "http://shop.test" + path + "/lamp-mond-1";
+  for (const auto& address : {path, path + "/an-earlier-title", path + "?utm_source=x"}) {
+    const auto page = api.call("GET", address, as_browser);
+    CHECK(page.status == 200);
+    CHECK(contains(page.text, "<title>Lämp &quot;Mond&quot; &lt;1&gt; · Resale Hub</title>"));
+    CHECK(contains(page.text, R"("og:title" content="Lämp &quot;Mond&quot; &lt;1&gt; · €45.00")"));
+    CHECK(contains(page.text, R"(<meta name="description" content="a &amp; b">)"));
+    CHECK(contains(page.text, R"(<link rel="canonical" href=")" + url + "\">"));
+    CHECK(contains(page.text, R"(hreflang="de" href=")" + url + "?lang=de\">"));
+  }
+}
+
+TEST_CASE("the language in the address wins, and the links of the page keep it") {
+  gateway_fixture api;
+  api.sell(api.sign_up("anna"), 4550, 1, {{"category", "bikes.city"}});
+  auto french = as_browser;
+  french.fields["cookie"] = "language=fr";
+  const auto page = api.call("GET", "/?category=bikes&lang=de", french).text;
+  CHECK(contains(page, R"(<html lang="de" dir="ltr")"));
+  CHECK(contains(page, "<h1>Fahrräder</h1>"));
+  CHECK(contains(page, "45,50\u00a0€"));
+  CHECK(contains(page, R"("canonical" href="http://shop.test/categories/bikes?lang=de")"));
+  CHECK(contains(page, R"(href="/categories/bikes.city?lang=de")"));
+  CHECK(contains(api.call("GET", "/", french).text, R"(<html lang="fr")"));
+}
+
+TEST_CASE("a page follows the settings, and a broken text of the owner gives way") {
+  gateway_fixture api;
+  CHECK(contains(api.call("GET", "/", as_browser).text, "<span>Sell</span>"));
+  auto document = market::default_settings();
+  document.name = "<Bazar>";
+  document.languages.front().texts = {{"nav.sell", "Sell on {market}"},
+                                      {"nav.signIn", "Hello {name}"},
+                                      {"nav.skip", "Skip {"}};
+  api.settings.install(document, 1);
+  const auto page = api.call("GET", "/", as_browser).text;
+  CHECK(contains(page, "<span>Sell on &lt;Bazar&gt;</span>"));
+  CHECK(contains(page, "<span>Sign in</span>"));
+  CHECK(contains(page, ">Skip to content</a>"));
+  CHECK(!contains(page, "<Bazar>"));
+}
+
+TEST_CASE("a page has nothing of the person who asks for it") {
+  gateway_fixture api;
+  const auto anna = api.sign_up("anna");
+  const std::string path = "/listings/" + std::string{api.sell(anna, 4500, 1)["id"]};
+  auto as_anna = as_browser;
+  as_anna.token = anna.token;
+  as_anna.fields["cookie"] = "csrf_token=1; access_token=" + anna.token;
+  auto as_anybody = as_browser;
+  as_anybody.fields["cookie"] = "csrf_token=2";
+  for (const auto& address : {path, "/people/" + anna.id, std::string{"/account"}})
+    CHECK(api.call("GET", address, as_anna).text == api.call("GET", address, as_anybody).text);
+
+  REQUIRE(api.call("DELETE", "/v1" + path, {.token = anna.token}).status == 200);
+  REQUIRE(api.call("GET", "/v1" + path, {.token = anna.token}).status == 200);
+  const auto removed = api.call("GET", path, as_anna);
+  CHECK(removed.status == 404);
+  CHECK(!contains(removed.text, "<main"));
+}
+
+TEST_CASE("the link to the next page of a list does not expire") {
+  gateway_fixture api;
+  const auto anna = api.sign_up("anna");
+  for (int i = 0; i < 25; ++i) api.sell(anna, 4500, 1);
+  const auto next_link = [&] {
+    const auto page = api.call("GET", "/", as_browser).text;
+    const auto begin = page.find("/?cursor=");
+    REQUIRE(begin != std::string::npos);
+    return page.substr(begin, page.find('"', begin) - begin);
+  };
+  const auto link = next_link();
+  api.clock.at = api.clock.at + std::chrono::days{400};
+  CHECK(next_link() == link);
+  const auto second = api.call("GET", link, as_browser);
+  CHECK(second.status == 200);
+  CHECK(contains(second.text, R"(<li class="card">)"));
+  CHECK(!contains(second.text, R"(rel="next")"));
 }
 
 TEST_CASE("long responses are compressed for clients that accept gzip") {

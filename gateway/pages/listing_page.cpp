@@ -1,0 +1,218 @@
+// The page of a listing (web/src/catalog/listing.tsx). It costs one read, like the listing's JSON.
+// The shop appends reviews, questions and other listings below it.
+
+#include "gateway/pages/addresses.hpp"
+#include "gateway/pages/category_texts.hpp"
+#include "gateway/pages/page_parts.hpp"
+#include "gateway/pages/product_data.hpp"
+#include "gateway/pages/public_pages.hpp"
+#include "gateway/pages/shop_build.hpp"
+#include "gateway/pages/visitor_api.hpp"
+#include "gateway/pages/web_files.hpp"
+
+namespace resalehub {
+namespace {
+
+bool has_photos(const listing::details& details) {
+  return details.images && !details.images->empty();
+}
+
+void add_gallery(html& out, const page_visit& visit, const listing::view& listing) {
+  const auto& details = listing.details;
+  if (!has_photos(details))
+    return out.add("{}", page_parts::drawing(details.category.value, to_text(listing.id)));
+  out.add(R"(<section class="gallery" aria-label="{}"><div class="gallery-strip">)",
+          visit.texts.text("pictures.title"));
+  html choices;
+  std::int64_t number = 0;
+  for (const auto& image : *details.images) {
+    const auto name = visit.texts.text("pictures.nth", {{"number", ++number}});
+    const auto when = number == 1 ? page_parts::loading::eager : page_parts::loading::lazy;
+    out.add(R"(<a href="{}">{}</a>)", photo_path(image, 1600),
+            page_parts::photo(image, "(max-width: 48rem) 100vw, 40rem",
+                              name + ": " + details.title.value, when));
+    if (details.images->size() > 1)
+      choices.add(R"(<button aria-disabled="true" aria-label="{}"{}><span class="picture">{})"
+                  "</span></button>",
+                  name, page_parts::current_if(number == 1),
+                  page_parts::photo(image, "5rem", "", page_parts::loading::lazy));
+  }
+  out.add(R"(</div><div class="gallery-choices">{}{}</div></section>)", choices,
+          page_parts::report_link(visit, details.images->front(), "moderation.reportPicture"));
+}
+
+/// Only the categories that the shop still offers are links.
+void add_crumbs(html& out, const page_visit& visit, const std::string& category) {
+  const auto add_crumb = [&](const std::string& id) {
+    const auto name = category_name(visit.settings, visit.texts, id);
+    if (find_offered_category(visit.settings, id) == nullptr) out.add("<span>{}</span>", name);
+    else out.add(R"(<span><a href="{}">{}</a></span>)", visit.link(category_page_path(id)), name);
+  };
+  out.add(R"(<nav class="crumbs" aria-label="{}">)", visit.texts.text("browse.categories"));
+  for (const auto* ancestor : category_trail(visit.settings, category))
+    if (ancestor->id.value != category) add_crumb(ancestor->id.value);
+  add_crumb(category);
+  out.add("</nav>");
+}
+
+void add_listing_price(html& out, const page_visit& visit, const listing::view& listing) {
+  auto& texts = visit.texts;
+  out.add(R"(<div class="price-and-heart">{}{}</div>)",
+          page_parts::price(visit, listing.buyer_price, "large"),
+          page_parts::heart(visit, listing.details.title.value));
+  const auto& price = listing.details.price.value;
+  const money fee{.amount = listing.buyer_price.amount - price.amount, .currency = price.currency};
+  if (fee.amount != 0)
+    out.add(R"(<p class="quiet">{}</p>)",
+            texts.text("fees.included", {{"price", texts.sum(price)}, {"fee", texts.sum(fee)}}));
+}
+
+/// Returns the state of an ad if it says more than the status: a sold or expired ad is only paused.
+std::string shown_ad_state(const listing::view& listing, instant now) {
+  const auto& ad = listing.classified;
+  if (ad && listing.status == listing::phase::published)
+    return ad->mark == listing::ad_mark::reserved ? "reserved" : "";
+  if (!ad || listing.status != listing::phase::paused) return {};
+  if (ad->mark == listing::ad_mark::sold) return "sold";
+  return ad->expires_at && *ad->expires_at <= now ? "expired" : "";
+}
+
+bool can_be_bought(const listing::view& listing) {
+  return listing.status == listing::phase::published && listing.available > 0;
+}
+
+void add_availability(html& out, const page_visit& visit, const listing::view& listing) {
+  auto& texts = visit.texts;
+  const auto ad_state = shown_ad_state(listing, visit.loop.shared.now());
+  const auto words = [&]() -> std::string {
+    if (!ad_state.empty()) return texts.text("classified.states." + ad_state);
+    if (listing.status != listing::phase::published)
+      return texts.text("listing.statuses.", listing.status);
+    if (listing.classified) return texts.text("classified.states.available");
+    return texts.text("listing.available", {{"count", listing.available}});
+  };
+  out.add(R"(<p class="availability {}">{}</p>)",
+          can_be_bought(listing) && ad_state.empty() ? "" : "off", words());
+}
+
+html sign_in_button(const page_visit& visit, std::string_view text_key) {
+  return make_html(R"(<a class="button primary" href="{}">{}</a>)",
+                   page_parts::sign_in_address(visit), visit.texts.text(text_key));
+}
+
+void add_contact_actions(html& out, const page_visit& visit, const listing::view& listing) {
+  auto& texts = visit.texts;
+  const auto* kind = listing.status == listing::phase::published ? "primary" : "secondary";
+  out.add(R"(<div class="buttons buying">{}</div><p class="quiet">{}</p>)",
+          visit.has_session ? page_parts::button(kind, texts.text("classified.contact"))
+                            : sign_in_button(visit, "classified.signInToContact"),
+          texts.text("classified.note"));
+}
+
+void add_buying_actions(html& out, const page_visit& visit, const listing::view& listing) {
+  auto& texts = visit.texts;
+  const bool is_on_sale = can_be_bought(listing);
+  const auto add_button = [&](std::string_view kind, std::string_view text_key) {
+    out.add("{}", page_parts::button(kind, texts.text(text_key)));
+  };
+  if (visit.has_session) {
+    if (is_on_sale && listing.available > 1)
+      out.add(R"(<div class="stepper">{}<output>1</output>{}</div>)",
+              page_parts::round_button("minus", texts.text("actions.less")),
+              page_parts::round_button("plus", texts.text("actions.more")));
+    out.add(R"(<div class="buttons buying">)");
+    if (is_on_sale) add_button("primary", "listing.buy");
+  } else {
+    out.add(R"(<div class="buttons">{})",
+            sign_in_button(visit, is_on_sale ? "listing.signInToBuy" : "listing.signInToAsk"));
+  }
+  if (is_on_sale) add_button("secondary", "listing.addToCart");
+  const auto& details = listing.details;
+  const bool takes_offers = details.allow_offers.value_or(true) && details.price.value.amount > 0;
+  if (visit.has_session && is_on_sale && takes_offers) add_button("secondary", "offers.make");
+  if (visit.has_session) add_button("secondary", "listing.ask");
+  out.add("</div>");
+}
+
+void add_facts(html& out, const page_visit& visit, const listing::view& listing,
+               const std::vector<filled_field>& fields) {
+  auto& texts = visit.texts;
+  const auto& details = listing.details;
+  const auto add_fact = [&](std::string_view name, const auto& value) {
+    out.add("<div><dt>{}</dt><dd>{}</dd></div>", name, value);
+  };
+  out.add(R"(<dl class="facts">)");
+  for (const auto& one : fields) add_fact(texts.translate(one.field->names), one.text);
+  add_fact(texts.text("listing.condition"), texts.text("conditions.", details.condition));
+  add_fact(
+      texts.text("listing.seller"),
+      make_html(R"(<a href="{}">{}</a>{})", visit.link(person_page_path(listing.seller_id)),
+                listing.seller.display_name, page_parts::rating_of(visit, listing.seller.rating)));
+  if (details.location && !details.location->place.value.empty())
+    add_fact(texts.text("place.name"), details.location->place.value);
+  if (details.shipping_options && !listing.classified)
+    for (const auto& [method, postage] : *details.shipping_options)
+      add_fact(texts.text("shipping.methods.", method),
+               postage.value.amount == 0 ? texts.text("listing.free") : texts.sum(postage.value));
+  if (listing.published_at)
+    add_fact(texts.text("listing.since"), texts.date(*listing.published_at));
+  out.add("</dl>");
+}
+
+html listing_main(const page_visit& visit, const listing::view& listing,
+                  const std::vector<filled_field>& fields) {
+  const auto& details = listing.details;
+  auto out = make_html(R"(<main id="main" class="page wide"><article class="listing">)");
+  add_gallery(out, visit, listing);
+  out.add(R"(<div class="listing-main">)");
+  add_crumbs(out, visit, details.category.value);
+  out.add("<h1>{}</h1>", details.title.value);
+  add_listing_price(out, visit, listing);
+  add_availability(out, visit, listing);
+  if (listing.classified) add_contact_actions(out, visit, listing);
+  else add_buying_actions(out, visit, listing);
+  add_facts(out, visit, listing, fields);
+  if (!details.description.value.empty())
+    out.add(R"(<p class="description">{}</p>)", details.description.value);
+  out.add("<p>{}</p></div></article></main>",
+          page_parts::report_link(visit, listing.id, "moderation.reportListing"));
+  return out;
+}
+
+/// Messengers show no SVG, so a listing without photos has a PNG of its top category, or nothing.
+std::string listing_preview_path(const listing::details& details) {
+  if (has_photos(details)) return photo_path(details.images->front(), 960);
+  const auto& category = details.category.value;
+  const auto path = "/pictures/" + category.substr(0, category.find('.')) + ".png";
+  return find_web_file(path) == nullptr ? std::string{} : path;
+}
+
+served_page page_of_listing(const page_visit& visit, const listing::view& listing) {
+  const auto& details = listing.details;
+  std::vector<filled_field> fields;
+  if (details.fields)
+    fields = filled_fields(visit.settings, visit.texts, details.category.value, *details.fields);
+  const auto path = listing_page_path(listing.id, details.title.value);
+  const auto offer = details.title.value + " · " + visit.texts.sum(listing.buyer_price);
+  const auto& description = details.description.value;
+  return {.title = details.title.value,
+          .description = description.empty() ? offer : page_parts::summary_of(description),
+          .path = listing.status == listing::phase::published ? path : "",
+          .preview_type = "product",
+          .preview_title = offer,
+          .preview_picture_path = listing_preview_path(details),
+          .head = product_data(visit, listing, path, brand_among(fields)),
+          .main = listing_main(visit, listing, fields)};
+}
+
+}  // namespace
+
+page_result write_listing_page(const page_visit& visit, std::string_view name) {
+  if (!id_from_text<listing_id>(name)) co_return no_resource_problem();
+  CO_TRY(response, co_await get_as_visitor(visit, "/v1/listings/" + std::string{name}));
+  auto page = page_of_listing(visit, body_as<listing::view>(response));
+  write_json_member(page.data, "listing", response);
+  co_return page;
+}
+
+}  // namespace resalehub

@@ -1,0 +1,89 @@
+#include "gateway/pages/page.hpp"
+
+#include "actors/ports/bucket.hpp"
+#include "gateway/auth/session_cookies.hpp"
+#include "gateway/pages/addresses.hpp"
+#include "gateway/pages/market_look.hpp"
+#include "gateway/pages/shop_build.hpp"
+
+namespace resalehub {
+namespace {
+
+/// After this time, a page leaves it to the shop to load the content.
+constexpr milliseconds page_wait_max{2'000};
+
+/// No other site can show the pages in a frame, and they load nothing from other servers except the
+/// card form (https://docs.stripe.com/security/guide). All pages allow it, because the browser
+/// reaches the checkout without a new document. React sets styles through the DOM, which is
+/// allowed.
+std::string security_policy_of(const gateway_services& shared,
+                               const market::active_settings& settings) {
+  auto sources = "style-src 'self' " + palette_style_source(settings) + "; connect-src 'self'";
+  if (shared.ports.bucket != nullptr) sources += ' ' + shared.ports.bucket->origin();  // uploads
+  if (!shared.options.set->stripe_publishable_key->empty())
+    sources +=
+        " https://api.stripe.com; "
+        "script-src 'self' https://js.stripe.com https://*.js.stripe.com; "
+        "frame-src https://js.stripe.com https://*.js.stripe.com https://hooks.stripe.com";
+  return "default-src 'self'; img-src 'self' data: blob:; " + sources +
+         "; object-src 'none'; base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
+}
+
+std::shared_ptr<market_edition> edition_for(const gateway_services& shared, page_cache& cache,
+                                            const http_request& request) {
+  const auto settings = shared.settings();
+  if (!cache.editions.empty() && cache.editions.begin()->second->settings != settings)
+    cache.editions.clear();
+  const auto& language = choose_page_language(*settings, request);
+  auto& edition = cache.editions[language.code.value];
+  if (!edition) edition = std::make_shared<market_edition>(shared, settings, language);
+  return edition;
+}
+
+}  // namespace
+
+market_edition::market_edition(const gateway_services& shared, settings_pointer revision,
+                               const market::market_language& language)
+    : settings(std::move(revision)),
+      texts(*settings, language),
+      security_policy(security_policy_of(shared, *settings)),
+      head(look_elements(*settings)),
+      ending(make_html("{}{}", settings_elements(*settings, language),
+                       shop_document_frame().after_root)
+                 .release()) {
+  if (const auto& key = *shared.options.set->stripe_publishable_key; !key.empty())
+    head.add(R"(<meta name="stripe-key" content="{}">)", key);
+}
+
+page_visit::page_visit(loop_state& state, page_cache& kept, const http_request& sent)
+    : loop(state),
+      cache(kept),
+      request(sent),
+      edition(edition_for(loop.shared, cache, request)),
+      settings(*edition->settings),
+      texts(edition->texts),
+      site(site_url_of(loop.shared, request)),
+      has_session(cookie_of(request, csrf_cookie).has_value()),
+      names_language(find_query_value(request.query, language_parameter).has_value()),
+      deadline(
+          std::min(loop.shared.deadline(), loop.shared.ports.clock.steady_now() + page_wait_max)) {}
+
+std::string page_visit::link(std::string address) const {
+  if (!names_language) return address;
+  return with_parameter(std::move(address), language_parameter, texts.language());
+}
+
+std::string page_visit::canonical_url(const std::string& path, const std::string& language) const {
+  if (language == settings.document().languages.front().code.value) return site + path;
+  return with_parameter(site + path, language_parameter, language);
+}
+
+std::string site_url_of(const gateway_services& shared, const http_request& request) {
+  auto url = *shared.options.set->messaging_site_url;
+  while (url.ends_with('/')) url.pop_back();
+  if (!url.empty()) return url;
+  return (request.uses_tls ? "https://" : "http://") +
+         std::string{request.field("host").value_or("")};
+}
+
+}  // namespace resalehub

@@ -1,0 +1,80 @@
+#pragma once
+/// The input and the output of the functions that write pages, and what a loop keeps between pages.
+/// Used on the request's loop only.
+
+#include <map>
+#include <memory>
+#include <string>
+#include <string_view>
+
+#include "actors/market/legal_pages.hpp"
+#include "gateway/pages/html.hpp"
+#include "gateway/pages/page_gzip.hpp"
+#include "gateway/pages/page_texts.hpp"
+#include "gateway/routing/loop_state.hpp"
+
+namespace resalehub {
+
+/// The parts that all pages of one revision of the settings and one language share.
+struct market_edition {
+  market_edition(const gateway_services& shared, settings_pointer revision,
+                 const market::market_language& language);
+
+  settings_pointer settings;
+  page_texts texts;
+  std::string security_policy;
+  html head;
+  page_ending ending;
+};
+
+struct page_cache {
+  std::map<std::string, std::shared_ptr<market_edition>> editions;  ///< by language
+  page_compressor compressor;
+  legal_pages::view legal;  ///< for the footer
+  steady_instant legal_fresh_until;
+};
+
+/// One request for a page.
+struct page_visit {
+  page_visit(loop_state& state, page_cache& kept, const http_request& sent);
+
+  /// Returns the address with the parameter `lang`, if this page has it, too. So a crawler stays
+  /// in one language.
+  std::string link(std::string address) const;
+  /// Returns the absolute address of a page in a language. The market's first needs no parameter.
+  std::string canonical_url(const std::string& path, const std::string& language) const;
+
+  loop_state& loop;
+  page_cache& cache;
+  const http_request& request;
+  std::shared_ptr<market_edition> edition;
+  const market::active_settings& settings;
+  page_texts& texts;
+  std::string site;  ///< such as "https://shop.example"
+  /// The browser has the cookie of a session. It is not checked, and only selects the controls
+  /// that every signed-in person sees.
+  bool has_session;
+  bool names_language;
+  steady_instant deadline;
+};
+
+struct served_page {
+  std::string title = {};  ///< without the market's name; empty: only that name
+  std::string description = {};
+  /// The canonical address without the language. Empty: search engines are to leave the page out.
+  std::string path = {};
+  std::string_view preview_type = "website";  ///< of Open Graph
+  std::string preview_title = {};             ///< empty: `title`
+  std::string preview_picture_path = {};      ///< empty: the market's logo
+  html head = {};
+  /// The element <main>. Empty: the page has only the top bar until the shop renders it.
+  html main = {};
+  /// The responses of the API that `main` shows, as a JSON object that is still open. See
+  /// `ServedData` in web/src/api/served.ts.
+  std::string data = "{";
+};
+
+/// Returns `messaging.site_url`, or else the address by which the client has reached this node.
+std::string site_url_of(const gateway_services& shared, const http_request& request);
+
+}  // namespace resalehub

@@ -1,0 +1,190 @@
+#include "gateway/pages/page_frame.hpp"
+
+#include <algorithm>
+
+#include "gateway/api/market/storefront.hpp"
+#include "gateway/auth/session_cookies.hpp"
+#include "gateway/pages/addresses.hpp"
+#include "gateway/pages/market_look.hpp"
+#include "gateway/pages/page_parts.hpp"
+#include "gateway/pages/shop_build.hpp"
+#include "gateway/routing/content_negotiation.hpp"
+
+namespace resalehub {
+namespace {
+
+// -- head -----------------------------------------------------------------------------------------
+
+void add_page_addresses(html& out, const page_visit& visit, const std::string& path) {
+  if (path.empty()) return out.add(R"(<meta name="robots" content="noindex">)");
+  const auto url = visit.canonical_url(path, visit.texts.language());
+  out.add(R"(<link rel="canonical" href="{}"><meta property="og:url" content="{}">)", url, url);
+  const auto& languages = visit.settings.document().languages;
+  if (languages.size() < 2) return;
+  for (const auto& language : languages)
+    out.add(R"(<link rel="alternate" hreflang="{}" href="{}">)", language.code.value,
+            visit.canonical_url(path, language.code.value));
+  out.add(R"(<link rel="alternate" hreflang="x-default" href="{}{}">)", visit.site, path);
+}
+
+void add_page_head(html& out, const page_visit& visit, served_page& page) {
+  const auto& market = visit.settings.document();
+  const auto& name = market.name.value;
+  if (page.title.empty()) out.add("<title>{}</title>", name);
+  else out.add("<title>{} · {}</title>", page.title, name);
+  if (page.description.empty()) page.description = visit.texts.translate(market.slogan);
+  if (page.description.empty()) page.description = visit.texts.text("browse.heading");
+  if (page.preview_title.empty()) page.preview_title = page.title.empty() ? name : page.title;
+  out.add(R"(<meta name="description" content="{}"><meta property="og:type" content="{}">)"
+          R"(<meta property="og:site_name" content="{}"><meta property="og:title" content="{}">)"
+          R"(<meta property="og:description" content="{}">)",
+          page.description, page.preview_type, name, page.preview_title, page.description);
+  if (!page.preview_picture_path.empty())
+    out.add(R"(<meta name="twitter:card" content="summary_large_image">)");
+  else if (market.logo) page.preview_picture_path = market::picture_path(*market.logo);
+  if (!page.preview_picture_path.empty())
+    out.add(R"(<meta property="og:image" content="{}{}">)", visit.site, page.preview_picture_path);
+  add_page_addresses(out, visit, page.path);
+  out.add("{}{}", page.head, visit.edition->head);
+}
+
+// -- top bar --------------------------------------------------------------------------------------
+
+/// Without a logo, the last of several words is set on a price sticker.
+void add_brand(html& out, const page_visit& visit) {
+  const auto& market = visit.settings.document();
+  const std::string_view name = market.name.value;
+  const auto space = name.rfind(' ');
+  out.add(R"(<a class="logo" href="{}"><span class="brand">)", visit.link("/"));
+  if (market.logo) out.add(R"(<img src="{}" alt="">)", market::picture_path(*market.logo));
+  if (market.logo || space == std::string_view::npos) out.add("<span>{}</span>", name);
+  else out.add("<span>{}<b>{}</b></span>", name.substr(0, space + 1), name.substr(space + 1));
+  out.add("</span></a>");
+}
+
+void add_search_field(html& out, const page_visit& visit) {
+  const auto& path = visit.request.path;
+  const auto& label = visit.texts.text("browse.searchLabel");
+  out.add(R"(<form role="search" class="search-field" action="{}" aria-label="{}">)"
+          R"(<input name="q" aria-label="{}" placeholder="{}" value="{}" autocomplete="off" )"
+          R"(enterkeyhint="search" maxlength="64">)",
+          path.starts_with("/categories/") ? path : "/", visit.texts.text("browse.search"),
+          label, label, find_query_value(visit.request.query, "q").value_or(""));
+  if (visit.names_language)
+    out.add(R"(<input type="hidden" name="{}" value="{}">)", language_parameter,
+            visit.texts.language());
+  out.add(R"(<button class="button round" aria-label="{}">{}</button></form>)",
+          visit.texts.text("browse.searchMarket"), shop_icon("search"));
+}
+
+void add_main_navigation(html& out, const page_visit& visit) {
+  const auto item = [&](std::string_view address, const std::string& icon, std::string_view key) {
+    out.add(R"(<a href="{}">{}<span>{}</span></a>)", address, shop_icon(icon),
+            visit.texts.text(key));
+  };
+  out.add(R"(<nav class="main-nav" aria-label="{}">)", visit.texts.text("nav.label"));
+  item("/sell", "sell", "nav.sell");
+  if (visit.has_session) {
+    item("/messages", "messages", "nav.messages");
+    item("/wishlist", "heart", "wishes.title");
+    if (visit.settings.has_checkout()) {
+      item("/orders", "orders", "nav.orders");
+      item("/cart", "cart", "nav.cart");
+    }
+    item("/account", "account", "nav.account");
+  } else {
+    item(page_parts::sign_in_address(visit), "account", "nav.signIn");
+  }
+  out.add("</nav>");
+}
+
+void add_switches(html& out, const page_visit& visit, std::string_view scheme) {
+  auto& texts = visit.texts;
+  out.add(R"(<div class="switches">)");
+  if (visit.has_session)
+    out.add(R"(<a class="button round bell" href="/notifications" aria-label="{}">{}</a>)",
+            texts.text("notifications.title"), shop_icon("bell"));
+  out.add(R"(<a class="button round" href="{}" aria-label="{}">{}</a>)",
+          with_parameter("/support", "from", visit.request.path), texts.text("support.contact"),
+          shop_icon("help"));
+  if (visit.settings.document().languages.size() > 1) {
+    auto code = texts.language().substr(0, texts.language().find('-'));
+    for (auto& letter : code) letter = static_cast<char>(letter & ~0x20);  // upper case
+    out.add("{}", page_parts::button("round", make_html(R"({} <span class="hidden">{}</span>)",
+                                                        code, texts.text("nav.chooseLanguage"))));
+  }
+  out.add("{}</div>",
+          page_parts::round_button("scheme", texts.text("nav.scheme." + std::string{scheme})));
+}
+
+// -- footer ---------------------------------------------------------------------------------------
+
+void add_footer(html& out, const page_visit& visit) {
+  auto& texts = visit.texts;
+  const auto& market = visit.settings.document();
+  out.add(R"(<footer class="footer"><p><strong>{}</strong> {}</p><div>)", market.name.value,
+          texts.translate(market.slogan));
+  for (const auto& page : market.pages) {
+    const auto path = "/pages/" + page.id.value;
+    const auto leads_there = [&](const market::footer_link& one) { return one.link.value == path; };
+    if (std::ranges::none_of(market.footer_links, leads_there))
+      out.add(R"(<a href="{}">{}</a>)", visit.link(path), texts.translate(page.title));
+  }
+  for (const auto& [title, link] : market.footer_links)
+    out.add("{}", page_parts::owner_link(link.value, "", texts.translate(title)));
+  for (const auto& one : visit.cache.legal.data)
+    out.add(R"(<a href="{}">{}</a>)", visit.link("/legal/" + std::string{name_of(one.page)}),
+            texts.text("legal.pages.", one.page));
+  out.add("</div></footer>");
+}
+
+/// Returns the document up to the ending of the edition.
+std::string document_start(const page_visit& visit, served_page& page) {
+  const auto& frame = shop_document_frame();
+  auto& texts = visit.texts;
+  auto scheme = cookie_of(visit.request, "scheme").value_or("");
+  if (scheme != "light" && scheme != "dark") scheme = "system";
+  html out;
+  out.reserve(16 << 10);
+  out.add(R"(<!doctype html><html lang="{}" dir="{}" data-scheme="{}">{})", texts.language(),
+          texts.is_right_to_left() ? "rtl" : "ltr", scheme, frame.before_title);
+  add_page_head(out, visit, page);
+  out.add(R"({}<div id="root" data-served><a class="skip" href="#main">{}</a><header class="top">)",
+          frame.before_root, texts.text("nav.skip"));
+  add_brand(out, visit);
+  add_search_field(out, visit);
+  add_main_navigation(out, visit);
+  add_switches(out, visit, scheme);
+  out.add("</header>{}", page.main);
+  if (page.main.empty()) {
+    out.add(R"(<noscript><p class="message">{}</p></noscript>)", texts.text("states.needsScripts"));
+  } else {
+    add_footer(out, visit);
+    if (visit.cache.legal_fresh_until != steady_instant{})
+      write_json_member(page.data, "legal", visit.cache.legal);
+  }
+  out.add(R"(</div><script type="application/json" id="served-data">{}}</script>)",
+          html::json(page.data));
+  return std::move(out).release();
+}
+
+}  // namespace
+
+http_response framed_page_response(const page_visit& visit, int status, served_page page) {
+  http_response out{.status = status, .content_type = "text/html; charset=utf-8", .route = "pages"};
+  out.fields = {{"Cache-Control", "no-cache"},
+                {"Content-Security-Policy", visit.edition->security_policy},
+                {"Referrer-Policy", "strict-origin-when-cross-origin"},
+                {"Vary", "Accept-Language, Cookie"},
+                {"Vary", "Accept-Encoding"}};
+  out.body = document_start(visit, page);
+  if (accepts_gzip(visit.request)) {
+    out.body = visit.cache.compressor.compress(out.body, visit.edition->ending);
+    out.fields.emplace_back("Content-Encoding", "gzip");
+  } else {
+    out.body += visit.edition->ending.text;
+  }
+  return out;
+}
+
+}  // namespace resalehub

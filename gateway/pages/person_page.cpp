@@ -1,0 +1,128 @@
+// The page of a person, with reviews and listings (web/src/accounts/person.tsx).
+
+#include "actors/community/review.hpp"
+#include "gateway/api/shared/message_icu.hpp"
+#include "gateway/pages/addresses.hpp"
+#include "gateway/pages/page_parts.hpp"
+#include "gateway/pages/public_pages.hpp"
+#include "gateway/pages/shop_build.hpp"
+#include "gateway/pages/visitor_api.hpp"
+
+namespace resalehub {
+namespace {
+
+constexpr std::int64_t stars_max = 5;
+constexpr int reported_reply_item = 1;
+
+html person_header(const page_visit& visit, const user::public_profile& person) {
+  auto& texts = visit.texts;
+  const auto name = to_icu(person.display_name);
+  auto initial = name.tempSubString(0, name.moveIndex32(0, 1));
+  auto out = make_html(
+      R"(<header class="person"><span class="avatar {}" aria-hidden="true">{}</span>)"
+      R"(<div><h1>{}</h1><p class="quiet">{}</p>)",
+      page_parts::tint_of(to_text(person.id)),
+      person.avatar ? page_parts::photo(*person.avatar, "5rem", "", page_parts::loading::eager)
+                    : make_html("{}", from_icu(initial.toUpper(icu::Locale::getRoot()))),
+      person.display_name,
+      texts.text("person.since", {{"date", texts.month_and_year(person.created_at)}}));
+  html marks;
+  const auto add_mark = [&](std::string_view text_key) {
+    marks.add("<span>{}{}</span>", shop_icon("check"), texts.text(text_key));
+  };
+  if (person.verification.email_verified) add_mark("security.email_verified");
+  if (person.verification.phone_verified) add_mark("security.phone_verified");
+  if (!marks.empty()) out.add(R"(<p class="verified">{}</p>)", marks);
+  out.add(R"(<div class="buttons">{})",
+          page_parts::report_link(visit, person.id, "moderation.report"));
+  if (person.avatar)
+    out.add("{}", page_parts::report_link(visit, *person.avatar, "moderation.reportPicture"));
+  out.add("</div></div>{}</header>",
+          person.seller ? page_parts::button("primary", texts.text("wishes.follow")) : html{});
+  return out;
+}
+
+void add_review(html& out, const page_visit& visit, const review::view& review) {
+  auto& texts = visit.texts;
+  out.add(R"(<li class="review"><span class="stars" role="img" aria-label="{}">)",
+          texts.text("reviews.stars", {{"count", review.rating}}));
+  for (std::int64_t star = 1; star <= stars_max; ++star)
+    out.add(R"(<span class="{}">{}</span>)", star <= review.rating ? "given" : "",
+            shop_icon("star"));
+  out.add("</span>");
+  if (!review.text.empty()) out.add("<p>{}</p>", review.text);
+  const auto& author = review.author;
+  out.add(R"(<p class="quiet"><a href="{}">{}</a>)", visit.link(person_page_path(author.id)),
+          author.display_name.empty() ? texts.text("yourData.anonymous") : author.display_name);
+  if (!review.title.empty()) out.add(" · {}", review.title);
+  out.add(" · {}</p>{}", texts.date(review.created_at),
+          page_parts::report_link(visit, review.id, "moderation.report"));
+  if (review.reply && !review.reply->text.empty())
+    out.add("<blockquote><strong>{}</strong><p>{}</p>{}</blockquote>",
+            texts.text("reviews.replyOf", {{"name", review.subject.display_name}}),
+            review.reply->text,
+            page_parts::report_link(visit, review.id, "moderation.report", reported_reply_item));
+  out.add("</li>");
+}
+
+html review_list(const page_visit& visit, const list_page& reviews, std::string_view title_key,
+                 const std::optional<rating>& overall) {
+  if (reviews.data.empty()) return {};
+  auto out = make_html(R"(<section class="reviews"><h2>{}{}</h2><ul>)", visit.texts.text(title_key),
+                       page_parts::rating_of(visit, overall));
+  for (const auto& one : reviews.data) add_review(out, visit, body_as<review::view>(one));
+  out.add("</ul>{}</section>",
+          reviews.page.has_more ? page_parts::button("secondary", visit.texts.text("reviews.more"))
+                                : html{});
+  return out;
+}
+
+html listings_of_person(const page_visit& visit, const user::public_profile& person,
+                        const list_page& listings) {
+  if (listings.data.empty())
+    return make_html(R"(<p class="quiet">{}</p>)",
+                     visit.texts.text("person.sellsNothing", {{"name", person.display_name}}));
+  std::vector<search::hit_view> hits;
+  for (const auto& one : listings.data)
+    hits.emplace_back(page_parts::as_hit(body_as<listing::view>(one))).seller = {};
+  return make_html("{}{}", page_parts::cards(visit, hits),
+                   page_parts::more(visit, person_page_path(person.id), listings.page));
+}
+
+}  // namespace
+
+page_result write_person_page(const page_visit& visit, std::string_view name) {
+  if (!id_from_text<user_id>(name)) co_return no_resource_problem();
+  const std::string id{name};
+  const auto cursor = cursor_of(visit);
+  const auto reviews = "/v1/users/" + id + "/reviews?limit=3&role=";
+  const auto for_sale = with_parameter("/v1/listings?limit=24&seller_id=" + id, "cursor", cursor);
+  CO_TRY(profile, co_await get_as_visitor(visit, "/v1/users/" + id));
+  CO_TRY(as_seller, co_await get_as_visitor(visit, reviews + "seller"));
+  CO_TRY(as_buyer, co_await get_as_visitor(visit, reviews + "buyer"));
+  CO_TRY(listings, co_await get_as_visitor(visit, for_sale));
+
+  served_page page;
+  write_json_member(page.data, "person", profile);
+  write_json_member(page.data, "seller_reviews", as_seller);
+  write_json_member(page.data, "buyer_reviews", as_buyer);
+  write_json_member(page.data, "listings", listings);
+  auto& person = body_as<user::public_profile>(profile);
+  if (person.display_name.empty()) person.display_name = visit.texts.text("yourData.anonymous");
+  page.title = person.display_name;
+  page.description = visit.texts.text("person.about", {{"name", person.display_name}});
+  page.preview_type = "profile";
+  if (person.avatar) page.preview_picture_path = photo_path(*person.avatar, 480);
+  // A person who sells nothing has not asked to be found.
+  if (!body_as<list_page>(listings).data.empty()) page.path = person_page_path(person.id);
+  if (!page.path.empty() && !cursor.empty())
+    page.path = with_parameter(page.path, "cursor", cursor);
+  page.main.add(
+      R"(<main id="main" class="page wide">{}{}{}{}</main>)", person_header(visit, person),
+      review_list(visit, body_as<list_page>(as_seller), "reviews.asSeller", person.rating),
+      review_list(visit, body_as<list_page>(as_buyer), "reviews.asBuyer", person.buyer_rating),
+      listings_of_person(visit, person, body_as<list_page>(listings)));
+  co_return page;
+}
+
+}  // namespace resalehub

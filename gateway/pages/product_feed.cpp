@@ -1,0 +1,136 @@
+#include "gateway/pages/product_feed.hpp"
+
+#include "actors/catalog/search.hpp"
+#include "actors/entity/row_key.hpp"
+#include "actors/market/fees.hpp"
+#include "base/format_codec.hpp"
+#include "base/utf8.hpp"
+#include "gateway/pages/addresses.hpp"
+#include "gateway/pages/category_texts.hpp"
+#include "gateway/pages/market_look.hpp"
+#include "gateway/routing/request_context.hpp"
+
+namespace resalehub {
+namespace {
+
+/// The response is made in memory. These limits keep it near 10 MB.
+constexpr std::uint32_t feed_listings_max = 5'000;
+constexpr std::size_t feed_description_bytes_max = 1'000;
+constexpr std::uint32_t feed_rows_per_scan = 1'000;
+constexpr std::int64_t feed_parts_max = 1'024;
+
+const parameter_specs& feed_parameters() {
+  const auto number = [](std::string_view name) {
+    return parameter_spec{.name = name,
+                          .kind = parameter_kind::integer,
+                          .description = {},
+                          .low = 1,
+                          .high = feed_parts_max,
+                          .default_value = "1"};
+  };
+  static const parameter_specs all{number("part"),
+                                   number("parts"),
+                                   {.name = "after", .description = {}},
+                                   {.name = language_parameter, .description = {}}};
+  return all;
+}
+
+/// The keys begin with the slot, which all listings of a seller share.
+std::string first_key_of_feed_part(std::int64_t part, std::int64_t parts) {
+  const auto slot = static_cast<slot_number>(slots_max * (part - 1) / parts);
+  return row_key::of_id({.kind = listing_id::kind, .slot = slot});
+}
+
+result<scan> scan_for_feed(const parameters& given) {
+  const auto part = *given.integer_value("part");
+  const auto parts = *given.integer_value("parts");
+  if (part > parts) return parameter_problem("part", "The parameter part must not exceed parts.");
+  scan rows{.index = std::string{search::documents_index},
+            .from = first_key_of_feed_part(part, parts),
+            .to = first_key_of_feed_part(part + 1, parts),
+            .limit = feed_rows_per_scan,
+            .skips_chat = true};
+  if (const auto after = given.text_value("after")) {
+    const auto id = id_from_text<listing_id>(*after);
+    if (!id) return parameter_problem("after", "The parameter after must be the id of a listing.");
+    rows.from = std::clamp(row_key::of_id(*id) + '\0', rows.from, rows.to);
+  }
+  return rows;
+}
+
+/// Google refuses a product without a picture, a price or a checkout.
+bool is_fit_for_feed(const market::active_settings& settings, const search::card& listing) {
+  return !listing.images.empty() && listing.price.amount > 0 &&
+         settings.way_to_sell_in(listing.category) == market::way_to_sell::buy;
+}
+
+void add_feed_item(html& out, const page_visit& visit, const search::document& document) {
+  const auto& listing = document.card;
+  const auto& description = document.description.empty() ? listing.title : document.description;
+  out.add(
+      "\n<item><g:id>{}</g:id><title>{}</title><description>{}</description><link>{}</link>",
+      to_text(listing.id), listing.title, utf8_prefix(description, feed_description_bytes_max),
+      visit.canonical_url(listing_page_path(listing.id, listing.title), visit.texts.language()));
+  out.add("<g:image_link>{}{}</g:image_link><g:price>{}</g:price><g:condition>{}</g:condition>",
+          visit.site, photo_path(listing.images.front(), 1600),
+          to_text(market::buyer_price(visit.settings, listing.category, listing.price)),
+          listing.condition == listing::condition::new_ ? "new" : "used");
+  out.add(
+      "<g:availability>in_stock</g:availability><g:identifier_exists>no</g:identifier_exists>"
+      "<g:product_type>{}</g:product_type><g:external_seller_id>{}</g:external_seller_id>",
+      category_trail_text(visit.settings, visit.texts, listing.category),
+      to_text(listing.seller_id));
+  const auto brand = brand_among(
+      filled_fields(visit.settings, visit.texts, listing.category, search::fields_of(listing)));
+  if (!brand.empty()) out.add("<g:brand>{}</g:brand>", brand);
+  out.add("</item>");
+}
+
+std::string next_feed_url(const page_visit& visit, const parameters& given,
+                          const listing_id& last) {
+  auto url = with_parameter(visit.site + std::string{product_feed_path}, "after", to_text(last));
+  for (const auto* name : {"part", "parts"})
+    url = with_parameter(std::move(url), name, std::to_string(*given.integer_value(name)));
+  return with_parameter(std::move(url), language_parameter, visit.texts.language());
+}
+
+http_response feed_xml_response(const page_visit& visit, const html& items,
+                                const std::string& next_url) {
+  const auto& market = visit.settings.document();
+  auto out = make_html(
+      "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
+      R"(<rss version="2.0" xmlns:g="http://base.google.com/ns/1.0" )"
+      R"(xmlns:atom="http://www.w3.org/2005/Atom"><channel>)"
+      "<title>{}</title><link>{}/</link><description>{}</description>",
+      market.name.value, visit.site, visit.texts.translate(market.slogan));
+  if (!next_url.empty()) out.add(R"(<atom:link rel="next" href="{}"/>)", next_url);
+  out.add("{}\n</channel></rss>\n", items);
+  return {.content_type = "application/xml; charset=utf-8",
+          .fields = {{"Cache-Control", "public, max-age=900"}, {"Vary", "Accept-Language, Cookie"}},
+          .body = std::move(out).release(),
+          .route = "pages"};
+}
+
+}  // namespace
+
+task<result<http_response>> product_feed_response(const page_visit& visit) {
+  CO_TRY(given, read_parameters(visit.request.query, feed_parameters()));
+  CO_TRY(wanted, scan_for_feed(given));
+  html items;
+  listing_id last;
+  data_age age;
+  for (std::uint32_t count = 0; count < feed_listings_max; count += wanted.limit) {
+    wanted.deadline = visit.loop.shared.deadline();
+    CO_TRY(rows, co_await scan_nearest(visit.loop, wanted, &age));
+    for (const auto& row : rows) {
+      CO_TRY(document, decode_packed<search::document>(row.value));
+      if (is_fit_for_feed(visit.settings, document.card)) add_feed_item(items, visit, document);
+      last = document.card.id;
+    }
+    if (rows.size() < wanted.limit) co_return feed_xml_response(visit, items, "");
+    wanted.from = rows.back().key + '\0';
+  }
+  co_return feed_xml_response(visit, items, next_feed_url(visit, given, last));
+}
+
+}  // namespace resalehub

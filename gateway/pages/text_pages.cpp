@@ -1,0 +1,100 @@
+// The pages that consist of a text: the owner's own and legal pages (web/src/market/), and the one
+// for an unknown address.
+
+#include <algorithm>
+
+#include "gateway/pages/addresses.hpp"
+#include "gateway/pages/page_parts.hpp"
+#include "gateway/pages/public_pages.hpp"
+#include "gateway/pages/visitor_api.hpp"
+
+namespace resalehub {
+namespace {
+
+html narrow_main(std::string_view title, const html& content) {
+  return make_html(R"(<main id="main" class="page narrow"><h1>{}</h1>{}</main>)", title, content);
+}
+
+/// Without an English text, `en` repeats another one. That copy is left out.
+std::map<std::string, legal_pages::page_text> legal_texts_by_language(
+    const legal_pages::translations& texts) {
+  auto all = texts.others.value_or(std::map<std::string, legal_pages::page_text>{});
+  if (texts.de) all.emplace("de", *texts.de);
+  if (std::ranges::none_of(all, [&](const auto& one) { return one.second == texts.en; }))
+    all.emplace("en", texts.en);
+  return all;
+}
+
+served_page page_of_legal_text(const page_visit& visit, const legal_pages::document& document) {
+  auto& texts = visit.texts;
+  const auto& summary = document.summary;
+  const auto path = "/legal/" + std::string{name_of(summary.page)};
+  const bool is_outdated =
+      summary.revision < legal_pages::find_summary(visit.cache.legal.data, summary.page).revision;
+  const auto translations = legal_texts_by_language(document.text);
+  const auto& [language, text] = *texts.choose(translations);
+
+  auto content = make_html(
+      R"(<p class="quiet">{} )",
+      texts.text("legal.revision",
+                 {{"number", summary.revision}, {"day", texts.date(summary.published_at)}}));
+  if (is_outdated)
+    content.add(R"(<a href="{}">{}</a>)", visit.link(path), texts.text("legal.latest"));
+  content.add("</p>{}", page_parts::legal_text(text.value, language));
+  if (summary.revision > 1)
+    content.add(R"(<a href="{}" rel="nofollow">{}</a>)",
+                visit.link(with_parameter(path, "revision", std::to_string(summary.revision - 1))),
+                texts.text("legal.previous"));
+  const auto& title = texts.text("legal.pages.", summary.page);
+  return {.title = title,
+          .description = page_parts::summary_of(text.value),
+          .path = is_outdated ? "" : path,
+          .main = narrow_main(title, content)};
+}
+
+}  // namespace
+
+page_result write_own_page(const page_visit& visit, std::string_view name) {
+  const auto& all = visit.settings.document().pages;
+  const auto own = std::ranges::find_if(all, [&](const auto& one) { return one.id.value == name; });
+  if (own == all.end()) co_return no_resource_problem();
+  served_page page;
+  page.title = visit.texts.translate(own->title);
+  page.path = "/pages/" + own->id.value;
+  html content;
+  if (const auto* text = visit.texts.choose(own->text)) {
+    page.description = page_parts::summary_of(text->second.value);
+    content = page_parts::legal_text(text->second.value, text->first);
+  }
+  page.main = narrow_main(page.title, content);
+  write_json_member(page.data, "own_page", *own);
+  co_return page;
+}
+
+page_result write_legal_page(const page_visit& visit, std::string_view name) {
+  if (!enum_from_name<legal_pages::page>(name)) co_return no_resource_problem();
+  const auto target =
+      with_parameter("/v1/legal/" + std::string{name}, "revision",
+                     find_query_value(visit.request.query, "revision").value_or(""));
+  CO_TRY(response, co_await get_as_visitor(visit, target));
+  auto page = page_of_legal_text(visit, body_as<legal_pages::document>(response));
+  write_json_member(page.data, "legal_text", response);
+  co_return page;
+}
+
+served_page write_missing_page(const page_visit& visit) {
+  served_page page;
+  if (visit.has_session) return page;  // it may be the person's own draft, which the shop can load
+  auto& texts = visit.texts;
+  page.title = texts.text("notFound.title");
+  page.main.add(
+      R"(<main id="main" class="page wide">{}</main>)",
+      page_parts::message("warning", make_html("<h1>{}</h1>", texts.text("notFound.heading")),
+                          texts.text("notFound.text"),
+                          make_html(R"(<a class="button primary" href="{}">{}</a>)",
+                                    visit.link("/"), texts.text("actions.browse"))));
+  write_json_member(page.data, "is_missing", true);
+  return page;
+}
+
+}  // namespace resalehub
