@@ -2,6 +2,8 @@ import optimizeLocales from '@react-aria/optimize-locales-plugin';
 import { defineConfig } from 'vite';
 
 import { compileTexts } from './compile_texts';
+import { emitLicences } from './emit_licences';
+import { serverManifest } from './server_manifest';
 
 const node = process.env.RESALEHUB_URL ?? 'http://127.0.0.1:8080';
 const proxy = { '/v1': { target: node, ws: true, changeOrigin: false } };
@@ -15,6 +17,8 @@ export default defineConfig({
   plugins: [
     { ...optimizeLocales.vite({ locales: ['en-US', 'de-DE', 'fr-FR', 'es-ES'] }), enforce: 'pre' },
     compileTexts,
+    emitLicences,
+    serverManifest,
   ],
   server: { proxy, fs: { allow: ['.', '../config/texts'] } },
   preview: { proxy, headers: { 'Content-Security-Policy': contentSecurityPolicy } },

@@ -3,30 +3,38 @@ import type { ComponentType } from 'react';
 import { createBrowserRouter, Navigate, Outlet, RouterProvider, useLocation, useRouteError } from 'react-router-dom';
 
 import { queryClient, useMe } from './api/queries';
+import { hasSession } from './api/session';
 import { ownerRoute, setupRoute } from './market/owner/routes';
 import Browse from './catalog/browse';
 import { addTextFiles, useTexts } from './texts/language';
+import { NotFound } from './ui/not_found';
 import { Failure, Loading, Page } from './ui/page';
 import { Shell } from './ui/shell';
 
 type LoadPage = () => Promise<{ default: ComponentType }>;
-const pages: LoadPage[] = [];
+const publicPages: LoadPage[] = [];
+const memberPages: LoadPage[] = [];
 
-/** A page is loaded when it is opened, or in the background some seconds after the first one. */
-function page(load: LoadPage) {
-  pages.push(load);
+/** A page is loaded when it is opened. If it is in a list, it is also loaded in the background. */
+function page(load: LoadPage, list?: LoadPage[]) {
+  list?.push(load);
   return { lazy: async () => ({ Component: (await load()).default }) };
 }
+const publicPage = (load: LoadPage) => page(load, publicPages);
+const memberPage = (load: LoadPage) => page(load, memberPages);
 
-/** A page that reads `useToolTexts`. */
+/** A page that reads `useToolTexts`. Few people open these. */
 function toolPage(load: LoadPage) {
   const { lazy } = page(load);
   return { lazy: async () => (await Promise.all([lazy(), addTextFiles('tools')]))[0] };
 }
 
-setTimeout(() => pages.forEach((load) => void load().catch(() => undefined)), 5000);
+setTimeout(() => {
+  for (const load of [...publicPages, ...(hasSession() ? memberPages : [])]) void load().catch(() => undefined);
+}, 5000);
 
-const router = createBrowserRouter([
+/** The server answers 404 to every other address: the build takes the paths from here (server_manifest.ts). */
+export const router = createBrowserRouter([
   {
     element: <Shell />,
     children: [
@@ -35,52 +43,53 @@ const router = createBrowserRouter([
         children: [
           // Most visits begin here. As a part of the main file, it needs no further round trip and compresses better.
           { path: '/', element: <Browse /> },
-          { path: '/listings/:id', ...page(() => import('./catalog/listing')) },
-          { path: '/people/:id', ...page(() => import('./accounts/person')) },
-          { path: '/legal/:name', ...page(() => import('./market/legal')) },
-          { path: '/pages/:id', ...page(() => import('./market/own_page')) },
-          { path: '/cart', ...page(() => import('./trade/cart')) },
-          { path: '/sign-in', ...page(() => import('./accounts/sign_in')) },
-          { path: '/sign-in/provider', ...page(() => import('./accounts/sign_in_provider')) },
-          { path: '/sign-in/reset', ...page(() => import('./accounts/password_reset')) },
-          { path: '/sign-up', ...page(() => import('./accounts/sign_up')) },
+          { path: '/categories/:category', element: <Browse /> },
+          { path: '/listings/:id/:slug?', ...publicPage(() => import('./catalog/listing')) },
+          { path: '/people/:id', ...publicPage(() => import('./accounts/person')) },
+          { path: '/legal/:name', ...publicPage(() => import('./market/legal')) },
+          { path: '/pages/:id', ...publicPage(() => import('./market/own_page')) },
+          { path: '/cart', ...publicPage(() => import('./trade/cart')) },
+          { path: '/sign-in', ...publicPage(() => import('./accounts/sign_in')) },
+          { path: '/sign-in/provider', ...publicPage(() => import('./accounts/sign_in_provider')) },
+          { path: '/sign-in/reset', ...publicPage(() => import('./accounts/password_reset')) },
+          { path: '/sign-up', ...publicPage(() => import('./accounts/sign_up')) },
           setupRoute,
           {
             element: <SignedInOnly />,
             children: [
-              { path: '/account', ...page(() => import('./accounts/account')) },
-              { path: '/account/security', ...page(() => import('./accounts/security')) },
-              { path: '/account/privacy', ...page(() => import('./accounts/account_privacy')) },
+              { path: '/account', ...memberPage(() => import('./accounts/account')) },
+              { path: '/account/security', ...memberPage(() => import('./accounts/security')) },
+              { path: '/account/privacy', ...memberPage(() => import('./accounts/account_privacy')) },
               { path: '/account/events', ...toolPage(() => import('./integration/events')) },
               { path: '/account/api-keys', ...toolPage(() => import('./accounts/api_keys')) },
-              { path: '/wishlist', ...page(() => import('./catalog/wishlist')) },
-              { path: '/wishlist/searches/:id?', ...page(() => import('./catalog/saved_searches')) },
-              { path: '/offers', ...page(() => import('./trade/offers')) },
-              { path: '/checkouts/:id', ...page(() => import('./trade/checkout')) },
-              { path: '/orders', ...page(() => import('./trade/orders')) },
-              { path: '/orders/:id', ...page(() => import('./trade/order')) },
-              { path: '/orders/:id/receipt', ...page(() => import('./trade/receipt')) },
-              { path: '/disputes/:id', ...page(() => import('./trade/dispute')) },
-              { path: '/sell', ...page(() => import('./catalog/sell')) },
+              { path: '/wishlist', ...memberPage(() => import('./catalog/wishlist')) },
+              { path: '/wishlist/searches/:id?', ...memberPage(() => import('./catalog/saved_searches')) },
+              { path: '/offers', ...memberPage(() => import('./trade/offers')) },
+              { path: '/checkouts/:id', ...memberPage(() => import('./trade/checkout')) },
+              { path: '/orders', ...memberPage(() => import('./trade/orders')) },
+              { path: '/orders/:id', ...memberPage(() => import('./trade/order')) },
+              { path: '/orders/:id/receipt', ...memberPage(() => import('./trade/receipt')) },
+              { path: '/disputes/:id', ...memberPage(() => import('./trade/dispute')) },
+              { path: '/sell', ...memberPage(() => import('./catalog/sell')) },
               { path: '/sell/campaigns', ...toolPage(() => import('./promotion/campaigns')) },
               { path: '/sell/campaigns/:id', ...toolPage(() => import('./promotion/campaign')) },
               { path: '/sell/import', ...toolPage(() => import('./catalog/sell_import')) },
-              { path: '/sell/coupons', ...page(() => import('./trade/sell_coupons')) },
-              { path: '/sell/vacation', ...page(() => import('./catalog/sell_vacation')) },
-              { path: '/sell/new', ...page(() => import('./catalog/sell_new')) },
+              { path: '/sell/coupons', ...memberPage(() => import('./trade/sell_coupons')) },
+              { path: '/sell/vacation', ...memberPage(() => import('./catalog/sell_vacation')) },
+              { path: '/sell/new', ...memberPage(() => import('./catalog/sell_new')) },
               { path: '/sell/payouts', ...toolPage(() => import('./money/payouts')) },
-              { path: '/sell/:id', ...page(() => import('./catalog/sell_listing')) },
+              { path: '/sell/:id', ...memberPage(() => import('./catalog/sell_listing')) },
               { path: '/sell/integration', ...toolPage(() => import('./integration/integration')) },
               { path: '/sell/integration/:id', ...toolPage(() => import('./integration/webhook_endpoint')) },
-              { path: '/notifications', ...page(() => import('./community/notifications')) },
-              { path: '/notifications/settings', ...page(() => import('./community/notification_settings')) },
-              { path: '/report/:target/:item', ...page(() => import('./staff/report')) },
-              { path: '/cases', ...page(() => import('./staff/cases')) },
-              { path: '/cases/:id', ...page(() => import('./staff/case')) },
-              { path: '/support', ...page(() => import('./staff/support')) },
-              { path: '/support/:id', ...page(() => import('./staff/support_ticket')) },
-              { path: '/messages', ...page(() => import('./community/messages')) },
-              { path: '/messages/:id', ...page(() => import('./community/conversation')) },
+              { path: '/notifications', ...memberPage(() => import('./community/notifications')) },
+              { path: '/notifications/settings', ...memberPage(() => import('./community/notification_settings')) },
+              { path: '/report/:target/:item', ...memberPage(() => import('./staff/report')) },
+              { path: '/cases', ...memberPage(() => import('./staff/cases')) },
+              { path: '/cases/:id', ...memberPage(() => import('./staff/case')) },
+              { path: '/support', ...memberPage(() => import('./staff/support')) },
+              { path: '/support/:id', ...memberPage(() => import('./staff/support_ticket')) },
+              { path: '/messages', ...memberPage(() => import('./community/messages')) },
+              { path: '/messages/:id', ...memberPage(() => import('./community/conversation')) },
               ownerRoute,
               {
                 ...page(async () => ({ default: (await import('./ui/staff')).StaffOnly })),
@@ -99,7 +108,7 @@ const router = createBrowserRouter([
               },
             ],
           },
-          { path: '*', ...page(() => import('./ui/not_found')) },
+          { path: '*', element: <NotFound /> },
         ],
       },
     ],

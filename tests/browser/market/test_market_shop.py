@@ -228,7 +228,7 @@ def test_a_buyer_filters_by_fields_and_saves_the_search(browse, node, market):
     page.get_by_role("link", name="Remove the filter Frame height").click()
     expect(cards(page)).to_have_text(["trek 54", "trek 52"])
     page.get_by_role("link", name="Parts and accessories").click()
-    expect(page).to_have_url("/?category=parts")
+    expect(page).to_have_url("/categories/parts")
 
 
 def test_a_field_of_all_categories_filters_the_whole_market(browse, node, market):

@@ -22,7 +22,7 @@ from playwright.sync_api import expect
 PAGES = {
     "browse": (None, "/"),
     "search": (None, "/?q=bike&near=51.34,12.37"),
-    "category": (None, "/?category=bikes&sort=price"),
+    "category": (None, "/categories/bikes?sort=price"),
     "listing": (None, "/listings/{listing}"),
     "person": (None, "/people/{aino}"),
     "sign_in": (None, "/sign-in"),
@@ -165,7 +165,8 @@ def browsers(chromium, node, ids):
 
 def wait_until_loaded(page):
     expect(page.get_by_role("heading", level=1)).to_be_visible()
-    expect(page.locator(".loading, .spinner, .progress:not([hidden])")).to_have_count(0)
+    expect(page.locator("[data-served], .loading, .spinner, .progress:not([hidden])")
+           ).to_have_count(0)
 
 
 def violations(page):
@@ -221,7 +222,7 @@ def test_first_page_is_small_and_fast(chromium, node, ids, figure):
         page.goto("/", wait_until="commit")
         page.get_by_role("link", name="Blue city bike").wait_for()
         seconds.append(time.monotonic() - began)
-        page.wait_for_load_state()
+        wait_until_loaded(page)
         # Five seconds after its start, the shop loads the other pages in the background.
         sizes.append(page.evaluate("""performance.getEntriesByType('resource')
             .filter(({name}) => name.endsWith('.js'))

@@ -2,7 +2,7 @@
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router-dom';
 
-import { listingsQuery, personQuery, useMe } from '../api/queries';
+import { listingsQuery, personQuery, useFirstCursor, useMe } from '../api/queries';
 import { formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { Avatar } from '../ui/avatar';
@@ -20,7 +20,7 @@ export default function Person() {
   const me = useMe();
   const { id = '' } = useParams();
   const person = useQuery(personQuery(id));
-  const listings = useInfiniteQuery(listingsQuery({ seller_id: id }));
+  const listings = useInfiniteQuery(listingsQuery({ seller_id: id }, useFirstCursor()));
   return (
     <Page title={person.data?.display_name ?? t.person.title} ownHeading={!!person.data}>
       <Load query={person}>

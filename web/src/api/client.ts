@@ -114,7 +114,7 @@ let refusal: string | undefined;
 export const lastRefusal = () => refusal;
 
 /** A person whose account is deleted has an empty name in all responses. */
-function nameDeletedPeople(value: unknown) {
+export function nameDeletedPeople(value: unknown) {
   if (typeof value !== 'object' || value === null) return;
   if ('display_name' in value && value.display_name === '') value.display_name = currentTexts().yourData.anonymous;
   Object.values(value).forEach(nameDeletedPeople);

@@ -1,5 +1,6 @@
 /** Queries that several pages share, and their live updates. */
 import { type InfiniteData, QueryClient, useInfiniteQuery, useQuery } from '@tanstack/react-query';
+import { useSearchParams } from 'react-router-dom';
 
 import { findCart } from './cart';
 import { api, bodyOf, Problem } from './client';
@@ -7,11 +8,21 @@ import { useLive } from './live';
 import { hasSession, onSessionChange } from './session';
 import type { Cart, Filters, Listing, ListingPage, RoomPage, SearchFilters, SearchPage } from './types';
 
+let keepsLoadedData = false;
+
+/** The components that `render` mounts take the data that is loaded already, even if they usually ask again. */
+export function withLoadedData(render: () => void) {
+  keepsLoadedData = true;
+  render();
+  keepsLoadedData = false;
+}
+
 export const queryClient = new QueryClient({
   defaultOptions: {
     queries: {
       staleTime: 10_000,
       gcTime: 30 * 60_000,
+      refetchOnMount: () => !keepsLoadedData,
       // A refusal is final; a server that cannot be reached or is overloaded is asked again.
       retry: (count, error) => count < 4 && (!(error instanceof Problem) || error.status === 0 || error.status >= 500),
       retryDelay: (attempt) => Math.min(400 * 2 ** attempt, 5000),
@@ -59,29 +70,35 @@ export function showCart(cart: Cart) {
 
 export const vacationQuery = { queryKey: ['vacation'], queryFn: () => bodyOf(api.GET('/v1/me/seller/vacation')) };
 
-/** Pages of published listings. */
-export function listingsQuery(filters: Filters) {
+/** Where a list begins if its address is a link to a further page. Such a cursor is valid only for visitors. */
+export function useFirstCursor() {
+  const [address] = useSearchParams();
+  return (useMe() === null && address.get('cursor')) || '';
+}
+
+/** Pages of published listings. The server asks alike for a person's page (gateway/pages/person_page.cpp). */
+export function listingsQuery(filters: Filters, firstCursor = '') {
   return {
-    queryKey: ['listings', 'views', filters],
+    queryKey: ['listings', 'views', filters, firstCursor],
     queryFn: ({ pageParam }: { pageParam: string }): Promise<ListingPage> =>
       bodyOf(api.GET('/v1/listings', { params: { query: { ...filters, limit: 24, cursor: pageParam || undefined } } })),
-    initialPageParam: '',
+    initialPageParam: firstCursor,
     getNextPageParam: (last: ListingPage) => (last.page.has_more ? last.page.next_cursor : undefined),
     staleTime: 60_000,
   };
 }
 
-/** Pages of the hits on the front page. */
-export function searchQuery(filters: SearchFilters) {
+/** Pages of hits. They continue those of gateway/pages/browse_page.cpp, whose cursor needs the same parameters. */
+export function searchQuery(filters: SearchFilters, firstCursor = '') {
   // Counting the whole market is slow and says little.
   const isCounted = !!(filters.q || filters.category || filters.field || filters.near);
   return {
-    queryKey: ['listings', 'hits', filters],
+    queryKey: ['listings', 'hits', filters, firstCursor],
     queryFn: ({ pageParam }: { pageParam: string }): Promise<SearchPage> => {
       const query = { ...filters, facets: `${isCounted}` as const, limit: 24, cursor: pageParam || undefined };
       return bodyOf(api.GET('/v1/search', { params: { query: { ...query, sponsored: 'true' } } }));
     },
-    initialPageParam: '',
+    initialPageParam: firstCursor,
     getNextPageParam: (last: SearchPage) => last.page.next_cursor,
     staleTime: 60_000,
   };
@@ -105,6 +122,15 @@ export function personQuery(id: string) {
   return {
     queryKey: ['person', id],
     queryFn: () => bodyOf(api.GET('/v1/users/{id}', { params: { path: { id } } })),
+  };
+}
+
+export const reviewsKey = (id: string, role?: 'seller' | 'buyer') => ['reviews', id, role];
+
+export function ownPageQuery(revision: number, name: string) {
+  return {
+    queryKey: ['own page', revision, name],
+    queryFn: () => bodyOf(api.GET('/v1/market/pages/{name}', { params: { path: { name } } })),
   };
 }
 

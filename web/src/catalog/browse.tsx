@@ -3,9 +3,9 @@ import './browse.css';
 
 import { keepPreviousData, useInfiniteQuery } from '@tanstack/react-query';
 import { lazy, Suspense, useState } from 'react';
-import { Link, useNavigate, useSearchParams } from 'react-router-dom';
+import { Link, useNavigate, useParams } from 'react-router-dom';
 
-import { searchQuery } from '../api/queries';
+import { searchQuery, useFirstCursor } from '../api/queries';
 import type { SearchFilters, SearchPage } from '../api/types';
 import { FrontPage } from '../market/front_page';
 import { translate, useStorefront } from '../market/storefront';
@@ -13,34 +13,35 @@ import { useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { Icon } from '../ui/icons';
-import { ListingCard } from '../ui/listing';
 import { More } from '../ui/more';
+import { NotFound } from '../ui/not_found';
 import { Load, Loading, Message, Page } from '../ui/page';
 import { ProblemNote } from '../ui/problem';
 import { SaveSearch } from '../ui/wishes';
-import { type AddressChanges, allListings, useAddress } from './browse_address';
+import { allListings, isCategory } from './addresses';
+import { type AddressChanges, useAddress, useListAddress } from './browse_address';
 import { CategoryNavigation } from './browse_categories';
 import { ChosenFilters, chosenFilters } from './browse_chosen';
-import { SearchField } from './browse_search';
+import { Hits } from './browse_hits';
 import { categoryName } from './category';
 import { EmptyMarket } from './empty_market';
-import { criteriaOf, filtersOf, isNarrowed, nearOf, sortingsOf } from './filters';
+import { criteriaOf, filtersOf, isNarrowed, nearOf, sortingsOf, withoutNear } from './filters';
 import { findPosition } from './position';
 
 const FilterPanel = lazy(() => import('./browse_filters'));
+const PlaceFilter = lazy(() => import('./browse_place'));
 
 export default function Browse() {
   const t = useTexts();
   const market = useStorefront();
-  const [address] = useSearchParams();
+  const address = useListAddress();
+  const { category } = useParams();
   const filters = filtersOf(address, market.currency);
-  const to = useAddress();
-  const navigate = useNavigate();
+  if (category && !isCategory(category)) return <NotFound />;
   const name = filters.category && categoryName(filters.category);
   const showsSections = market.front_page.length > 0 && !isNarrowed(filters) && !filters.sort && !address.has('all');
   return (
     <Page title={filters.q ?? name ?? market.name} heading={name ?? (translate(market.slogan) || t.browse.heading)}>
-      <SearchField value={filters.q ?? ''} category={filters.category} onSearch={(q) => navigate(to({ q }))} />
       {showsSections ? <FrontPage /> : <Results filters={filters} />}
     </Page>
   );
@@ -48,7 +49,7 @@ export default function Browse() {
 
 function Results({ filters }: { filters: SearchFilters }) {
   const t = useTexts();
-  const listings = useInfiniteQuery({ ...searchQuery(filters), placeholderData: keepPreviousData });
+  const listings = useInfiniteQuery({ ...searchQuery(filters, useFirstCursor()), placeholderData: keepPreviousData });
   const first = listings.data?.pages[0];
   // A listing whose price changes between two pages can be on both.
   const found = listings.data?.pages
@@ -61,7 +62,10 @@ function Results({ filters }: { filters: SearchFilters }) {
       {!isMarketEmpty && <Toolbar filters={filters} facets={first?.facets} />}
       <ChosenFilters filters={filters} />
       <p className="found quiet" aria-live="polite">
-        {!!first?.total && t.browse.found({ count: first.total, isApproximate: first.approximate })}
+        {!!first?.total &&
+          (first.match === 'partial'
+            ? t.browse.foundPartial({ count: first.total })
+            : t.browse.found({ count: first.total, isApproximate: first.match === 'approximate' }))}
       </p>
       <Load query={{ ...listings, data: found }} ghost={<Loading shape="card" count={12} />}>
         {(data) =>
@@ -75,11 +79,7 @@ function Results({ filters }: { filters: SearchFilters }) {
             </Message>
           ) : (
             <>
-              <ul className="cards" aria-busy={listings.isPlaceholderData}>
-                {data.map((listing) => (
-                  <ListingCard key={listing.id} listing={listing} />
-                ))}
-              </ul>
+              <Hits hits={data} isBusy={listings.isPlaceholderData} />
               <More query={listings} />
             </>
           )
@@ -92,14 +92,14 @@ function Results({ filters }: { filters: SearchFilters }) {
 function Toolbar({ filters, facets }: { filters: SearchFilters; facets: SearchPage['facets'] | undefined }) {
   const t = useTexts();
   const to = useAddress();
-  const [address, setAddress] = useSearchParams();
+  const address = useListAddress();
+  const navigate = useNavigate();
   const count = chosenFilters(filters).length;
   const [isOpen, setOpen] = useState(false);
-  const change = (changes: AddressChanges) =>
-    setAddress(new URL(to(changes), location.origin).searchParams, { replace: true, preventScrollReset: true });
+  const change = (changes: AddressChanges) => navigate(to(changes), { replace: true, preventScrollReset: true });
   const isNear = !!address.get('near');
   const toggleNear = useAction(async () =>
-    change(isNear ? { near: '', radius: '', sort: '' } : { near: nearOf(await findPosition()), sort: 'distance' }),
+    change(isNear ? withoutNear : { near: nearOf(await findPosition()), sort: 'distance' }),
   );
   return (
     <>
@@ -115,7 +115,7 @@ function Toolbar({ filters, facets }: { filters: SearchFilters; facets: SearchPa
           isPending={toggleNear.isPending}
         >
           <Icon name="place" />
-          {t.browse.nearMe}
+          {(isNear && address.get('place')) || t.browse.nearMe}
         </Button>
         <SaveSearch criteria={criteriaOf(filters)} />
         <nav aria-label={t.browse.sortBy} className="sorting">
@@ -126,7 +126,12 @@ function Toolbar({ filters, facets }: { filters: SearchFilters; facets: SearchPa
           ))}
         </nav>
       </div>
-      <ProblemNote error={toggleNear.error} />
+      <ProblemNote error={isNear ? null : toggleNear.error} />
+      {toggleNear.error && !isOpen && (
+        <Suspense>
+          <PlaceFilter value={address.get('place') ?? ''} onChange={change} />
+        </Suspense>
+      )}
       {isOpen && (
         <Suspense fallback={<Loading count={2} />}>
           <FilterPanel filters={filters} facets={facets} onChange={change} />

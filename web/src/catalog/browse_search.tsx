@@ -1,12 +1,16 @@
-/** The search field with its suggestions. React Aria's ComboBox is too large for the first page. */
+/** The search field of the top bar, with its suggestions. React Aria's ComboBox is too large for the first page. */
+import './browse_search.css';
+
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { type KeyboardEvent, useEffect, useState } from 'react';
+import { useLocation, useNavigate } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
 import { useTexts } from '../texts/language';
 import { Button } from '../ui/button';
 import { Icon } from '../ui/icons';
 import { useAfterPause } from '../ui/typing_pause';
+import { setTypedWords, useAddress, useListAddress, useTypedWords } from './browse_address';
 
 function useSuggestions(typed: string, category?: string): string[] {
   const q = useAfterPause(typed);
@@ -20,25 +24,29 @@ function useSuggestions(typed: string, category?: string): string[] {
   return typed.length < 2 ? [] : (data?.suggestions ?? []);
 }
 
-interface SearchFieldProps {
-  value: string;
-  category?: string;
-  onSearch: (words: string) => void;
-}
-
-export function SearchField({ value, category, onSearch }: SearchFieldProps) {
+/** On a list it searches within the chosen filters, and elsewhere in all listings. */
+export function SearchField() {
   const t = useTexts();
-  const [typed, setTyped] = useState(value);
+  const address = useListAddress();
+  const to = useAddress();
+  const navigate = useNavigate();
+  const typed = useTypedWords();
   const [isOpen, setOpen] = useState(false);
   const [marked, setMarked] = useState<string>();
-  useEffect(() => setTyped(value), [value]);
-  const suggestions = useSuggestions(isOpen ? typed : '', category);
+  const { pathname } = useLocation();
+  const searched = address.get('q');
+  useEffect(() => () => setTypedWords(undefined), [pathname, searched]);
+  const suggestions = useSuggestions(isOpen ? typed : '', address.get('category') ?? undefined);
   const active = suggestions.indexOf(marked ?? '');
 
   function search(words: string) {
-    setTyped(words);
+    setTypedWords(words);
     setOpen(false);
-    onSearch(words.trim());
+    navigate(to({ q: words.trim() }));
+  }
+  function clear() {
+    if (searched) search('');
+    else setTypedWords('');
   }
   function onKeyDown(event: KeyboardEvent) {
     if (event.key === 'ArrowDown') setMarked(suggestions[active + 1]);
@@ -50,6 +58,7 @@ export function SearchField({ value, category, onSearch }: SearchFieldProps) {
   return (
     <form
       role="search"
+      aria-label={t.browse.search}
       className="search-field"
       onSubmit={(event) => {
         event.preventDefault();
@@ -69,7 +78,7 @@ export function SearchField({ value, category, onSearch }: SearchFieldProps) {
         maxLength={64}
         value={typed}
         onChange={(event) => {
-          setTyped(event.target.value);
+          setTypedWords(event.target.value);
           setMarked(undefined);
           setOpen(true);
         }}
@@ -77,11 +86,11 @@ export function SearchField({ value, category, onSearch }: SearchFieldProps) {
         onBlur={() => setOpen(false)}
       />
       {typed && (
-        <Button kind="round" aria-label={t.browse.clearSearch} onPress={() => search('')}>
+        <Button kind="round" aria-label={t.browse.clearSearch} onPress={clear}>
           <Icon name="close" />
         </Button>
       )}
-      <Button kind="round" type="submit" aria-label={t.browse.search}>
+      <Button kind="round" type="submit" aria-label={t.browse.searchMarket}>
         <Icon name="search" />
       </Button>
       <ul

@@ -1,6 +1,7 @@
 import { conditions } from '../market/market';
 import { moneyForField, parseMoney } from '../texts/format';
 import type { Coordinates, Criteria, SearchFilters } from '../api/types';
+import { listAddress } from './addresses';
 import { validFilters } from './field_filters';
 
 /** The ways to sort the front page; '' is the best match first, and without words the newest. */
@@ -10,6 +11,9 @@ export const sortingsOf = (address: URLSearchParams) =>
   );
 
 export const nearOf = (at: Coordinates) => `${at.latitude_e6 / 1e6},${at.longitude_e6 / 1e6}`;
+
+/** The change of the address that ends a search near a position or a town. */
+export const withoutNear = { near: '', place: '', radius: '', sort: '' };
 
 /** The filters of the API from the address of the front page, where prices are written as people write them. */
 export function filtersOf(address: URLSearchParams, currency: string): SearchFilters {
@@ -65,5 +69,5 @@ export function addressOf(criteria: Criteria) {
     sort: q && '-published_at',
   };
   const pairs = [...Object.entries(values), ...(fields ?? []).map((filter) => ['field', filter] as const)];
-  return `/?${new URLSearchParams(pairs.flatMap(([name, value]) => (value ? [[name, `${value}`]] : [])))}`;
+  return listAddress(new URLSearchParams(pairs.flatMap(([name, value]) => (value ? [[name, `${value}`]] : []))));
 }

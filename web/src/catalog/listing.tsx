@@ -2,7 +2,7 @@
 import './listing.css';
 
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { Link, useParams } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
@@ -22,6 +22,7 @@ import { Rating } from '../ui/rating';
 import { RecentlySeen } from './recently_seen';
 import { ReviewList } from '../ui/reviews';
 import { Heart } from '../ui/wishes';
+import { categoryPath } from './addresses';
 import { categoryName, findOfferedCategory } from './category';
 import { adStateOf } from './classified';
 import { filledFields, formatValue } from './fields';
@@ -59,6 +60,7 @@ function ListingDetails({ listing }: { listing: Listing }) {
   const t = useTexts();
   const me = useMe();
   const isOwn = me?.id === listing.seller_id;
+  const [firstAmount] = useState(listing.buyer_price.amount);
   useAnnouncedPrice(listing);
   useEffect(() => noteSeen(listing.id), [listing.id]);
   return (
@@ -67,7 +69,7 @@ function ListingDetails({ listing }: { listing: Listing }) {
       <div className="listing-main">
         <Crumbs category={listing.category} />
         <PageHeading>{listing.title}</PageHeading>
-        <div className="price-and-heart">
+        <div className={`price-and-heart ${listing.buyer_price.amount === firstAmount ? '' : 'changed'}`}>
           <Price key={listing.buyer_price.amount} price={listing.buyer_price} size="large" />
           <Heart listing={listing} />
         </div>
@@ -144,7 +146,7 @@ function Crumbs({ category }: { category: string }) {
     <nav className="crumbs" aria-label={t.browse.categories}>
       {[...ids].map((id) => (
         <span key={id}>
-          {findOfferedCategory(id) ? <Link to={`/?category=${id}`}>{categoryName(id)}</Link> : categoryName(id)}
+          {findOfferedCategory(id) ? <Link to={categoryPath(id)}>{categoryName(id)}</Link> : categoryName(id)}
         </span>
       ))}
     </nav>

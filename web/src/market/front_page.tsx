@@ -7,7 +7,7 @@ import { Link } from 'react-router-dom';
 
 import { Problem } from '../api/client';
 import { listingQuery, queryClient, searchQuery } from '../api/queries';
-import { allListings } from '../catalog/browse_address';
+import { allListings, categoryPath } from '../catalog/addresses';
 import { findOfferedCategory, mainCategories } from '../catalog/category';
 import { CategoryPicture } from '../catalog/category_picture';
 import { EmptyMarket } from '../catalog/empty_market';
@@ -92,7 +92,7 @@ function Categories({ section }: SectionProps) {
       <ul className="front-categories">
         {shown.map(({ id, names }) => (
           <li key={id}>
-            <Link to={`/?category=${id}`}>
+            <Link to={categoryPath(id)}>
               <CategoryPicture id={id} />
               {translate(names)}
             </Link>
@@ -114,13 +114,15 @@ async function loadIfForSale(id: string) {
   }
 }
 
+export const chosenListingsQuery = (ids: string[]) => ({
+  queryKey: ['listings', 'chosen', ids],
+  queryFn: async () => (await Promise.all(ids.map(loadIfForSale))).flat(),
+});
+
 function ChosenListings({ section }: SectionProps) {
   const t = useTexts();
   const ids = [...new Set(section.listings)];
-  const query = useQuery({
-    queryKey: ['listings', 'chosen', ids],
-    queryFn: async () => (await Promise.all(ids.map(loadIfForSale))).flat(),
-  });
+  const query = useQuery(chosenListingsQuery(ids));
   if (query.data?.length === 0) return null;
   return (
     <Section section={section} title={t.frontPage.chosen}>

@@ -2,7 +2,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router-dom';
 
-import { api, bodyOf } from '../api/client';
+import { ownPageQuery } from '../api/queries';
 import { useTexts } from '../texts/language';
 import { Load, Page } from '../ui/page';
 import { LegalText } from '../ui/legal_text';
@@ -12,10 +12,7 @@ export default function OwnPage() {
   const t = useTexts();
   const { id = '' } = useParams();
   const { revision, pages } = useStorefront();
-  const query = useQuery({
-    queryKey: ['own page', revision, id],
-    queryFn: () => bodyOf(api.GET('/v1/market/pages/{name}', { params: { path: { name: id } } })),
-  });
+  const query = useQuery(ownPageQuery(revision, id));
   const title = (query.data ?? pages.find((one) => one.id === id))?.title;
   return (
     <Page key={id} title={title ? translate(title) : t.ownPage.title} width="narrow">

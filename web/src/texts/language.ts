@@ -1,13 +1,13 @@
 /**
- * The language of the page and its texts. The server selects the first language by the cookie `language` or the
- * browser's languages, and writes the owner's texts for it into the page.
+ * The language of the page and its texts. The server selects the first language by the parameter `lang`, the cookie
+ * `language` or the browser's languages, and writes the owner's texts for it into the page.
  */
 import { useSyncExternalStore } from 'react';
 
 import { storefront } from '../market/storefront';
 import type { Texts } from './keys';
 import { directionOf, matchLanguage } from './locale';
-import { loadTextFile, type TextFileName } from './text_files';
+import { firstTextFiles, loadTextFile, type TextFileName } from './text_files';
 import { buildTexts } from './tree';
 
 export type { Texts };
@@ -18,7 +18,7 @@ interface OwnTexts {
 }
 
 const listeners = new Set<() => void>();
-const fileNames = new Set<TextFileName>(['shop', 'look']);
+const fileNames = new Set(firstTextFiles);
 let own: OwnTexts = { language: 'en', texts: {} };
 let texts: Texts;
 let lastChange: Promise<unknown> = Promise.resolve();

@@ -4,6 +4,9 @@ import type { MessageGroup, TextFile } from './tree';
 
 export type TextFileName = 'shop' | 'look' | 'tools' | 'owner' | 'catalog';
 
+/** The files that every page needs. */
+export const firstTextFiles: TextFileName[] = ['shop', 'look'];
+
 const compiledFiles = import.meta.glob<MessageGroup>('../../../config/texts/*/{shop,look,tools,owner,catalog}.json', {
   query: '?compiled',
   import: 'default',

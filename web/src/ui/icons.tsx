@@ -1,4 +1,5 @@
-const paths = {
+/** The server draws them, too (server_manifest.ts). */
+export const iconPaths = {
   sell: 'M12 5v14M5 12h14',
   messages: 'M4 5.5h16v11H10l-4.5 3.5v-3.5H4z',
   orders: 'M4 8l8-4 8 4v8.5l-8 4-8-4zM4 8l8 4 8-4M12 12v8',
@@ -28,12 +29,12 @@ const paths = {
   shield: 'M12 3.5L19 6v6c0 4-3 7-7 8.5C8 19 5 16 5 12V6zM9 12l2 2 4-4',
   edit: 'M5 19l1-4L16 5l3 3L9 18z',
 };
-export type IconName = keyof typeof paths;
+export type IconName = keyof typeof iconPaths;
 
 export function Icon({ name }: { name: IconName }) {
   return (
     <svg className="icon" viewBox="0 0 24 24" aria-hidden="true">
-      <path d={paths[name]} />
+      <path d={iconPaths[name]} />
     </svg>
   );
 }

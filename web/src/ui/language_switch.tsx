@@ -1,3 +1,5 @@
+import { useSearchParams } from 'react-router-dom';
+
 import { api } from '../api/client';
 import { useMe } from '../api/queries';
 import { useStorefront } from '../market/storefront';
@@ -9,9 +11,16 @@ export function LanguageSwitch() {
   const t = useTexts();
   const me = useMe();
   const { languages } = useStorefront();
+  const [address, setAddress] = useSearchParams();
   if (languages.length < 2) return null;
   function choose(locale: string) {
     void chooseLanguage(locale);
+    // After a reload, the language in the address would win over the chosen one.
+    if (address.has('lang'))
+      setAddress(
+        [...address].filter(([name]) => name !== 'lang'),
+        { replace: true, preventScrollReset: true },
+      );
     // E-mails are written in the language of the account.
     if (me) void api.PATCH('/v1/me', { body: { locale } }).catch(() => undefined);
   }

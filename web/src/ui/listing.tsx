@@ -2,6 +2,7 @@
 import { Link } from 'react-router-dom';
 
 import type { Hit, Listing } from '../api/types';
+import { listingPath } from '../catalog/addresses';
 import { cardValues } from '../catalog/fields';
 import { formatMoney, type Money } from '../texts/format';
 import { useTexts } from '../texts/language';
@@ -41,6 +42,9 @@ export function Price({ price, size = 'small' }: { price: Money; size?: 'small' 
   return <span className={`sticker ${size}`}>{price.amount === 0 ? t.listing.free : formatMoney(price, 'short')}</span>;
 }
 
+/** A little less than a card's width on a phone, so that a screen of triple density gets the file of 480 pixels. */
+const cardSizes = '(max-width: 30rem) 10rem, 18rem';
+
 type CardListing = Omit<Listing | Hit, 'seller'> &
   Partial<Omit<Hit, 'published_at' | 'images'> & Pick<Listing, 'classified'>>;
 
@@ -59,9 +63,9 @@ export function ListingCard({ listing }: { listing: CardListing }) {
   ].filter(Boolean);
   return (
     <li className="card">
-      <Link to={`/listings/${listing.id}`} {...adReports}>
+      <Link to={listingPath(listing)} {...adReports}>
         {labels.length > 0 && <span className="card-label">{labels.join(' · ')}</span>}
-        <Picture category={listing.category} id={listing.id} images={listing.images} sizes="18rem" />
+        <Picture category={listing.category} id={listing.id} images={listing.images} sizes={cardSizes} />
         <Price price={listing.buyer_price} />
         <h2>{isTitleMarked ? marked : listing.title}</h2>
         {values.length > 0 && <p className="card-values">{values.join(' · ')}</p>}

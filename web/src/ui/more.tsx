@@ -5,6 +5,7 @@ import { Button } from './button';
 
 interface Pages {
   hasNextPage: boolean;
+  isFetching: boolean;
   isFetchingNextPage: boolean;
   isFetchNextPageError: boolean;
   fetchNextPage: () => unknown;
@@ -14,8 +15,9 @@ interface Pages {
 export function More({ query }: { query: Pages }) {
   const t = useTexts();
   const end = useRef<HTMLDivElement>(null);
-  const { hasNextPage, isFetchingNextPage, isFetchNextPageError, fetchNextPage } = query;
-  const canLoad = hasNextPage && !isFetchingNextPage && !isFetchNextPageError;
+  const { hasNextPage, isFetching, isFetchingNextPage, isFetchNextPageError, fetchNextPage } = query;
+  // While a list from the server is loaded again for a signed-in person, its cursor is still a visitor's.
+  const canLoad = hasNextPage && !isFetching && !isFetchNextPageError;
   useEffect(() => {
     if (!canLoad || !end.current) return;
     const observer = new IntersectionObserver(([entry]) => entry?.isIntersecting && fetchNextPage(), {

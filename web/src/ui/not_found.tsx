@@ -3,7 +3,7 @@ import { Link } from 'react-router-dom';
 import { useTexts } from '../texts/language';
 import { Message, Page } from './page';
 
-export default function NotFound() {
+export function NotFound() {
   const t = useTexts();
   return (
     <Page title={t.notFound.title} ownHeading>

@@ -8,12 +8,14 @@ interface PhotoProps {
   /** The width at which the page shows the picture. The browser chooses a file by it. */
   sizes: string;
   alt?: string;
+  /** Set this for the main picture of a page, which is then loaded first. */
+  isUrgent?: boolean;
   /** Shown if there is no picture, or if it was deleted or hidden. */
   children?: ReactNode;
 }
 
 /** A picture that somebody has uploaded. */
-export function Photo({ id, sizes, alt = '', children }: PhotoProps) {
+export function Photo({ id, sizes, alt = '', isUrgent, children }: PhotoProps) {
   const [failed, setFailed] = useState<string>();
   const [hidden, setHidden] = useState<string>();
   if (!id || failed === id) return children;
@@ -23,7 +25,8 @@ export function Photo({ id, sizes, alt = '', children }: PhotoProps) {
   return (
     <img
       className="photo"
-      loading="lazy"
+      loading={isUrgent ? 'eager' : 'lazy'}
+      fetchPriority={isUrgent ? 'high' : undefined}
       sizes={sizes}
       srcSet={pictureSources(id)}
       src={pictureUrl(id, 480)}

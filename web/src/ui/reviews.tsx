@@ -7,7 +7,7 @@ import { Link } from 'react-router-dom';
 
 import { api, bodyOf, keyed } from '../api/client';
 import { useLive } from '../api/live';
-import { interruptions, reload, useMe } from '../api/queries';
+import { interruptions, reload, reviewsKey, useMe } from '../api/queries';
 import type { Order, Review, ReviewPage } from '../api/types';
 import { formatDate } from '../texts/format';
 import { useTexts } from '../texts/language';
@@ -82,7 +82,7 @@ export function OrderReviews({ order, other }: { order: Order; other: string }) 
 export function ReviewList({ id, role, children }: { id: string; role?: Review['subject_role']; children: ReactNode }) {
   const t = useTexts();
   const heading = useId();
-  const query = usePages(['reviews', id, role], (cursor): Promise<ReviewPage> => {
+  const query = usePages(reviewsKey(id, role), (cursor): Promise<ReviewPage> => {
     const params = { path: { id }, query: { role, limit: cursor ? 20 : 3, cursor } };
     return bodyOf(api.GET(role ? '/v1/users/{id}/reviews' : '/v1/listings/{id}/reviews', { params }));
   });

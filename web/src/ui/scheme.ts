@@ -8,7 +8,11 @@ const listeners = new Set<() => void>();
 const currentScheme = () => (localStorage.getItem('scheme') as Scheme | null) ?? 'system';
 
 export function applyScheme() {
-  document.documentElement.dataset.scheme = currentScheme();
+  const { dataset } = document.documentElement;
+  // The server reads this copy, so that its pages have the chosen colours before a script runs.
+  if ((dataset.scheme ?? 'system') !== currentScheme())
+    document.cookie = `scheme=${currentScheme()}; path=/; max-age=${365 * 86_400}; samesite=lax`;
+  dataset.scheme = currentScheme();
 }
 export function chooseNextScheme() {
   localStorage.setItem('scheme', order[(order.indexOf(currentScheme()) + 1) % order.length]!);

@@ -1,12 +1,14 @@
 /** The frame of all pages: top bar, navigation, notices. */
 import { useIsFetching } from '@tanstack/react-query';
-import { lazy, Suspense, useEffect, useSyncExternalStore } from 'react';
+import { lazy, Suspense, useEffect, useState, useSyncExternalStore } from 'react';
 import { Link, type Location, NavLink, Outlet, ScrollRestoration, useLocation, useNavigation } from 'react-router-dom';
 
 import { useNeedsProof } from '../api/proof';
 import { useCart, useLiveAccount, useMe, useUnread } from '../api/queries';
 import { sendWaitingMessages } from '../api/outbox';
+import { served } from '../api/served';
 import { actingSecret, stopActing } from '../api/session';
+import { SearchField } from '../catalog/browse_search';
 import { Brand } from '../market/brand';
 import { Footer } from '../market/footer';
 import { useLook } from '../market/look';
@@ -18,6 +20,7 @@ import { Button } from './button';
 import { Icon, type IconName } from './icons';
 import { LanguageSwitch } from './language_switch';
 import { ConsentRequest } from './legal';
+import { NotFound } from './not_found';
 import { Notices } from './notices';
 import { chooseNextScheme, useScheme } from './scheme';
 
@@ -30,6 +33,8 @@ export function Shell() {
   const needsProof = useNeedsProof();
   const t = useTexts();
   const me = useMe();
+  const { key } = useLocation();
+  const [firstKey] = useState(key);
   useLook();
   useLiveAccount();
   useEffect(() => {
@@ -44,6 +49,7 @@ export function Shell() {
         <Link to="/" className="logo">
           <Brand />
         </Link>
+        <SearchField />
         {me !== undefined && <Navigation />}
         <div className="switches">
           {!!me?.roles.length && (
@@ -61,7 +67,7 @@ export function Shell() {
       <OfflineNote />
       <AccountNote />
       <ConsentRequest />
-      <Outlet />
+      {served.is_missing && key === firstKey ? <NotFound /> : <Outlet />}
       <Footer />
       <Notices />
       <Suspense>{needsProof && <ProofDialog />}</Suspense>

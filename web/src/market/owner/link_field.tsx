@@ -1,5 +1,6 @@
 import { useId } from 'react';
 
+import { categoryPath } from '../../catalog/addresses';
 import { useOwnerTexts } from '../../texts/owner_texts';
 import { translate } from '../storefront';
 import { useDraft } from './draft';
@@ -14,7 +15,7 @@ export function LinkField({ value, onChange, ...frame }: SettingProps<string>) {
   const proposals = [
     { path: '/sell/new', name: t.nav.sell },
     ...pages.map(({ id, title }) => ({ path: `/pages/${id}`, name: translate(title) })),
-    ...categories.map(({ id, names }) => ({ path: `/?category=${id}`, name: translate(names) })),
+    ...categories.map(({ id, names }) => ({ path: categoryPath(id), name: translate(names) })),
   ];
   return (
     <Setting {...frame}>

@@ -1,4 +1,4 @@
-/** The routes of the owner's pages. Unlike the other pages, they are not loaded in the background. */
+/** The routes of the owner's pages. They are not loaded in the background. */
 import type { ComponentType } from 'react';
 import type { RouteObject } from 'react-router-dom';
 
@@ -21,6 +21,8 @@ export const ownerRoute: RouteObject = {
     { path: 'fees', ...page(() => import('./fees/page')) },
     { path: 'languages', ...page(() => import('./languages/page')) },
     { path: 'regions', ...page(() => import('./regions')) },
+    { path: 'search', ...page(() => import('./search/page')) },
+    { path: 'places', ...page(() => import('./search/places_page')) },
     { path: 'history', ...page(() => import('./history/page')) },
   ],
 };

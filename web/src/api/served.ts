@@ -1,0 +1,24 @@
+/** The responses of the API that the server has written into the page (gateway/pages/). They are a visitor's. */
+import type { OwnPage } from '../market/settings';
+import type { components } from './schema';
+import type { Listing, ListingPage, ReviewPage, SearchPage } from './types';
+
+type Schemas = components['schemas'];
+
+export interface ServedData {
+  /** The address has no page. */
+  is_missing?: true;
+  legal?: Schemas['legal_pages_view'];
+  hits?: SearchPage;
+  chosen_listings?: Listing[];
+  listing?: Listing;
+  person?: Schemas['user_public_profile'];
+  listings?: ListingPage;
+  seller_reviews?: ReviewPage;
+  buyer_reviews?: ReviewPage;
+  own_page?: OwnPage;
+  legal_text?: Schemas['legal_pages_document'];
+}
+
+/** The pages of the development server have none. */
+export const served: ServedData = JSON.parse(document.getElementById('served-data')?.textContent ?? '{}');

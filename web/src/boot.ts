@@ -1,0 +1,12 @@
+/**
+ * The only script that index.html names. A browser runs it when the styles have arrived, so on a slow network they and
+ * the first photos do not share the line with the shop's code. Keep its static imports small.
+ */
+import './styles/tokens.css';
+import './styles/base.css';
+
+import { firstTextFiles, loadTextFile } from './texts/text_files';
+
+void import('./main');
+// The shop asks for these files again, and gets them without a further round trip.
+for (const name of firstTextFiles) void loadTextFile(name, document.documentElement.lang);

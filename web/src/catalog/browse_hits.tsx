@@ -1,0 +1,30 @@
+import { Fragment } from 'react';
+
+import type { Hit } from '../api/types';
+import { useTexts } from '../texts/language';
+import { ListingCard } from '../ui/listing';
+
+/** Returns the runs of hits that match in the same way. A sponsored hit stays where the server has put it. */
+export function groupByMatch<One extends Pick<Hit, 'match' | 'sponsored'>>(hits: One[]) {
+  const groups = [{ match: hits.find((hit) => !hit.sponsored)?.match ?? 'exact', hits: [] as One[] }];
+  for (const hit of hits) {
+    if (!hit.sponsored && hit.match !== groups.at(-1)!.match) groups.push({ match: hit.match, hits: [] });
+    groups.at(-1)!.hits.push(hit);
+  }
+  return groups;
+}
+
+/** The cards of a search. The count above them names the best kind of match, and each further kind has a heading. */
+export function Hits({ hits, isBusy }: { hits: Hit[]; isBusy: boolean }) {
+  const t = useTexts();
+  return groupByMatch(hits).map(({ match, hits }, index) => (
+    <Fragment key={index}>
+      {index > 0 && match !== 'exact' && <h2 className="match-heading">{t.browse.matches[match]}</h2>}
+      <ul className="cards" aria-busy={isBusy}>
+        {hits.map((listing) => (
+          <ListingCard key={listing.id} listing={listing} />
+        ))}
+      </ul>
+    </Fragment>
+  ));
+}
