@@ -989,11 +989,11 @@ struct options {
 
   // -- pictures -----------------------------------------------------------------------------------
   option<std::int64_t> pictures_upload_bytes{
-      all, "pictures.upload_bytes", 10 * mib, {1024, 64 * mib}, "Largest file of a picture."};
+      all, "pictures.upload_bytes", 25 * mib, {1024, 64 * mib}, "Largest file of a picture."};
   option<std::int64_t> pictures_pixels{
       all,
       "pictures.pixels",
-      40'000'000,
+      52'000'000,
       {10'000, 144'000'000},
       "Most pixels of an uploaded picture. Decoding takes up to 12 bytes of memory for each."};
   option<std::int64_t> pictures_threads{

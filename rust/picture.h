@@ -5,39 +5,49 @@
 #include <stddef.h>
 #include <stdint.h>
 
+/// The longest side of a picture that is decoded: SIDE_MAX in src/picture/decode.rs.
+inline constexpr int64_t resalehub_picture_side_max = 16000;
+
 extern "C" {
 
 enum resalehub_picture_outcome : uint8_t {
   resalehub_picture_converted,
-  resalehub_picture_wrong_type,
   resalehub_picture_has_script,
   resalehub_picture_animated,
   resalehub_picture_too_large,
-  resalehub_picture_damaged,
+  resalehub_picture_needs_too_much_memory,
+  resalehub_picture_damaged,  ///< or not a JPEG, PNG or WebP file
+};
+
+/// The picture in one size. The pointers are valid during the call that receives them.
+struct resalehub_picture_size {
+  uint32_t width;
+  uint32_t height;
+  const uint8_t* rgba;  ///< four bytes for each pixel: sRGB, not multiplied by alpha
+  const uint8_t* jpeg;
+  size_t jpeg_size;  ///< 0 if the picture has transparency
 };
 
 struct resalehub_picture_job {
   const uint8_t* bytes;
   size_t size;
-  const char* media_type;  ///< the type that the file must have, ended by NUL
   uint64_t pixels_max;
   const uint32_t* widths;  ///< ascending
   size_t width_count;
-  size_t file_bytes_max;  ///< a result that would be larger is scaled down further
-  /// Receives one file for each width, the widest first. Pictures are never enlarged, so widths
-  /// after the first one that holds the whole picture get no file.
-  void (*add_file)(void* receiver, uint32_t width, uint32_t height, const uint8_t* bytes,
-                   size_t size);
+  /// Receives the picture for each width, the widest first. Pictures are never enlarged, so widths
+  /// after the first one that holds the whole picture are left out. If it returns false, it is
+  /// called again with a smaller picture for the same width.
+  bool (*add_size)(void* receiver, const resalehub_picture_size* size);
   void* receiver;
 };
 
 struct resalehub_picture_facts {
   uint64_t perceptual_hash;
-  bool is_transparent;  ///< the files are WebP instead of JPEG
+  bool is_transparent;
 };
 
-/// Decodes a picture, turns it upright and encodes its pixels again, without any metadata. The
-/// files and `facts` are valid only if the outcome is `converted`.
+/// Decodes a picture, turns it upright, converts it to sRGB and scales it. No metadata is kept. The
+/// sizes and `facts` are valid only if the outcome is `converted`.
 resalehub_picture_outcome resalehub_picture_convert(const resalehub_picture_job* job,
                                                     resalehub_picture_facts* facts);
 }

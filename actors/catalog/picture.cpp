@@ -7,18 +7,40 @@
 
 namespace resalehub::picture {
 
+namespace {
+
+constexpr std::string_view webp_copy_suffix = ".webp";
+
+std::string object_key(const picture_id& id, std::uint64_t upload, std::uint32_t width,
+                       std::string_view suffix) {
+  return "pictures/" + to_text(id) + '/' + std::to_string(upload) + '/' + std::to_string(width) +
+         std::string{suffix};
+}
+
+}  // namespace
+
+const file& manifest::file_at(std::size_t file_number) const {
+  return file_number < files.size() ? files[file_number]
+                                    : webp_copies.value().at(file_number - files.size());
+}
+
+std::string manifest::content_type_at(std::size_t file_number) const {
+  return file_number < files.size() ? content_type : "image/webp";
+}
+
 std::uint64_t manifest::first_chunk_of(std::size_t file_number) const {
   std::uint64_t chunks = 0;
   for (std::size_t i = 0; i < file_number; ++i)
-    chunks += (files[i].bytes + chunk_bytes - 1) / chunk_bytes;
+    chunks += (file_at(i).bytes + chunk_bytes - 1) / chunk_bytes;
   return chunks;
 }
 
 std::string chunks_index(const picture_id& id) { return "picture_chunks/" + to_text(id); }
 std::string owner_index(const user_id& owner) { return "pictures/" + to_text(owner); }
-std::string file_key(const picture_id& id, std::uint64_t upload, std::size_t file_number) {
-  return "pictures/" + to_text(id) + '/' + std::to_string(upload) + '/' +
-         std::to_string(widths.at(file_number));
+std::string file_key(const picture_id& id, std::uint64_t upload, const manifest& of,
+                     std::size_t file_number) {
+  if (file_number < of.files.size()) return object_key(id, upload, widths.at(file_number), "");
+  return object_key(id, upload, widths.at(file_number - of.files.size()), webp_copy_suffix);
 }
 std::string source_key(const picture_id& id, std::uint64_t upload) {
   return "uploads/" + to_text(id) + '/' + std::to_string(upload);
@@ -65,9 +87,11 @@ set_timer sweep_after(instant opened, const terms& of, std::uint64_t upload) {
                                sweep{.upload = upload, .store = of.store});
 }
 
+/// Deletes every object that an upload can have, because a sweep no longer knows its manifest.
 void delete_objects(const state& s, std::uint64_t upload, std::vector<effect>& effects) {
-  for (std::size_t i = 0; i < widths.size(); ++i)
-    effects.push_back(delete_from_bucket(file_key(s.source.id, upload, i)));
+  for (const auto width : widths)
+    for (const auto suffix : {std::string_view{}, webp_copy_suffix})
+      effects.push_back(delete_from_bucket(object_key(s.source.id, upload, width, suffix)));
 }
 
 decision<event> delete_picture(const state& s) {
@@ -133,7 +157,7 @@ decision_result handle(const state& s, const finish& c, const context&) {
   decision<event> d{.events = {upload_ended{}}};
   if (s.phase == phase::ready) return d;
   const bool is_stored =
-      s.has_files_in_bucket() || s.chunks == s.manifest.first_chunk_of(s.manifest.files.size());
+      s.has_files_in_bucket() || s.chunks == s.manifest.first_chunk_of(s.manifest.file_count());
   if (s.phase != phase::storing || !is_stored) return missing_chunk_problem();
   const auto standing = moderation::submit(content_of(s), c.screening, s.standing, d.effects);
   if (standing != s.standing) d.events.push_back(judged{standing});

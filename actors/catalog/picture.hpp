@@ -50,24 +50,31 @@ struct file {
   std::uint64_t bytes;
   personal<std::string> sha256;
 };
-/// The result of decoding the source.
+/// The result of decoding the source. Its files are numbered from 0: `files`, then `webp_copies`.
 struct manifest {
-  std::string content_type;
-  std::vector<file> files;  ///< in the order of `widths`; a small picture lacks the last ones
+  std::string content_type;  ///< of `files`: JPEG, or WebP if the picture has transparency
+  std::vector<file> files;   ///< in the order of `widths`; a small picture lacks the last ones
   personal<std::uint64_t> perceptual_hash;
+  /// One for each JPEG file. Pictures that were stored before `has_webp_pictures` have none.
+  std::optional<std::vector<file>> webp_copies = {};
+  static constexpr std::string_view packed_only_if_set[] = {"webp_copies"};
 
-  /// Chunks are numbered through all files. `files.size()` gives the number of all chunks.
+  std::size_t file_count() const { return files.size() + (webp_copies ? webp_copies->size() : 0); }
+  const file& file_at(std::size_t file_number) const;
+  std::string content_type_at(std::size_t file_number) const;
+  /// Chunks are numbered through all files. `file_count()` gives the number of all chunks.
   std::uint64_t first_chunk_of(std::size_t file_number) const;
 };
 RESALEHUB_DESCRIBE_GROUP(file, width, height, bytes, sha256)
-RESALEHUB_DESCRIBE(manifest, content_type, files, perceptual_hash)
+RESALEHUB_DESCRIBE(manifest, content_type, files, perceptual_hash, webp_copies)
 
 /// Returns the index of a picture's chunks. The key of a row is `row_key::ascending(number)`.
 std::string chunks_index(const picture_id& id);
 /// Returns the index of a person's ready pictures. The key of a row is the id as text.
 std::string owner_index(const user_id& owner);
 /// These two return keys in the bucket: of a stored file, and of a client's direct upload.
-std::string file_key(const picture_id& id, std::uint64_t upload, std::size_t file_number);
+std::string file_key(const picture_id& id, std::uint64_t upload, const manifest& of,
+                     std::size_t file_number);
 std::string source_key(const picture_id& id, std::uint64_t upload);
 std::string media_path(const picture_id& id);
 

@@ -29,12 +29,41 @@ int parse_q_value(std::string_view text) {
   return value <= 1000 ? value : 0;
 }
 
-/// Returns how specifically a media range matches application/json: from 0 (not at all) to 3
-/// (exactly).
-int json_media_range_specificity(std::string_view range) {
-  if (range == "application/json") return 3;
-  if (range == "application/*") return 2;
-  return range == "*/*" ? 1 : 0;
+/// How well the header Accept takes a media type.
+struct acceptance {
+  bool has_ranges = false;
+  int specificity = 0;  ///< of the closest range: from 0 (none matches) to 3 (the type is named)
+  int quality = 0;      ///< of that range, in thousandths
+};
+
+int media_range_specificity(std::string_view range, std::string_view type) {
+  if (range == type) return 3;
+  if (range == "*/*") return 1;
+  return range.ends_with("/*") && type.starts_with(range.substr(0, range.size() - 1)) ? 2 : 0;
+}
+
+acceptance acceptance_of(const http_request& request, std::string_view type) {
+  acceptance found;
+  for (const auto& [name, value] : request.fields) {
+    if (name != "accept") continue;
+    std::string_view ranges = value;
+    while (!ranges.empty()) {
+      auto rest = take_until_separator(ranges, ',');
+      if (rest.empty()) continue;
+      found.has_ranges = true;
+      const int closeness =
+          media_range_specificity(lowercased(take_until_separator(rest, ';')), type);
+      int wanted = 1000;
+      while (!rest.empty()) {
+        const auto parameter = lowercased(take_until_separator(rest, ';'));
+        if (parameter.starts_with("q=")) wanted = parse_q_value(parameter.substr(2));
+      }
+      if (closeness < found.specificity || closeness == 0) continue;
+      found.quality = closeness > found.specificity ? wanted : std::max(found.quality, wanted);
+      found.specificity = closeness;
+    }
+  }
+  return found;
 }
 
 }  // namespace
@@ -58,31 +87,16 @@ std::optional<problem> check_content_type(const http_request& request) {
 }
 
 std::optional<problem> check_accept(const http_request& request) {
-  bool has_range = false;
-  int closest = 0;
-  int quality = 0;
-  for (const auto& [name, value] : request.fields) {
-    if (name != "accept") continue;
-    std::string_view ranges = value;
-    while (!ranges.empty()) {
-      auto rest = take_until_separator(ranges, ',');
-      if (rest.empty()) continue;
-      has_range = true;
-      const int closeness =
-          json_media_range_specificity(lowercased(take_until_separator(rest, ';')));
-      int wanted = 1000;
-      while (!rest.empty()) {
-        const auto parameter = lowercased(take_until_separator(rest, ';'));
-        if (parameter.starts_with("q=")) wanted = parse_q_value(parameter.substr(2));
-      }
-      if (closeness < closest || closeness == 0) continue;
-      quality = closeness > closest ? wanted : std::max(quality, wanted);
-      closest = closeness;
-    }
-  }
-  if (!has_range || quality > 0) return std::nullopt;
+  const auto json = acceptance_of(request, "application/json");
+  if (!json.has_ranges || json.quality > 0) return std::nullopt;
   return problem{code::not_acceptable,
                  "This address returns only application/json. Allow it in the header Accept."};
+}
+
+bool prefers_webp(const http_request& request) {
+  const auto webp = acceptance_of(request, "image/webp");
+  return webp.specificity == 3 && webp.quality > 0 &&
+         webp.quality >= acceptance_of(request, "image/jpeg").quality;
 }
 
 bool accepts_gzip(const http_request& request) {

@@ -16,6 +16,9 @@ std::optional<problem> check_content_type(const http_request& request);
 /// Returns not_acceptable if Accept excludes application/json, by the precedence and quality values
 /// of RFC 9110, 12.5.1.
 std::optional<problem> check_accept(const http_request& request);
+/// Returns whether Accept names image/webp, and does not prefer image/jpeg. A wildcard is not
+/// enough: clients that cannot read WebP send one too.
+bool prefers_webp(const http_request& request);
 
 /// Returns whether Accept-Encoding allows gzip.
 bool accepts_gzip(const http_request& request);

@@ -1,52 +1,61 @@
 //! The C interface that picture.h documents. A panic of a decoder counts as a damaged file.
 
+mod colour;
 mod container;
+mod decode;
 mod memory;
+mod scale;
 
-use std::ffi::{c_char, c_void, CStr};
-use std::io::{BufReader, Cursor, ErrorKind};
+use std::ffi::c_void;
+use std::io::ErrorKind;
 
-use image::codecs::{jpeg::JpegEncoder, webp::WebPEncoder};
+use image::codecs::jpeg::JpegEncoder;
 use image::imageops::{resize, FilterType};
-use image::{DynamicImage, ExtendedColorType, ImageDecoder, ImageError, ImageFormat};
-use image::{ImageReader, Limits, Pixel, RgbaImage};
+use image::metadata::Orientation;
+use image::{DynamicImage, ImageError, Pixel, RgbaImage};
 
 use crate::{borrowed, catch_panic};
+use decode::check_size;
 
-const SIDE_MAX: u32 = 12_000;
-/// Limit for the buffers that a decoder needs besides the pixels, such as unpacked metadata.
-const DECODER_BYTES_MAX: usize = 8 << 20;
-const BYTES_PER_PIXEL_MAX: usize = 12;
 const JPEG_QUALITY: u8 = 80;
 
 enum Refusal {
-    WrongType = 1,
-    HasScript,
+    HasScript = 1,
     Animated,
     TooLarge,
+    NeedsTooMuchMemory,
     Damaged,
 }
 
 impl From<ImageError> for Refusal {
     fn from(error: ImageError) -> Refusal {
         match error {
-            ImageError::Limits(_) => Refusal::TooLarge,
-            ImageError::IoError(why) if why.kind() == ErrorKind::OutOfMemory => Refusal::TooLarge,
+            ImageError::Limits(_) => Refusal::NeedsTooMuchMemory,
+            ImageError::IoError(why) if why.kind() == ErrorKind::OutOfMemory => {
+                Refusal::NeedsTooMuchMemory
+            }
             _ => Refusal::Damaged,
         }
     }
 }
 
 #[repr(C)]
+pub struct Size {
+    width: u32,
+    height: u32,
+    rgba: *const u8,
+    jpeg: *const u8,
+    jpeg_size: usize,
+}
+
+#[repr(C)]
 pub struct Job {
     bytes: *const u8,
     size: usize,
-    media_type: *const c_char,
     pixels_max: u64,
     widths: *const u32,
     width_count: usize,
-    file_bytes_max: usize,
-    add_file: extern "C" fn(*mut c_void, u32, u32, *const u8, usize),
+    add_size: extern "C" fn(*mut c_void, &Size) -> bool,
     receiver: *mut c_void,
 }
 
@@ -56,47 +65,23 @@ pub struct Facts {
     is_transparent: bool,
 }
 
-fn check_size((width, height): (u32, u32), pixels_max: u64) -> Result<(), Refusal> {
-    match u64::from(width) * u64::from(height) {
-        0 => Err(Refusal::Damaged),
-        pixels if pixels > pixels_max || width.max(height) > SIDE_MAX => Err(Refusal::TooLarge),
-        _ => Ok(()),
-    }
-}
-
-fn decode_upright(file: &[u8], media_type: &str, pixels_max: u64) -> Result<RgbaImage, Refusal> {
-    let format = ImageFormat::from_mime_type(media_type).ok_or(Refusal::WrongType)?;
+/// Returns the picture upright, in sRGB, and less than twice as large as `widest` needs it. It is
+/// reduced first, so that no other step needs a second buffer of the full size.
+fn read_picture(file: &[u8], pixels_max: u64, widest: u32) -> Result<RgbaImage, Refusal> {
+    use Orientation::{Rotate270, Rotate270FlipH, Rotate90, Rotate90FlipH};
+    let format = image::guess_format(file)?;
     let orientation = container::inspect(file, format, pixels_max)?;
-    let mut limits = Limits::default();
-    limits.max_alloc = Some(DECODER_BYTES_MAX as u64);
-    memory::set_budget(DECODER_BYTES_MAX + 2 * file.len()); // decoders copy the file
-    let budgeted = BufReader::new(memory::BudgetedFile(Cursor::new(file)));
-    let mut reader = ImageReader::with_format(budgeted, format);
-    reader.limits(limits);
-    let decoder = reader.into_decoder()?;
-    let (width, height) = decoder.dimensions();
-    check_size((width, height), pixels_max)?;
-    memory::raise_budget(BYTES_PER_PIXEL_MAX * (width * height) as usize);
-    if decoder.total_bytes() > 4 * pixels_max {
-        return Err(Refusal::TooLarge); // 16 bits for each channel
-    }
-    let mut picture = DynamicImage::from_decoder(decoder)?;
+    let (pixels, profile) = decode::decode(file, format, pixels_max)?;
+    let extent = match orientation {
+        Rotate90 | Rotate270 | Rotate90FlipH | Rotate270FlipH => {
+            scale::extent((pixels.height, pixels.width))
+        }
+        _ => scale::extent((pixels.width, pixels.height)),
+    };
+    let reduced = scale::reduce(pixels, extent / widest);
+    let mut picture = DynamicImage::from(colour::to_srgb(reduced, profile));
     picture.apply_orientation(orientation);
     Ok(picture.into_rgba8())
-}
-
-fn fits(picture: &RgbaImage, width: u32) -> bool {
-    picture.width() <= width && picture.height() <= 2 * width
-}
-
-/// Scales a picture down to at most this width, and twice this height.
-fn shrink(picture: RgbaImage, width: u32) -> RgbaImage {
-    if fits(&picture, width) {
-        return picture;
-    }
-    let from = picture.width().max(picture.height().div_ceil(2));
-    let scale = |side: u32| ((side * width + from / 2) / from).max(1);
-    resize(&picture, scale(picture.width()), scale(picture.height()), FilterType::CatmullRom)
 }
 
 fn map_colours(picture: &mut RgbaImage, with_alpha: impl Fn(u32, u32) -> u32) {
@@ -106,18 +91,22 @@ fn map_colours(picture: &mut RgbaImage, with_alpha: impl Fn(u32, u32) -> u32) {
     }
 }
 
-/// The colours of `picture` must be multiplied by their alpha.
-fn encode(picture: &RgbaImage, is_transparent: bool) -> Result<Vec<u8>, Refusal> {
-    let mut file = Vec::new();
+/// Returns whether the receiver has taken the picture, whose colours must be multiplied by alpha.
+fn offer(picture: &RgbaImage, is_transparent: bool, job: &Job) -> Result<bool, Refusal> {
+    let add = |rgba: &RgbaImage, jpeg: &[u8]| {
+        let (width, height) = rgba.dimensions();
+        let size =
+            Size { width, height, rgba: rgba.as_ptr(), jpeg: jpeg.as_ptr(), jpeg_size: jpeg.len() };
+        (job.add_size)(job.receiver, &size)
+    };
     if is_transparent {
-        let (mut plain, (width, height)) = (picture.clone(), picture.dimensions());
+        let mut plain = picture.clone();
         map_colours(&mut plain, |colour, alpha| (colour * 255).checked_div(alpha).unwrap_or(0));
-        let encoder = WebPEncoder::new_lossless(&mut file);
-        encoder.encode(&plain, width, height, ExtendedColorType::Rgba8)?;
-    } else {
-        JpegEncoder::new_with_quality(&mut file, JPEG_QUALITY).encode_image(picture)?;
+        return Ok(add(&plain, &[]));
     }
-    Ok(file)
+    let mut jpeg = Vec::new();
+    JpegEncoder::new_with_quality(&mut jpeg, JPEG_QUALITY).encode_image(picture)?;
+    Ok(add(picture, &jpeg))
 }
 
 /// Returns the difference hash: on a grid of 9 by 8, one bit says whether a cell is brighter than
@@ -129,23 +118,20 @@ fn perceptual_hash(picture: &RgbaImage) -> u64 {
     (0..64).fold(0, |hash, cell| (hash << 1) | u64::from(is_brighter(cell % 8, cell / 8)))
 }
 
-fn add_files(mut picture: RgbaImage, widths: &[u32], job: &Job) -> Result<Facts, Refusal> {
+fn add_sizes(mut picture: RgbaImage, widths: &[u32], job: &Job) -> Result<Facts, Refusal> {
     let is_transparent = picture.pixels().any(|pixel| pixel[3] < 255);
     if is_transparent {
         // Invisible colours must neither be published nor blend into their neighbours.
         map_colours(&mut picture, |colour, alpha| colour * alpha / 255);
     }
-    let too_narrow = widths.iter().filter(|&&width| !fits(&picture, width)).count();
+    let extent = scale::extent(picture.dimensions());
+    let too_narrow = widths.iter().filter(|&&width| width < extent).count();
     for mut width in widths.iter().copied().take(too_narrow + 1).rev() {
-        let file = loop {
-            picture = shrink(picture, width);
-            let file = encode(&picture, is_transparent)?;
-            if file.len() <= job.file_bytes_max {
-                break file;
-            }
+        picture = scale::shrink(picture, width);
+        while !offer(&picture, is_transparent, job)? {
             width = width * 3 / 4;
-        };
-        (job.add_file)(job.receiver, picture.width(), picture.height(), file.as_ptr(), file.len());
+            picture = scale::shrink(picture, width);
+        }
     }
     Ok(Facts { perceptual_hash: perceptual_hash(&picture), is_transparent })
 }
@@ -155,9 +141,9 @@ fn add_files(mut picture: RgbaImage, widths: &[u32], job: &Job) -> Result<Facts,
 #[no_mangle]
 pub unsafe extern "C" fn resalehub_picture_convert(job: &Job, facts: &mut Facts) -> u8 {
     let file = borrowed(job.bytes, job.size);
-    let media_type = CStr::from_ptr(job.media_type).to_string_lossy();
     let widths = std::slice::from_raw_parts(job.widths, job.width_count);
-    let convert = || add_files(decode_upright(file, &media_type, job.pixels_max)?, widths, job);
+    let widest = widths[widths.len() - 1];
+    let convert = || add_sizes(read_picture(file, job.pixels_max, widest)?, widths, job);
     match catch_panic(convert).unwrap_or(Err(Refusal::Damaged)) {
         Ok(found) => {
             *facts = found;

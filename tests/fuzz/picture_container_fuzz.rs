@@ -8,7 +8,6 @@ mod container;
 
 #[derive(Debug, PartialEq)]
 enum Refusal {
-    WrongType,
     HasScript,
     Animated,
     TooLarge,

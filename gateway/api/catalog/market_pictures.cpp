@@ -5,7 +5,6 @@
 #include "actors/market/market.hpp"
 #include "gateway/api/catalog/picture_decoder.hpp"
 #include "gateway/api/market/market_examples.hpp"
-#include "gateway/auth/digest.hpp"
 #include "gateway/routing/route_templates.hpp"
 
 namespace resalehub {
@@ -16,12 +15,6 @@ struct added_market_picture {
 };
 RESALEHUB_DESCRIBE(added_market_picture, hash)
 
-/// The decoder refuses a file that is not of this type.
-std::string guess_picture_type(std::string_view bytes) {
-  if (bytes.starts_with("\x89PNG")) return "image/png";
-  return bytes.starts_with("RIFF") ? "image/webp" : "image/jpeg";
-}
-
 handler_result add_market_picture(request_context& context) {
   auto& shared = context.services();
   if (const auto format = shared.ports.entities.cluster_format(); !has_market_settings(format))
@@ -30,18 +23,14 @@ handler_result add_market_picture(request_context& context) {
   if (bytes.size() > market::picture_bytes_max)
     co_return problem{code::payload_too_large, "A picture of the market has at most 512 kB."}.with(
         "max", std::int64_t{market::picture_bytes_max});
-  const picture::source file{.id = {},
-                             .owner = {},
-                             .content_type = guess_picture_type(bytes),
-                             .bytes = bytes.size(),
-                             .sha256 = to_hex(sha256_digest(bytes))};
-  const auto decoded = co_await shared.pictures->decode(file, bytes);
+  const picture_to_decode job{.bytes = bytes};
+  const auto decoded = co_await shared.pictures->decode(job);
   if (!decoded && decoded.problem().code == code::unsupported_media)
     co_return problem{code::unsupported_media, "Send a still picture as PNG, JPEG or WebP."};
   if (!decoded) co_return decoded.problem();
   const market::add_picture command{
-      .hash = file.sha256.substr(0, market::picture_hash::max),
-      .picture = {.content_type = file.content_type, .bytes = std::string{bytes}}};
+      .hash = decoded->source_sha256.substr(0, market::picture_hash::max),
+      .picture = {.content_type = decoded->source_type, .bytes = std::string{bytes}}};
   CO_TRY_VOID(co_await context.call(market::derive_id(context.parts()), command));
   co_return json_response(200, added_market_picture{command.hash});
 }

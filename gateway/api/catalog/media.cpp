@@ -50,10 +50,11 @@ http_response cut_to_requested_range(const http_request& request, std::string_vi
   return whole;
 }
 
-std::size_t file_number_for_width(const picture::manifest& of, std::int64_t width) {
+std::size_t choose_picture_file(const picture::manifest& of, std::int64_t width,
+                                const http_request& request) {
   std::size_t number = 0;
   while (number + 1 < of.files.size() && picture::widths.at(number) < width) ++number;
-  return number;
+  return of.webp_copies && prefers_webp(request) ? of.files.size() + number : number;
 }
 
 handler_result read_media(request_context& context, data_age* age) {
@@ -66,13 +67,14 @@ handler_result read_media(request_context& context, data_age* age) {
   if (found.phase != picture::phase::ready || !may_see) co_return entity_not_found();
 
   const auto width = context.query_parameters.integer_value("width").value_or(INT64_MAX);
-  const auto number = file_number_for_width(found.manifest, width);
-  const auto tag = '"' + found.manifest.files[number].sha256 + '"';
-  http_response out{.content_type = found.manifest.content_type};
+  const auto number = choose_picture_file(found.manifest, width, context.request);
+  const auto tag = '"' + found.manifest.file_at(number).sha256 + '"';
+  http_response out{.content_type = found.manifest.content_type_at(number)};
   out.fields = {{"ETag", tag},
                 {"Cache-Control", is_review ? "no-store" : "public, max-age=31536000, immutable"},
                 {"Accept-Ranges", "bytes"},
                 {"Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'"}};
+  if (found.manifest.webp_copies) out.fields.emplace_back("Vary", "Accept");
   if (matches_if_none_match(context.request, tag)) {
     out.status = 304;
     co_return out;

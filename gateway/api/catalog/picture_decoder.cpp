@@ -1,5 +1,8 @@
 #include "gateway/api/catalog/picture_decoder.hpp"
 
+#include <utility>
+
+#include "gateway/api/catalog/webp_encoder.hpp"
 #include "gateway/auth/digest.hpp"
 #include "rust/picture.h"
 
@@ -12,55 +15,130 @@ problem too_many_uploads_problem() {
   return full;
 }
 
-void add_decoded_file(void* receiver, std::uint32_t width, std::uint32_t height,
-                      const std::uint8_t* bytes, std::size_t size) {
-  auto& [manifest, files] = *static_cast<decoded_picture*>(receiver);
-  files.emplace(files.begin(), reinterpret_cast<const char*>(bytes), size);
-  const picture::file added{.width = width,
-                            .height = height,
-                            .bytes = size,
-                            .sha256 = to_hex(sha256_digest(files.front()))};
-  manifest.files.insert(manifest.files.begin(), added);
+/// Returns "52 megapixels", or "1500 pixels" for a limit that is no multiple of the large unit.
+std::string picture_limit_text(std::int64_t limit, const char* unit, std::int64_t large,
+                               const char* large_unit) {
+  return limit % large == 0 ? std::to_string(limit / large) + ' ' + large_unit
+                            : std::to_string(limit) + ' ' + unit;
 }
 
-result<decoded_picture> convert_picture(const picture::source& announced, std::string_view bytes,
-                                        std::uint64_t pixels_max) {
-  if (bytes.size() != announced.bytes || sha256_digest(bytes) != from_hex(announced.sha256))
-    return problem{code::upload_mismatch, "The file does not have the announced size and hash."};
-  decoded_picture out;
-  const resalehub_picture_job job{.bytes = reinterpret_cast<const std::uint8_t*>(bytes.data()),
-                                  .size = bytes.size(),
-                                  .media_type = announced.content_type.c_str(),
-                                  .pixels_max = pixels_max,
-                                  .widths = picture::widths.data(),
-                                  .width_count = picture::widths.size(),
-                                  .file_bytes_max = picture::file_bytes_max,
-                                  .add_file = add_decoded_file,
-                                  .receiver = &out};
-  resalehub_picture_facts facts{};
-  switch (resalehub_picture_convert(&job, &facts)) {
-    case resalehub_picture_converted: break;
-    case resalehub_picture_wrong_type:
-      return problem{code::unsupported_media, "The file is not of the announced type."};
+/// Returns the media type by the first bytes of a file, or the refusal of another type.
+result<std::string> picture_type_of(std::string_view bytes) {
+  const auto has_at = [&](std::size_t at, std::string_view mark) {
+    return bytes.size() > at && bytes.substr(at).starts_with(mark);
+  };
+  if (has_at(0, "\xFF\xD8\xFF")) return std::string{"image/jpeg"};
+  if (has_at(0, "\x89PNG")) return std::string{"image/png"};
+  if (has_at(0, "RIFF") && has_at(8, "WEBP")) return std::string{"image/webp"};
+  if (has_at(4, "ftyp"))
+    return problem{code::unsupported_media,
+                   "The file is HEIC, AVIF or a film. Convert it to JPEG, PNG or WebP."};
+  return problem{code::unsupported_media, "The file is not a JPEG, PNG or WebP picture."};
+}
+
+problem picture_refusal(resalehub_picture_outcome outcome, std::int64_t pixels_max) {
+  const auto pixels = picture_limit_text(pixels_max, "pixels", 1'000'000, "megapixels");
+  const auto too_large = [&](std::string detail) {
+    return problem{code::image_too_large, std::move(detail)}
+        .with("pixels_max", pixels_max)
+        .with("side_max", resalehub_picture_side_max);
+  };
+  switch (outcome) {
     case resalehub_picture_has_script:
-      return problem{code::unsupported_media, "The file contains a script or a web page."};
-    case resalehub_picture_animated:
-      return problem{code::unsupported_media, "The picture is animated."};
+      return {code::unsupported_media, "The file contains a script or a web page."};
+    case resalehub_picture_animated: return {code::unsupported_media, "The picture is animated."};
     case resalehub_picture_too_large:
-      return problem{code::image_too_large, "The picture is too large to be decoded."}.with(
-          "pixels_max", static_cast<std::int64_t>(pixels_max));
-    case resalehub_picture_damaged:
-      return problem{code::image_damaged, "The file is truncated or damaged."};
+      return too_large("A picture may have at most " + pixels + ", and " +
+                       std::to_string(resalehub_picture_side_max) + " pixels on a side.");
+    case resalehub_picture_needs_too_much_memory:
+      return too_large(
+          "The picture needs more memory than one of " + pixels +
+          " with 8 bits for each colour, or than its own size justifies. Save it as JPEG.");
+    default: return {code::image_damaged, "The file is truncated or damaged."};
   }
-  out.manifest.content_type = facts.is_transparent ? "image/webp" : "image/jpeg";
-  out.manifest.perceptual_hash = facts.perceptual_hash;
-  return out;
+}
+
+/// Collects the files of a picture, the narrowest first.
+struct picture_file_collector {
+  bool with_webp_copies = false;
+  bool is_out_of_memory = false;
+  std::vector<picture::file> files = {};
+  std::vector<picture::file> copies = {};
+  std::vector<std::string> contents = {};  ///< of `files`, then of `copies`
+
+  /// Returns false, and adds nothing, if a file of this size would be too large.
+  bool add(const resalehub_picture_size& size) {
+    std::vector<std::string> encoded;
+    const bool is_opaque = size.jpeg_size != 0;
+    if (is_opaque) encoded.emplace_back(reinterpret_cast<const char*>(size.jpeg), size.jpeg_size);
+    if (!is_opaque || with_webp_copies) {
+      auto webp = encode_webp(size.rgba, size.width, size.height);
+      is_out_of_memory |= !webp;
+      encoded.push_back(std::move(webp).value_or(""));
+    }
+    for (const auto& one : encoded)
+      if (one.size() > picture::file_bytes_max) return false;
+
+    const auto prepend = [&](std::vector<picture::file>& to, std::size_t first, std::string& file) {
+      to.insert(to.begin(), {.width = size.width,
+                             .height = size.height,
+                             .bytes = file.size(),
+                             .sha256 = to_hex(sha256_digest(file))});
+      contents.insert(contents.begin() + static_cast<std::ptrdiff_t>(first), std::move(file));
+    };
+    prepend(files, 0, encoded.front());
+    if (encoded.size() > 1) prepend(copies, files.size(), encoded.back());
+    return true;
+  }
+};
+
+result<decoded_picture> convert_picture(const picture_to_decode& given, std::int64_t pixels_max) {
+  const auto digest = sha256_digest(given.bytes);
+  if (const auto* announced = given.announced;
+      announced != nullptr &&
+      (given.bytes.size() != announced->bytes || digest != from_hex(announced->sha256)))
+    return problem{code::upload_mismatch, "The file does not have the announced size and hash."};
+  TRY(type, picture_type_of(given.bytes));
+
+  picture_file_collector collected{.with_webp_copies = given.with_webp_copies};
+  const resalehub_picture_job job{
+      .bytes = reinterpret_cast<const std::uint8_t*>(given.bytes.data()),
+      .size = given.bytes.size(),
+      .pixels_max = static_cast<std::uint64_t>(pixels_max),
+      .widths = picture::widths.data(),
+      .width_count = picture::widths.size(),
+      .add_size =
+          [](void* receiver, const resalehub_picture_size* size) {
+            return static_cast<picture_file_collector*>(receiver)->add(*size);
+          },
+      .receiver = &collected};
+  resalehub_picture_facts facts{};
+  const auto outcome = resalehub_picture_convert(&job, &facts);
+  if (outcome != resalehub_picture_converted) return picture_refusal(outcome, pixels_max);
+  if (collected.is_out_of_memory) return too_many_uploads_problem();
+
+  picture::manifest manifest{.content_type = facts.is_transparent ? "image/webp" : "image/jpeg",
+                             .files = std::move(collected.files),
+                             .perceptual_hash = facts.perceptual_hash};
+  if (!collected.copies.empty()) manifest.webp_copies = std::move(collected.copies);
+  return decoded_picture{.source_type = type,
+                         .source_sha256 = to_hex(digest),
+                         .manifest = std::move(manifest),
+                         .files = std::move(collected.contents)};
 }
 
 }  // namespace
 
-result<std::shared_ptr<void>> picture_decoder::admit(const picture_id& id) {
-  auto& own = counts_->by_slot[id.slot % counts_->by_slot.size()];
+std::optional<problem> check_picture_file_size(const options& set, std::uint64_t bytes) {
+  const auto bytes_max = *set.pictures_upload_bytes;
+  if (std::cmp_less_equal(bytes, bytes_max)) return std::nullopt;
+  const auto limit = picture_limit_text(bytes_max, "bytes", 1 << 20, "MiB");
+  return problem{code::payload_too_large, "The file of a picture may have at most " + limit + '.'}
+      .with("max_bytes", bytes_max);
+}
+
+result<std::shared_ptr<void>> picture_decoder::admit(slot_number owner_slot) {
+  auto& own = counts_->by_slot[owner_slot % counts_->by_slot.size()];
   const auto of_node = ++counts_->total;
   const auto of_person = ++own;
   std::shared_ptr<void> permit{&own, [counts = counts_](std::atomic<std::size_t>* counted) {
@@ -72,10 +150,9 @@ result<std::shared_ptr<void>> picture_decoder::admit(const picture_id& id) {
   return permit;
 }
 
-task<result<decoded_picture>> picture_decoder::decode(const picture::source& announced,
-                                                      std::string_view bytes) {
+task<result<decoded_picture>> picture_decoder::decode(const picture_to_decode& job) {
   result<decoded_picture> out = too_many_uploads_problem();
-  const auto work = [&] { out = convert_picture(announced, bytes, set_.pictures_pixels); };
+  const auto work = [&] { out = convert_picture(job, *set_.pictures_pixels); };
   co_await threads_.run(work);
   co_return out;
 }

@@ -12,10 +12,21 @@
 
 namespace resalehub {
 
-struct decoded_picture {
-  picture::manifest manifest;
-  std::vector<std::string> files;  ///< the bytes of each file of the manifest
+struct picture_to_decode {
+  std::string_view bytes;
+  const picture::source* announced = nullptr;  ///< if set, `bytes` must have its size and hash
+  bool with_webp_copies = false;
 };
+
+struct decoded_picture {
+  std::string source_type;    ///< the media type that the content of the given file has
+  std::string source_sha256;  ///< hexadecimal
+  picture::manifest manifest;
+  std::vector<std::string> files;  ///< the bytes of each file of the manifest, by its number
+};
+
+/// Refuses a file above `pictures.upload_bytes` with payload_too_large.
+std::optional<problem> check_picture_file_size(const options& set, std::uint64_t bytes);
 
 class picture_decoder {
  public:
@@ -24,11 +35,10 @@ class picture_decoder {
 
   /// Counts an upload until the result is destroyed. Fails with `overloaded` if the node has too
   /// many. One person gets a quarter of them, so that a slow sender cannot keep all others out.
-  result<std::shared_ptr<void>> admit(const picture_id& id);
+  result<std::shared_ptr<void>> admit(slot_number owner_slot);
 
-  /// Fails with upload_mismatch unless `bytes` are the announced file, and else with
-  /// unsupported_media, image_too_large or image_damaged.
-  task<result<decoded_picture>> decode(const picture::source& announced, std::string_view bytes);
+  /// Fails with upload_mismatch, unsupported_media, image_too_large, image_damaged or overloaded.
+  task<result<decoded_picture>> decode(const picture_to_decode& job);
 
  private:
   struct upload_counts {

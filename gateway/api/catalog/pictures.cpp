@@ -1,9 +1,8 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/ports/bucket.hpp"
 #include "gateway/api/catalog/media.hpp"
-#include "gateway/api/catalog/picture_decoder.hpp"
+#include "gateway/api/catalog/picture_upload.hpp"
 #include "gateway/api/shared/picture_files.hpp"
-#include "gateway/api/shared/screening.hpp"
 #include "gateway/auth/digest.hpp"
 #include "gateway/routing/route_templates.hpp"
 
@@ -36,26 +35,26 @@ RESALEHUB_DESCRIBE(upload_token, id, upload, bytes, expires_at)
 
 // -- the address ----------------------------------------------------------------------------------
 
-result<picture::source> announced_source(const request_context& context, const upload_body& body) {
-  const auto& type = body.content_type.value;
+/// The content of the file decides its type. The announced type only spares the client the upload
+/// of a file that is known to be of no use.
+constexpr std::array<std::string_view, 4> announced_picture_types{
+    "image/jpeg", "image/png", "image/webp", "application/octet-stream"};
+
+result<picture::announce> read_announcement(const request_context& context,
+                                            const upload_body& body) {
   const auto digest = from_hex(body.sha256.value);
-  const auto bytes_max = *context.services().options.set->pictures_upload_bytes;
+  const auto bytes = static_cast<std::uint64_t>(body.bytes.value);
   if (digest.empty())
     return invalid_field("/sha256", code::validation_failed, "must be hexadecimal");
-  if (type != "image/jpeg" && type != "image/png" && type != "image/webp")
+  if (std::ranges::count(announced_picture_types, body.content_type.value) == 0)
     return problem{code::unsupported_media, "Upload image/jpeg, image/png or image/webp."};
-  if (body.bytes.value > bytes_max)
-    return problem{code::payload_too_large, "The file is too large."}.with("max_bytes", bytes_max);
-  // The hash is keyed, so that having a file does not reveal whether somebody has uploaded it.
-  const auto& key = context.services().keys.picture;
-  const auto hash =
-      mac_of(key, to_text(context.user()) + digest + type + std::to_string(body.bytes.value));
-  const picture_id id{context.user().slot, derive_ulid("picture", hash)};
-  return picture::source{.id = id,
-                         .owner = context.user(),
-                         .content_type = type,
-                         .bytes = static_cast<std::uint64_t>(body.bytes.value),
-                         .sha256 = to_hex(digest)};
+  if (auto refusal = check_picture_file_size(*context.services().options.set, bytes))
+    return *refusal;
+  return make_picture_announcement(context.services(), {.id = {},
+                                                        .owner = context.user(),
+                                                        .content_type = body.content_type.value,
+                                                        .bytes = bytes,
+                                                        .sha256 = to_hex(digest)});
 }
 
 upload_view make_upload_address(const gateway_services& shared, const picture::source& file,
@@ -82,13 +81,8 @@ upload_view make_upload_address(const gateway_services& shared, const picture::s
 }
 
 handler_result start_upload(request_context& context, const upload_body& body) {
-  CO_TRY(file, announced_source(context, body));
-  const auto& set = *context.services().options.set;
-  const picture::announce command{
-      .source = file,
-      .terms = {.store = *enum_from_name<picture::store_kind>(*set.pictures_store),
-                .upload_ms = *set.pictures_upload_ms,
-                .unused_ms = *set.pictures_unused_ms}};
+  CO_TRY(command, read_announcement(context, body));
+  const auto& file = command.source;
   CO_TRY(response, co_await context.send(context.request_to(file.id, command)));
   const auto address = make_upload_address(context.services(), file, response.reply);
   co_return to_http_response(response, to_document(address));
@@ -116,8 +110,9 @@ result<std::shared_ptr<void>> admit_upload(gateway_services& shared, const http_
   if (shared.now() >= token.expires_at)
     return problem{code::forbidden, "This upload address has expired."};
   if (bytes > token.bytes)
-    return problem{code::payload_too_large, "The file is larger than announced."};
-  return shared.pictures->admit(token.id);
+    return problem{code::payload_too_large, "The file is larger than the announced " +
+                                                std::to_string(token.bytes) + " bytes."};
+  return shared.pictures->admit(token.id.slot);
 }
 
 // -- the file -------------------------------------------------------------------------------------
@@ -127,7 +122,7 @@ result<std::shared_ptr<void>> admit_upload(gateway_services& shared, const http_
 handler_result process_upload(const request_context& context, const picture::state& of,
                               std::string_view bytes) {
   auto& loop = context.loop;
-  const auto decoded = co_await loop.shared.pictures->decode(of.source, bytes);
+  const auto decoded = co_await decode_upload(loop.shared, bytes, &of.source);
   if (!decoded) {
     const auto& why = decoded.problem();
     // If this command is lost, the picture's timer ends the upload.
@@ -136,13 +131,7 @@ handler_result process_upload(const request_context& context, const picture::sta
           picture_request(loop, of.source.id, picture::refuse{of.upload}));
     co_return why;
   }
-  CO_TRY(screened,
-         co_await screen_picture(loop, of.source.owner, decoded->manifest.perceptual_hash));
-  if (of.phase != picture::phase::ready) {
-    const auto failure = co_await write_picture_files(loop, of, decoded->manifest, decoded->files);
-    if (failure) co_return *failure;
-  }
-  const picture::finish finish{.upload = of.upload, .screening = screened};
+  CO_TRY(finish, co_await write_upload(loop, of, *decoded));
   co_return co_await context.relay(picture_request(loop, of.source.id, finish));
 }
 
@@ -171,7 +160,7 @@ handler_result complete_upload(request_context& context) {
   const problem not_sent{code::invalid_transition, "Send the file to the upload address first."};
   if (!found.awaits_direct_upload()) co_return not_sent;
 
-  const auto permit = context.services().pictures->admit(id);  // held until the response
+  const auto permit = context.services().pictures->admit(id.slot);  // held until the response
   if (!permit) co_return permit.problem();
   const auto key = picture::source_key(id, found.upload);
   const auto bytes = co_await read_from_bucket(context.loop, key, found.source.bytes);
@@ -212,8 +201,10 @@ api_resource picture_routes() {
       .routes = {
           {.at = {post, "/v1/uploads"},
            .summary = "Returns a signed address for the upload of one picture.",
-           .description = "The address takes the JPEG, PNG or WebP file with this size and hash, "
-                          "once. It is a path of this server, or the URL of a bucket.",
+           .description =
+               "The address takes the JPEG, PNG or WebP file with this size and hash, "
+               "once. It is a path of this server, or the URL of a bucket. The content decides the "
+               "type, so `content_type` may also be application/octet-stream.",
            .key = idempotency_key_rule::required,
            .rate = rate_class::upload,
            .handler = with_body<start_upload>,
@@ -246,8 +237,10 @@ api_resource picture_routes() {
                         code::upload_mismatch, code::image_too_large, code::image_damaged,
                         code::provider_error}},
           {.at = {get, "/v1/media/{hash}"},
-           .summary = "Returns a picture as JPEG, or as WebP if it has transparency.",
-           .description = "It may be cached for a year. The header Range may name one range.",
+           .summary = "Returns a picture as JPEG or WebP.",
+           .description = "A picture with transparency is always WebP. Others are WebP if the "
+                          "header Accept names image/webp and the picture has such a file. "
+                          "It may be cached for a year. The header Range may name one range.",
            .caller = access::anonymous,
            .parameters = {{.name = "width",
                            .kind = parameter_kind::integer,

@@ -41,7 +41,7 @@ task<result<std::string>> read_picture_chunks(loop_state& loop, const picture::s
     CO_TRY(rows, co_await scan_nearest(loop, std::move(request), age));
     for (const auto& row : rows) bytes += row.value;
   }
-  if (bytes.size() != of.manifest.files[number].bytes) co_return entity_not_found();
+  if (bytes.size() != of.manifest.file_at(number).bytes) co_return entity_not_found();
   co_return bytes;
 }
 
@@ -76,8 +76,8 @@ task<std::optional<problem>> write_picture_files(loop_state& loop, const picture
   picture::store_chunk chunk{.upload = of.upload, .number = 0, .bytes = {}};
   for (std::size_t i = 0; stored && i < files.size(); ++i) {
     if (of.has_files_in_bucket()) {
-      const auto key = picture::file_key(id, of.upload, i);
-      CO_TRY_VOID(co_await write_to_bucket(loop, key, manifest.content_type, files[i]));
+      const auto key = picture::file_key(id, of.upload, manifest, i);
+      CO_TRY_VOID(co_await write_to_bucket(loop, key, manifest.content_type_at(i), files[i]));
       continue;
     }
     for (std::size_t at = 0; stored && at < files[i].size(); at += picture::chunk_bytes) {
@@ -93,7 +93,8 @@ task<std::optional<problem>> write_picture_files(loop_state& loop, const picture
 task<result<std::string>> read_picture_file(loop_state& loop, const picture::state& of,
                                             std::size_t number, data_age* age) {
   if (!of.has_files_in_bucket()) return read_picture_chunks(loop, of, number, age);
-  return read_from_bucket(loop, picture::file_key(of.source.id, of.stored_upload, number),
+  return read_from_bucket(loop,
+                          picture::file_key(of.source.id, of.stored_upload, of.manifest, number),
                           picture::file_bytes_max);
 }
 

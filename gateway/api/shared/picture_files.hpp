@@ -24,7 +24,7 @@ task<std::optional<problem>> check_own_pictures(loop_state& loop, user_id person
 task<std::optional<problem>> write_picture_files(loop_state& loop, const picture::state& of,
                                                  const picture::manifest& manifest,
                                                  const std::vector<std::string>& files);
-/// Returns the bytes of `of.manifest.files[number]`, or not_found if they were deleted meanwhile.
+/// Returns the bytes of `of.manifest.file_at(number)`, or not_found if they were deleted meanwhile.
 task<result<std::string>> read_picture_file(loop_state& loop, const picture::state& of,
                                             std::size_t number, data_age* age = nullptr);
 

@@ -15,9 +15,6 @@ pub(super) fn inspect(
     format: ImageFormat,
     pixels_max: u64,
 ) -> Result<Orientation, Refusal> {
-    if image::guess_format(file).ok() != Some(format) {
-        return Err(Refusal::WrongType);
-    }
     if has_script(file) {
         return Err(Refusal::HasScript);
     }
@@ -25,7 +22,7 @@ pub(super) fn inspect(
         ImageFormat::Jpeg => walk_jpeg(file)?,
         ImageFormat::Png => walk_png(file)?,
         ImageFormat::WebP => walk_webp(file, pixels_max)?,
-        _ => return Err(Refusal::WrongType),
+        _ => return Err(Refusal::Damaged),
     };
     Ok(exif.and_then(orientation_of).unwrap_or(Orientation::NoTransforms))
 }

@@ -20,6 +20,10 @@ constexpr milliseconds day{86'400'000};
 const manifest two_chunks{.content_type = "image/jpeg",
                           .files = {{160, 120, chunk_bytes + 1, "cd"}},
                           .perceptual_hash = 5};
+const manifest with_copy{.content_type = "image/jpeg",
+                         .files = {{160, 120, 9, "cd"}},
+                         .perceptual_hash = 5,
+                         .webp_copies = std::vector<file>{{160, 120, 7, "ef"}}};
 
 announce announcement(store_kind store = store_kind::cluster) {
   return {.source = {self, ann, "image/png", 9, "ab"}, .terms = {store, 10 * minute, 2 * day}};
@@ -40,6 +44,23 @@ TEST_CASE("a picture is ready only with all of its chunks", "[picture]") {
   half_stored().when(gateway_caller, finish{1}).refused(code::invalid_sequence);
   fully_stored().when(gateway_caller, finish{1}).then(upload_ended{}, completed{});
   ready().when(gateway_caller, finish{1}).refused(code::upload_url_used);
+}
+
+TEST_CASE("WebP copies are stored and deleted with the other files", "[picture]") {
+  const auto stored_in = [](store_kind store) {
+    return given_picture{self}
+        .after(ann, announcement(store))
+        .after(gateway_caller, begin_storing{1, with_copy});
+  };
+  auto rows = stored_in(store_kind::cluster).after(gateway_caller, store_chunk{1, 0, "a"});
+  rows.when(gateway_caller, finish{1}).refused(code::invalid_sequence);
+  rows.after(gateway_caller, store_chunk{1, 1, "b"}).after(gateway_caller, finish{1});
+  CHECK(rows.when(self, erase_person{ann}).effects<erase_row>().size() == 2);
+
+  const auto calls = stored_in(store_kind::s3).when(self, erase_person{ann}).effects<call_port>();
+  CHECK(calls.at(0).request == file_key(self, 1, with_copy, 0));
+  CHECK(calls.at(1).request == file_key(self, 1, with_copy, 1));
+  CHECK(calls.at(0).request != calls.at(1).request);
 }
 
 TEST_CASE("an interrupted upload continues with the same files, or is deleted", "[picture]") {
@@ -69,7 +90,7 @@ TEST_CASE("a sweep deletes only the objects of its own upload", "[picture]") {
       .after(gateway_caller, finish{2})
       .at(noon + day);
   const auto calls = entity.when(self, sweep{1, store_kind::s3}).then().effects<call_port>();
-  CHECK(calls.at(0).request == file_key(self, 1, 0));
+  CHECK(calls.at(0).request == file_key(self, 1, two_chunks, 0));
   CHECK(entity.when(self, sweep{2, store_kind::s3}).effects<call_port>().empty());
 }
 

@@ -58,6 +58,16 @@ TEST_CASE("an Accept header that excludes JSON is refused") {
   CHECK_FALSE(check_accept(http_request{}));
 }
 
+TEST_CASE("only a client that names WebP prefers it") {
+  for (const auto* wanted : {"image/webp", "image/avif,image/webp,image/*,*/*;q=0.8",
+                             "IMAGE/WEBP;q=0.1", "image/jpeg;q=0.5, image/webp;q=0.5"})
+    CHECK(prefers_webp(with("accept", wanted)));
+  for (const auto* wanted : {"", "*/*", "image/*", "image/webp;q=0", "image/webpx",
+                             "image/jpeg, image/webp;q=0.9", "*/*, image/webp;q=0.5"})
+    CHECK_FALSE(prefers_webp(with("accept", wanted)));
+  CHECK_FALSE(prefers_webp(http_request{}));
+}
+
 TEST_CASE("If-None-Match accepts a list of weak or strong tags") {
   for (const auto* named :
        {"\"v3\"", "W/\"v3\"", "*", " * ", ",\"v3\"", "\"a,b\", W/\"x\" ,\"v3\""}) {

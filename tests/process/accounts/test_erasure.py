@@ -63,6 +63,7 @@ def sell_with_picture(seller):
     photograph = pictures.photograph(seller.id, size=(160, 120), grain=4)
     picture = pictures.upload(seller, pictures.encode(photograph))
     seller.canary["picture"] = pictures.download(seller.api, picture)[2000:2030]
+    seller.canary["webp"] = pictures.download(seller.api, picture, accept="image/webp")[2000:2030]
     return seller.sell(description=seller.canary("description"), images=[picture["id"]], quantity=5,
                        location={"place": seller.canary("place")},
                        shipping_options=[{"method": "standard", "price": euros(500)}])
@@ -123,7 +124,8 @@ def test_no_file_of_any_node_has_a_canary_after_a_deletion_and_a_purge(figure):
 
         files = export(leaving)
         assert all(json.loads(content) for name, content in files.items() if name.endswith(".json"))
-        assert canary.found_in(files.values()) == set(canary)
+        # The export has each picture once, as JPEG.
+        assert canary.found_in(files.values()) == set(canary) - {"webp"}
         assert staying.canary.found_in(files.values()) == set()
         assert not any(b"argon2" in content for content in files.values())
 
@@ -148,7 +150,8 @@ def test_no_file_of_any_node_has_a_canary_after_a_deletion_and_a_purge(figure):
         assert canary.found_in_files(cluster.folder) == set()  # data directories and log lines
         figure(f"{len(canary)} canaries on each of 3 nodes before the deletion, 0 after the purge")
 
-        assert staying.canary.found_in(export(staying).values()) == set(staying.canary)
+        exported = staying.canary.found_in(export(staying).values())
+        assert exported == set(staying.canary) - {"webp"}
         assert staying.api.get(order).expect(200)["buyer"] == {"id": leaving.id, "display_name": ""}
         assert {one["text"] for one in staying.messages(room)} == {
             "", staying.canary("message as seller")}

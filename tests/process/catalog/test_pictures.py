@@ -4,8 +4,6 @@ import contextlib
 import hashlib
 import io
 import os
-import pathlib
-import re
 import socket
 import struct
 import zipfile
@@ -14,8 +12,8 @@ import zlib
 import pytest
 from PIL import Image, ImageChops, ImageOps, ImageStat
 
-from harness.pictures import (complete, decode, description, download, encode, photograph,
-                              send_file, start_upload, upload)
+from harness.pictures import (complete, decode, description, download, encode, peak_memory_mb,
+                              photograph, send_file, start_upload, upload)
 from harness.story import Market, bicycle
 from harness.waiting import TIMEOUT_FACTOR, wait_until
 
@@ -48,18 +46,28 @@ def test_a_photograph_comes_out_upright_and_without_its_position(seller, kind, o
     assert [marker for marker, _ in shown.applist] == ["APP0"] and b"Obscura" not in served
 
 
-def test_only_a_transparent_picture_becomes_webp(seller):
+def test_only_a_transparent_picture_has_no_jpeg_file(seller):
     image = Image.new("RGBA", (100, 50), "red")
     assert upload(seller, encode(image, "PNG"), "image/png")["content_type"] == "image/jpeg"
     image.putpixel((0, 0), (1, 2, 3, 0))
     shown = decode(download(seller.api, upload(seller, encode(image, "PNG"), "image/png")))
-    assert shown.format == "WEBP" and list(shown.getdata())[:2] == [(0, 0, 0, 0), (255, 0, 0, 255)]
+    assert shown.format == "WEBP" and list(shown.getchannel("A").getdata())[:2] == [0, 255]
+    assert shown.getpixel((1, 0)) == pytest.approx((255, 0, 0, 255), abs=12)
+
+
+def test_invisible_colours_are_not_published(seller):
+    def served(hidden):
+        hidden.putalpha(0)
+        hidden.paste("red", (0, 0, 50, 50))
+        return download(seller.api, upload(seller, encode(hidden, "PNG"), "image/png"))
+
+    assert served(photograph(1)) == served(photograph(2))
 
 
 def test_no_stored_file_is_larger_than_two_mebibytes(seller):
-    noise = photograph(size=(900, 900), grain=1, mode="RGBA")
+    noise = photograph(size=(1300, 1300), grain=1, mode="RGBA")
     picture = upload(seller, encode(noise, "PNG"), "image/png")
-    assert 1 << 20 < len(download(seller.api, picture)) <= 2 << 20 and picture["width"] < 900
+    assert 1 << 20 < len(download(seller.api, picture)) <= 2 << 20 and picture["width"] < 1300
 
 
 def chunk(name, content=b""):
@@ -104,14 +112,9 @@ def bad_files(zeros):
             ("png", black_png(100, b"no pixels"))],
         (415, "unsupported_media"): [
             ("png", PNG + script), ("png", PNG[:33] + chunk(b"tEXt", b"a\0" + script) + PNG[33:]),
-            ("png", JPEG), ("png", b"<svg/>"), ("jpeg", encode(photograph(), "GIF")),
+            ("png", b"<svg/>"), ("jpeg", encode(photograph(), "GIF")),
             ("png", encode(photograph(), "PNG", **film)),
             ("webp", encode(photograph(), "WEBP", **film))]}
-
-
-def peak_memory_mb(node):
-    status = pathlib.Path(f"/proc/{node.pid}/status").read_text()
-    return int(re.search(r"VmHWM:\s*(\d+)", status)[1]) / 1000
 
 
 def test_bad_files_are_refused_by_name_and_take_no_memory(start_node, figure):
@@ -139,7 +142,7 @@ def test_bad_files_are_refused_by_name_and_take_no_memory(start_node, figure):
 
 def test_an_unacceptable_file_gets_no_address(seller):
     for wrong, refusal in (({"content_type": "image/svg+xml"}, (415, "unsupported_media")),
-                           ({"bytes": (10 << 20) + 1}, (413, "payload_too_large")),
+                           ({"bytes": (25 << 20) + 1}, (413, "payload_too_large")),
                            ({"sha256": "x" * 64}, (422, "validation_failed"))):
         seller.api.post_with_key("/v1/uploads", description(JPEG) | wrong).expect_problem(*refusal)
 

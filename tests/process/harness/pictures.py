@@ -2,10 +2,12 @@
 
 import hashlib
 import io
+import pathlib
 import random
+import re
 from urllib.parse import urlsplit
 
-from PIL import Image
+from PIL import Image, ImageChops
 
 from harness.client import Client
 
@@ -27,6 +29,21 @@ def photograph(seed=0, size=(640, 480), grain=80, mode="RGB"):
     cells = size[0] // grain, size[1] // grain
     colours = random.Random(seed).randbytes(cells[0] * cells[1] * len(mode))
     return Image.frombytes(mode, cells, colours).resize(size)
+
+
+def grainy_photograph(size=(4032, 3024)):
+    """Returns shapes of all sizes under a sensor's noise. At 12 megapixels and quality 90, its JPEG
+    has about 3 MB, like that of a phone."""
+    image = photograph(1, size, 400)
+    for grain, weight in (100, 0.3), (24, 0.2), (6, 0.12):
+        image = Image.blend(image, photograph(grain, size, grain, "L").convert("RGB"), weight)
+    noise = photograph(2, size, 1, "L").point(lambda value: value // 20).convert("RGB")
+    return ImageChops.add(image, noise, offset=-6)
+
+
+def peak_memory_mb(node):
+    status = pathlib.Path(f"/proc/{node.pid}/status").read_text()
+    return int(re.search(r"VmHWM:\s*(\d+)", status)[1]) / 1000
 
 
 def description(file, content_type="image/jpeg"):
@@ -62,7 +79,7 @@ def upload(person, file, content_type="image/jpeg"):
     return complete(person, started).expect(200)
 
 
-def download(client, picture, width=1600):
-    response = client.get(f"{picture['url']}?width={width}")
+def download(client, picture, width=1600, accept="*/*"):
+    response = client.get(f"{picture['url']}?width={width}", headers={"Accept": accept})
     assert response.status == 200, response
     return response.body

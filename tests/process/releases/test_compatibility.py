@@ -1,12 +1,13 @@
 """The program keeps the interface of each release in tests/releases/, and opens what it stored."""
 
 import datetime
+import itertools
 import time
 
 import pytest
 from standardwebhooks import Webhook
 
-from harness import books, compatibility, payouts, releases
+from harness import books, compatibility, payouts, pictures, releases
 from harness.client import Client
 from harness.node import Node
 from harness.receiver import Receiver
@@ -141,16 +142,43 @@ def test_the_stored_market_works_before_the_gate_opens(release, upgraded_node):
                                            releases.read_metrics(upgraded_node)))
 
 
-def test_the_stored_market_works_after_the_gate_opens(release, upgraded_node):
-    node = upgraded_node
+def open_gate(node):
     wait_until(lambda: all(one["program_format"] for one in format_status(node)["nodes"]),
                "the node has reported its format")
     releases.output_of("ctl", "--admin", node.admin, "format", "--open")
     assert node.stop() == 0
     node.restart()
+
+
+def test_the_stored_market_works_after_the_gate_opens(release, upgraded_node):
+    node = upgraded_node
+    open_gate(node)
     status = format_status(node)
     assert status["data_format"] == status["program_format"]
     check_market(release, node)
+
+
+def test_pictures_from_before_webp_are_served_as_jpeg(release, upgraded_node):
+    def sign_in():
+        market = Market(upgraded_node.http, upgraded_node.admin)
+        return ReturningPerson(market, release.market["people"]["seller"])
+
+    def upload(seed):
+        return pictures.upload(seller, pictures.encode(pictures.photograph(seed)))
+
+    def format_of(picture):
+        return pictures.decode(pictures.download(seller.api, picture, accept="image/webp")).format
+
+    seller = sign_in()
+    [stored] = seller.api.get(f"/v1/listings/{release.market['listing']}").expect(200)["images"]
+    before_gate = upload(2)
+    open_gate(upgraded_node)
+    seller = sign_in()
+    seeds = itertools.count(3)
+    wait_until(lambda: format_of(upload(next(seeds))) == "WEBP", "the node knows the new format",
+               pause=0.2)
+    old = "JPEG" if release.market["data_format"] < 7 else "WEBP"
+    assert format_of({"url": f"/v1/media/{stored}"}) == format_of(before_gate) == old
 
 
 def test_the_backup_is_restored(release, stopped_node, tmp_path):

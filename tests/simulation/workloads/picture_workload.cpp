@@ -49,11 +49,18 @@ class picture_workload final : public client_workload {
                                                        .owner = {id.slot, id.unique},
                                                        .is_used = random_.chance(600'000)});
     const picture::file file{.width = 1, .height = 1, .bytes = 2, .sha256 = {}};
+    picture::manifest manifest{.content_type = "image/jpeg",
+                               .files = {file, file},
+                               .perceptual_hash = {}};
+    if (uploads_.size() % 2 == 0) {
+      manifest.files = {file};
+      manifest.webp_copies = manifest.files;
+    }
     one.steps = {picture::announce{
                      .source = {id, one.owner, "image/png", 1, {}},
                      .terms = {.upload_ms = milliseconds{3000}, .unused_ms = milliseconds{6000}}},
                  picture::count_use{one.is_used ? 1 : 0},
-                 picture::begin_storing{1, {"image/jpeg", {file, file}, {}}},
+                 picture::begin_storing{1, manifest},
                  picture::store_chunk{1, 0, "ab"},
                  picture::store_chunk{1, 1, "cd"},
                  picture::finish{1}};
