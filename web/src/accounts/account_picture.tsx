@@ -2,11 +2,12 @@
 import { useState } from 'react';
 
 import { api, bodyOf } from '../api/client';
-import { uploadPicture } from '../api/pictures';
 import { queryClient, reload, useMe } from '../api/queries';
 import { useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
+import { preparePhoto } from '../ui/photos/prepare';
+import { uploadPicture } from '../ui/photos/upload';
 import { ProblemNote } from '../ui/problem';
 import { FileButton, useFileDrop } from '../ui/forms/uploads';
 
@@ -16,7 +17,7 @@ export function ProfilePicture() {
   const [progress, setProgress] = useState(0);
   const save = useAction(async (file: File | null) => {
     setProgress(0);
-    const image = file && (await uploadPicture(file, setProgress));
+    const image = file && (await uploadPicture(await preparePhoto(file), setProgress));
     queryClient.setQueryData(['me'], await bodyOf(api.PUT('/v1/me/avatar', { body: { image } })));
     await reload('person', me.id);
   });

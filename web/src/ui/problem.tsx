@@ -8,13 +8,21 @@ export function saleRefusalText(t: Texts, reason: unknown): string | undefined {
   if (reason === 'currency_not_allowed') return t.cart.currencyNotAllowed;
 }
 
+/** Names the limit that the file of a picture has exceeded. */
+function pictureLimitText(t: Texts, { code, meta }: Problem): string | undefined {
+  if (code === 'image_too_large' && meta.side_max)
+    return t.pictures.pixelsMax({ megapixels: Number(meta.pixels_max) / 1e6, side: Number(meta.side_max) });
+  if (code === 'payload_too_large' && meta.max_bytes)
+    return t.pictures.bytesMax({ mebibytes: Number(meta.max_bytes) / 2 ** 20 });
+}
+
 /** Our own words for the problems that people meet. The API's English details serve for the others. */
 export function problemText(t: Texts, error: Error): string {
   if (!(error instanceof Problem)) return t.problems.unreachable;
   if (error.code === 'coupon_unavailable')
     return `${error.meta.coupon_code}: ${textOf(t.coupons.reasons, String(error.meta.reason))}`;
   if (error.code === 'signup_denied') return t.security.denied[error.meta.reason as keyof typeof t.security.denied];
-  const own = saleRefusalText(t, error.meta.reason) ?? textOf(t.problems, error.code);
+  const own = saleRefusalText(t, error.meta.reason) ?? pictureLimitText(t, error) ?? textOf(t.problems, error.code);
   return own ?? (currentLanguage() === 'en' && error.detail ? error.detail : t.problems.internal);
 }
 

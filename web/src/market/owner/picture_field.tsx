@@ -4,6 +4,7 @@ import { api, bodyOf, Problem } from '../../api/client';
 import { useOwnerTexts } from '../../texts/owner_texts';
 import { Button } from '../../ui/button';
 import { Icon } from '../../ui/icons';
+import { acceptedPictures } from '../../ui/photos/decode';
 import { ProblemNote } from '../../ui/problem';
 import { pictureUrl } from '../storefront';
 import { encodePicture } from './encode_picture';
@@ -18,6 +19,8 @@ async function upload(picture: Blob): Promise<string> {
   const call = api.POST('/v1/admin/market/pictures', { body, bodySerializer: () => picture, headers });
   return (await bodyOf(call)).hash;
 }
+
+const isNoPicture = (error: Error) => !(error instanceof Problem) || error.code === 'unsupported_media';
 
 interface PictureProps extends SettingProps<string | null> {
   /** The longer side of the stored picture. */
@@ -49,7 +52,7 @@ export function PictureField({ value, onChange, pixels = 640, isSquare = false, 
                 {!isPending && (value ? <img src={pictureUrl(value)} alt="" /> : <Icon name="camera" />)}
               </span>
               <span>{value ? t.replacePicture : t.choosePicture}</span>
-              <input {...control} type="file" accept="image/*" title="" onChange={choose} />
+              <input {...control} type="file" accept={acceptedPictures} title="" onChange={choose} />
             </div>
             {value && (
               <Button kind="round" aria-label={t.remove({ name: frame.label })} onPress={() => onChange(null)}>
@@ -57,7 +60,7 @@ export function PictureField({ value, onChange, pixels = 640, isSquare = false, 
               </Button>
             )}
           </div>
-          {error instanceof Problem ? <ProblemNote error={error} /> : error && <ProblemNote>{t.noPicture}</ProblemNote>}
+          {error && (isNoPicture(error) ? <ProblemNote>{t.noPicture}</ProblemNote> : <ProblemNote error={error} />)}
         </>
       )}
     </Setting>

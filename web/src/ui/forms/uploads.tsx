@@ -3,46 +3,63 @@ import './uploads.css';
 
 import { type DragEvent, useRef, useState } from 'react';
 
-import { pictureTypes, uploadPicture } from '../../api/pictures';
 import { useTexts } from '../../texts/language';
 import { Button } from '../button';
 import { Icon } from '../icons';
 import { Photo } from '../photo';
+import { acceptedPictures } from '../photos/decode';
+import { preparePhoto } from '../photos/prepare';
+import { uploadPicture } from '../photos/upload';
 import { ProblemNote, problemText } from '../problem';
 
 interface Upload {
   key: string;
   /** Set when the picture is stored. */
   id?: string;
-  /** Address of the chosen file in this browser, until then. */
+  /** Address of the prepared file in this browser, until then. */
   preview?: string;
   progress?: number;
 }
 
-/** A list of at most `max` pictures. Added files are uploaded one after the other. */
+/** A list of at most `max` pictures. Added files are prepared one after the other, while earlier ones are sent. */
 export function useUploads(max: number, stored: string[] = []) {
   const t = useTexts();
   const [list, setList] = useState<Upload[]>(stored.map((id) => ({ key: id, id })));
   const [problems, setProblems] = useState<string[]>([]);
   const latest = useRef(list);
+  const preparing = useRef<Promise<unknown>>(Promise.resolve());
   const queue = useRef(Promise.resolve());
+  const added = useRef(0);
   const failures = useRef(0);
   const change = (next: Upload[]) => setList((latest.current = next));
   const remove = (key: string) => change(latest.current.filter((one) => one.key !== key));
   const replace = (next: Upload) => change(latest.current.map((one) => (one.key === next.key ? next : one)));
 
-  async function upload(file: File, key: string) {
+  const isListed = (key: string) => latest.current.some((one) => one.key === key);
+
+  /** Returns undefined for a picture that was removed from the list meanwhile. */
+  async function prepare(file: File, key: string) {
+    if (!isListed(key)) return undefined;
+    const photo = await preparePhoto(file);
+    const preview = URL.createObjectURL(photo);
+    replace({ key, preview, progress: 0 });
+    return { photo, preview };
+  }
+  async function upload(name: string, key: string, prepared: ReturnType<typeof prepare>) {
+    let ready: Awaited<typeof prepared>;
     try {
-      if (!latest.current.some((one) => one.key === key)) return;
-      const id = await uploadPicture(file, (progress) => replace({ key, preview: key, progress }));
+      ready = await prepared;
+      if (!ready || !isListed(key)) return;
+      const { photo, preview } = ready;
+      const id = await uploadPicture(photo, (progress) => replace({ key, preview, progress }));
       if (latest.current.some((one) => one.id === id)) remove(key);
       else replace({ key, id });
     } catch (error) {
       ++failures.current;
       remove(key);
-      setProblems((known) => [...known, `${file.name}: ${problemText(t, error as Error)}`]);
+      setProblems((known) => [...known, `${name}: ${problemText(t, error as Error)}`]);
     } finally {
-      URL.revokeObjectURL(key);
+      if (ready) URL.revokeObjectURL(ready.preview);
     }
   }
   function add(files: File[]) {
@@ -51,9 +68,11 @@ export function useUploads(max: number, stored: string[] = []) {
     const room = max - latest.current.length;
     setProblems(files.length > room ? [t.pictures.tooMany({ max })] : []);
     for (const file of files.slice(0, room)) {
-      const key = URL.createObjectURL(file);
-      change([...latest.current, { key, preview: key, progress: 0 }]);
-      queue.current = queue.current.then(() => upload(file, key));
+      const key = String(++added.current);
+      change([...latest.current, { key }]);
+      const prepared = preparing.current.then(() => prepare(file, key));
+      preparing.current = prepared.catch(() => {}); // `upload` reports the failure
+      queue.current = queue.current.then(() => upload(file.name, key, prepared));
     }
   }
   function move(key: string, to: number) {
@@ -103,7 +122,7 @@ export function FileButton({ label, onFiles, multiple, isIcon }: FileButtonProps
       <input
         className="hidden"
         type="file"
-        accept={pictureTypes}
+        accept={acceptedPictures}
         multiple={multiple}
         onChange={({ target }) => {
           onFiles([...(target.files ?? [])]);
@@ -132,7 +151,7 @@ export function UploadList({ uploads: { list, problems, move, remove } }: { uplo
           >
             <span className="picture">
               <Photo id={id} sizes="15rem" alt={t.pictures.nth({ number: index + 1 })}>
-                {preview ? <img className="photo" src={preview} alt="" /> : t.pictures.unavailable}
+                {id ? t.pictures.unavailable : preview && <img className="photo" src={preview} alt="" />}
               </Photo>
             </span>
             {index === 0 && list.length > 1 && <strong>{t.pictures.cover}</strong>}
