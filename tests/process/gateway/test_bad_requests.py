@@ -151,7 +151,8 @@ def test_other_users_resources_are_not_found(prober, market, roles):
         "refunds": {"id": refund["id"]},
         "api-keys": owner.create_key("orders:read"),
         "campaigns": {"id": advertise(owner, thing).split("/")[-1]},
-        "jobs": {"id": send_file(owner, "title,price\nLamp,5").expect(201)["id"]},
+        "jobs": {"id": send_file(owner, "title,price\nLamp,5",
+                                 "?category=home&condition=good").expect(201)["id"]},
         "legal": {}, "market": {},
         "hooks": {},
         "media": {}, "uploads": {},  # test_pictures.py tries those of other people

@@ -35,12 +35,13 @@ result<layout_choices> layout_choices_of(const parameters& query) {
 }
 
 result<reading_options> reading_options_of(const request_context& context) {
+  const auto& query = context.query_parameters;
+  TRY(layout, layout_choices_of(query));
   const auto type = context.request.field("content-type").value_or("");
   const bool is_ndjson = type.starts_with("application/x-ndjson");
   if (!is_ndjson && !type.starts_with("text/csv") && !type.starts_with(xlsx_media_type))
     return problem{code::unsupported_media, "Send the file as text/csv, application/x-ndjson or " +
                                                 std::string{xlsx_media_type} + "."};
-  const auto& query = context.query_parameters;
   const auto text_of = [&](const char* name) {
     return std::string{query.text_value(name).value_or("")};
   };
@@ -48,7 +49,6 @@ result<reading_options> reading_options_of(const request_context& context) {
   const auto category = text_of("category");
   if (!category.empty() && settings->find_category(category) == nullptr)
     return parameter_problem("category", "Name the id of a category: see GET /v1/categories.");
-  TRY(layout, layout_choices_of(query));
   return reading_options{.settings = settings,
                          .sellers_slot = context.user().slot,
                          .is_ndjson = is_ndjson,
