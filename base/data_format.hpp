@@ -26,6 +26,14 @@ constexpr bool has_typed_replies(std::uint32_t format) { return format >= 7; }
 /// The market may save its settings, and listings, orders and searches may have what follows from
 /// them: fields, classified ads and fee rules.
 constexpr bool has_market_settings(std::uint32_t format) { return format >= 7; }
+/// Searches may ask for the listings that have only some of their words.
+constexpr bool has_partial_matches(std::uint32_t format) { return format >= 7; }
+/// The market may store its places, and the searches that found nothing.
+constexpr bool has_search_aids(std::uint32_t format) { return format >= 7; }
+/// Pictures may have WebP files.
+constexpr bool has_webp_pictures(std::uint32_t format) { return format >= 7; }
+/// Imports may fetch pictures, and remember their lines so that a repeated file makes no doubles.
+constexpr bool has_foreign_imports(std::uint32_t format) { return format >= 7; }
 
 /// Returns a problem if the cluster's format is older than `needed`.
 inline std::optional<problem> require_format(std::uint32_t cluster_format, std::uint32_t needed) {

@@ -1,6 +1,6 @@
 // The benchmarks `search.*`. `queries` compares searches over HTTP with the same index called
-// directly, and measures how soon a change is found. `fields` compares searches with and without
-// fields. `rebuild` starts a node with many listings.
+// directly, and measures how soon a change is found. `meilisearch` compares them with that program.
+// `fields` compares searches with and without fields. `rebuild` starts a node with many listings.
 
 #include <rocksdb/db.h>
 #include <rocksdb/utilities/options_util.h>
@@ -13,6 +13,7 @@
 #include "base/format_codec.hpp"
 #include "base/json.hpp"
 #include "bench/benchmarks.hpp"
+#include "bench/meilisearch.hpp"
 #include "bench/readers.hpp"
 #include "search/client.hpp"
 #include "search/listing_index.hpp"
@@ -95,6 +96,24 @@ request search_for(std::string_view words) {
   for (const unsigned char byte : words)
     made.path += {'%', "0123456789ABCDEF"[byte >> 4], "0123456789ABCDEF"[byte & 15]};
   return made;
+}
+
+/// Searches in the word modes in turn, as the gateway does for a first page.
+search::results fill_page(search::request wanted, const auto& run) {
+  search::results page = run(wanted);
+  const auto limit = wanted.limit;
+  for (const auto mode : {search::word_mode::approximate, search::word_mode::partial}) {
+    if (page.has_more || !wanted.criteria.q) break;
+    wanted.words = mode;
+    wanted.limit = limit - static_cast<std::uint32_t>(page.hits.size());
+    wanted.with_counts = page.hits.empty();
+    search::results more = run(wanted);
+    std::ranges::move(more.hits, std::back_inserter(page.hits));
+    page.has_more = more.has_more;
+    wanted.word_weights = search::weights_of(more);
+    if (wanted.word_weights.size() < 2) break;
+  }
+  return page;
 }
 
 double seconds_since(std::int64_t begin_ns) {
@@ -208,9 +227,11 @@ class searched_node {
     const auto read = [&](auto, const listing_id& id) {
       return unpack_trusted<search::document>(rows_.at(id));
     };
-    std::vector<listed_row> rows(1);
-    rows.front().value = packed(index_.search(wanted, {0}, read));
-    auto found = search::merge_results(std::move(rows), wanted.limit).value();
+    auto found = fill_page(wanted, [&](const search::request& one) {
+      std::vector<listed_row> rows(1);
+      rows.front().value = packed(index_.search(one, {0}, read));
+      return search::merge_results(std::move(rows), one.limit).value();
+    });
     search::remove_unknown_values(found.facets.fields, criteria, *settings_);
     auto json = to_json(found.facets);
     for (const auto& hit : found.hits) write_json(json, hit.view);
@@ -251,8 +272,10 @@ void measure_search_queries(const settings& all, report& into) {
   const work_directory place(all.directory);
   const server node(all, place.path());
   testing::search_samples samples{2, vocabulary};
-  testing::documents_by_id documents;
+  std::map<listing_id, search::document> documents;
   search::listing_index index;
+  index.use_settings(
+      std::make_shared<const market::active_settings>(market::default_settings(), 0));
   std::vector<std::string> queries, requests;
   const auto made = publish_samples(
       node, std::min(all.listings, queried_listings_max), [&](std::string_view json) {
@@ -266,8 +289,11 @@ void measure_search_queries(const settings& all, report& into) {
     const auto begin = now_ns();
     std::size_t count = 0;
     for (; seconds_since(begin) < all.seconds; ++count)
-      index.search({.criteria = {.q = queries[count % queries.size()]}, .with_json = with_json},
-                   {0}, [&](auto, const listing_id& id) { return documents.at(id); });
+      fill_page({.criteria = {.q = queries[count % queries.size()]}, .with_json = with_json},
+                [&](const search::request& wanted) {
+                  return index.search(wanted, {0},
+                                      [&](auto, const listing_id& id) { return documents.at(id); });
+                });
     return static_cast<double>(count) / seconds_since(begin);
   };
   std::vector<double> per_s, ceiling_per_s;
@@ -289,6 +315,40 @@ void measure_search_queries(const settings& all, report& into) {
   into.add(std::move(found));
   into.note("The ceiling also counts facets and renders 20 hits with snippets, from memory.");
   measure_visibility(all, node, made, into);
+}
+
+void measure_search_meilisearch(const settings& all, report& into) {
+  if (const auto reason = meilisearch::missing_reason()) return into.note(*reason);
+  const work_directory place(all.directory);
+  const server node(all, place.path());
+  std::vector<search::document> listings;
+  publish_samples(node, std::min(all.listings, queried_listings_max), [&](std::string_view json) {
+    listings.push_back(search::make_document(*decode_any_format<listing::view>(json)));
+  });
+  const meilisearch other{place.path(), listings};
+  testing::search_samples samples{2, vocabulary};
+  std::vector<std::string> our_requests, their_requests;
+  for (const auto& one : listings) {
+    const auto words = samples.next_query(one.card.title);
+    append(our_requests.emplace_back(), search_for(words));
+    append(their_requests.emplace_back(), meilisearch::search_for(words));
+  }
+  std::vector<double> ours, theirs;
+  for (int round = 0; round < all.rounds; ++round) {
+    // Each round has other queries, so that the node's caches help only with frequent words.
+    const auto turn = std::ssize(our_requests) / all.rounds;
+    std::ranges::rotate(our_requests, our_requests.begin() + turn);
+    std::ranges::rotate(their_requests, their_requests.begin() + turn);
+    ours.push_back(read_for(all.seconds, {node.http()}, our_requests).per_s());
+    theirs.push_back(read_for(all.seconds, {other.http()}, their_requests).per_s());
+  }
+  into.add({.name = "search.meilisearch",
+            .value = median(ours),
+            .unit = "queries/s",
+            .ceiling = median(theirs),
+            .floor = 3,
+            .details = {{"listings", static_cast<double>(listings.size())}}});
+  into.note("The ceiling is Meilisearch, which counts the same facets but makes no snippets.");
 }
 
 void measure_search_fields(const settings& all, report& into) {

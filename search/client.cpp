@@ -72,6 +72,10 @@ result<results> merge_results(const result<std::vector<listed_row>>& rows, std::
     all.has_more = all.has_more || part.has_more || all.hits.size() > limit;
     all.total += part.total;
     all.index_seq += part.index_seq;
+    all.listing_count += part.listing_count;
+    all.word_counts.resize(std::max(all.word_counts.size(), part.word_counts.size()));
+    for (std::size_t n = 0; n < part.word_counts.size(); ++n)
+      all.word_counts[n] += part.word_counts[n];
     merge_counts(all.facets.category, part.facets.category);
     merge_counts(all.facets.condition, part.facets.condition);
     merge_counts(all.facets.fields, part.facets.fields);

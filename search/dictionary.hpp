@@ -8,35 +8,48 @@
 
 #include <cstdint>
 #include <deque>
-#include <map>
 #include <string>
 #include <unordered_map>
 #include <vector>
 
-#include "actors/catalog/search.hpp"
 #include "search/postings.hpp"
+#include "search/scoring.hpp"
+#include "search/term_table.hpp"
 
 namespace resalehub::search {
 
+using word_number = std::uint32_t;
+
+/// A word in one language.
+struct indexed_word {
+  const std::string* key = nullptr;  ///< one byte for the language, then the word in lower case
+  postings titles;
+  postings descriptions;
+  word_number number = 0;
+  std::uint32_t numbering = 0;  ///< tells whether the postings have been renumbered
+
+  std::string_view text() const { return std::string_view{*key}.substr(1); }
+};
+
 class dictionary {
  public:
-  struct occurrences {
-    const postings* entries;
-    int points;
-  };
-  struct completion {
-    std::string_view word;
-    const postings* titles;
+  struct match {
+    const indexed_word* word;
+    closeness how;
   };
 
-  /// `entry` must be greater than all numbers that were added before.
-  void add(std::uint32_t entry, const document& listing);
-  /// Adds words that count like those of a description. `entry` may be the last number again.
-  void add_text(std::uint32_t entry, std::string_view content,
+  /// Stems the words without a language again if these differ from the previous languages.
+  void use_languages(const further_languages& languages);
+
+  /// `entry` must be at least the last number that was added.
+  void add(std::uint32_t entry, text_place where, std::string_view content,
+           std::optional<listing::language> language);
+  bool contains(std::uint32_t entry, text_place where, std::string_view content,
                 std::optional<listing::language> language);
-  bool has_all_words(std::uint32_t entry, const document& listing);
-  bool has_text(std::uint32_t entry, std::string_view content,
-                std::optional<listing::language> language);
+  /// Returns the numbers of the words of `split_title`. The title must have been added.
+  std::vector<word_number> numbers_of_title(std::string_view title,
+                                            std::optional<listing::language> language) const;
+
   /// From now on, the entry n has the number `new_numbers[n]`, or is dropped if that is `no_entry`.
   void start_renumbering(std::vector<std::uint32_t> new_numbers);
   /// Renumbers the next `words_max` words, and drops those that have no postings left.
@@ -44,33 +57,20 @@ class dictionary {
   /// For a small dictionary, which then need not keep the numbers.
   void renumber_at_once(const std::vector<std::uint32_t>& new_numbers);
 
-  /// Finds a word of a query by its terms. The postings with the highest points come first, and an
-  /// entry may be in several of them.
-  std::vector<occurrences> find(const std::vector<std::string>& terms, word_mode mode);
-  std::vector<completion> complete(const std::string& folded_prefix);
+  /// Returns the words that are at least this close to the terms, each once, by ascending number.
+  std::vector<match> find(const term_list& terms, closeness least);
+  std::vector<const indexed_word*> complete(const std::string& folded_prefix);
 
  private:
-  struct word_postings {
-    postings titles;
-    postings descriptions;
-    std::uint32_t numbering;  ///< the value of `numbering_` when they were last renumbered
-  };
-  /// The key is one byte for the language, followed by the word in lower case.
-  using word_map = std::unordered_map<std::string, word_postings>;
-  struct term_source {
-    word_map::value_type* word;
-    bool is_folded_word;  ///< false for a stem or another spelling
-  };
-  word_postings& find_or_add(std::string_view word, std::optional<listing::language> language);
-  bool has_words(std::uint32_t entry, std::string_view content,
-                 std::optional<listing::language> language, postings word_postings::*place);
-  word_postings& renumbered(word_postings& word);
-  void drop(const word_map::value_type& word);
+  term_list terms_of_word(const indexed_word& word) const;
+  indexed_word& renumbered(indexed_word& word);
 
-  word_map words_;
-  std::multimap<std::string, term_source> terms_;
+  std::unordered_map<std::string, indexed_word> words_;
+  term_table terms_;
+  further_languages languages_;
+  word_number next_word_number_ = 0;
   /// All words. `continue_renumbering` has yet to visit the first `words_to_renumber_`.
-  std::deque<word_map::value_type*> queue_;
+  std::deque<indexed_word*> queue_;
   std::size_t words_to_renumber_ = 0;
   std::uint32_t numbering_ = 0;  ///< counts the calls of `start_renumbering`
   std::vector<std::uint32_t> new_numbers_;

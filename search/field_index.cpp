@@ -17,7 +17,7 @@ void field_index::append(const document& listing) {
       entries_by_value_[rows_.back()].append(entry);
     }
     if (const auto string = field_string_of(stored))
-      owner.words.add_text(entry, *string, listing.language);
+      owner.words.add(entry, text_place::description, *string, listing.language);
   }
   row_starts_.push_back(static_cast<std::uint32_t>(rows_.size()));
   add_short_row(entry);
@@ -86,7 +86,8 @@ bool field_index::contains(std::uint32_t entry, const document& listing) {
       expected.push_back(found->second);
     }
     const auto string = field_string_of(stored);
-    if (string && !owner->words.has_text(entry, *string, listing.language)) return false;
+    if (string && !owner->words.contains(entry, text_place::description, *string, listing.language))
+      return false;
   }
   return std::ranges::equal(expected, row_of(entry));
 }

@@ -1,46 +1,58 @@
 #include "search/field_vocabulary.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "actors/market/active_settings.hpp"
-#include "search/matcher.hpp"
 
 namespace resalehub::search {
 
-field_vocabulary::field_vocabulary(settings_pointer settings) : settings_(std::move(settings)) {
+field_vocabulary::field_vocabulary(settings_pointer settings)
+    : settings_(std::move(settings)), lexicon_(settings_.get()) {
   if (!settings_) return;
-  for (const auto& [category, resolved] : settings_->categories())
+  names_.use_languages(lexicon_.languages());
+  for (const auto& [category, resolved] : settings_->categories()) {
+    add_names({.field = {.category = category, .id = {}}, .option = {}}, resolved.own->names);
     for (const auto& field : resolved.own->fields) {
       const defined_field defined{.category = category, .id = field.id.value};
       if (field.kind == market::field_kind::text) text_fields_.push_back(defined);
-      for (const auto& option : field.options) {
-        for (const auto& name : names_of(option, *settings_))
-          option_names_.add_text(static_cast<std::uint32_t>(options_.size()), name.content,
-                                 name.language);
-        options_.push_back({.field = defined, .id = option.id.value});
-      }
+      for (const auto& option : field.options)
+        add_names({.field = defined, .option = option.id.value}, option.names);
     }
+  }
 }
 
-std::vector<field_vocabulary::occurrences> field_vocabulary::find(
-    const std::vector<std::string>& terms, word_mode mode, field_index& index) {
+void field_vocabulary::add_names(const named_thing& thing, const market::translated_line& names) {
+  for (const auto& language : settings_->document().languages)
+    names_.add(static_cast<std::uint32_t>(named_.size()), text_place::description,
+               settings_->translate(names, language.code.value),
+               listing_language_of(language.code.value));
+  named_.push_back(thing);
+}
+
+std::vector<field_vocabulary::occurrences> field_vocabulary::find(const term_list& terms,
+                                                                  closeness least,
+                                                                  field_index& index) {
   std::vector<occurrences> found;
-  if (index.field_count() == 0) return found;
   for (const auto& defined : text_fields_)
-    if (auto* field = index.find_field(defined.id))
-      for (const auto& list : field->words.find(terms, mode))
-        if (!list.entries->empty())
-          found.push_back(
-              {.category = defined.category, .entries = list.entries, .points = list.points});
-  // A name is often the same in several languages. Its highest points come first.
-  std::vector<bool> is_found(options_.size());
-  for (const auto& list : option_names_.find(terms, mode))
-    list.entries->for_each([&](std::uint32_t position) {
+    if (auto* field = index.find_field(defined.id)) {
+      field->words.use_languages(lexicon_.languages());
+      for (const auto& [word, how] : field->words.find(terms, least))
+        found.push_back({.category = defined.category, .entries = &word->descriptions, .how = how});
+    }
+  auto matches = names_.find(terms, least);
+  if (matches.empty()) return found;
+  // A name is often the same in several languages. Only its closest match counts.
+  std::ranges::sort(matches, std::greater{}, &dictionary::match::how);
+  std::vector<bool> is_found(named_.size());
+  for (const auto& match : matches)
+    match.word->descriptions.for_each([&](std::uint32_t position) {
       if (is_found[position]) return;
       is_found[position] = true;
-      const auto& [field, id] = options_[position];
-      if (const auto* entries = index.entries_with(field.id, std::string{id}))
-        found.push_back({.category = field.category, .entries = entries, .points = list.points});
+      const auto& [field, option] = named_[position];
+      const auto* entries = index.entries_with(field.id, std::string{option});
+      if (entries != nullptr || field.id.empty())
+        found.push_back({.category = field.category, .entries = entries, .how = match.how});
     });
   return found;
 }

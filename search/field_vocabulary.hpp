@@ -1,7 +1,7 @@
 #pragma once
-/// Finds the words of a query in the fields of listings: in texts, and in the names of options. It
-/// is the only part of the index that depends on the settings, and it is built anew from each
-/// revision. So renaming an option or adding a language touches no listing. One thread.
+/// Finds the words of a query in what the settings give to listings: the names of categories, the
+/// names of options, and the texts of fields. It is built anew from each revision, so renaming an
+/// option or adding a language touches no listing. One thread.
 
 #include <string>
 #include <string_view>
@@ -9,6 +9,7 @@
 
 #include "actors/entity/settings_source.hpp"
 #include "search/field_index.hpp"
+#include "search/lexicon.hpp"
 
 namespace resalehub::search {
 
@@ -18,32 +19,35 @@ class field_vocabulary {
     /// Only the entries in this category and its subcategories count: elsewhere, the option may
     /// have another name, or the field may not exist.
     std::string_view category;
-    const postings* entries;
-    int points;
+    const postings* entries;  ///< null for all of them: the word is in the name of the category
+    closeness how;
   };
 
   /// Without settings, it finds nothing.
   explicit field_vocabulary(settings_pointer settings = {});
   const settings_pointer& settings() const { return settings_; }
+  const search::lexicon& lexicon() const { return lexicon_; }
 
   /// Finds a word by its terms, like `dictionary::find`, but in no particular order.
-  std::vector<occurrences> find(const std::vector<std::string>& terms, word_mode mode,
-                                field_index& index);
+  std::vector<occurrences> find(const term_list& terms, closeness least, field_index& index);
 
  private:
   struct defined_field {
     std::string_view category;
     std::string_view id;
   };
-  struct defined_option {
+  /// An option, or the category itself if the ids of field and option are empty.
+  struct named_thing {
     defined_field field;
-    std::string_view id;
+    std::string_view option;
   };
+  void add_names(const named_thing& thing, const market::translated_line& names);
 
   settings_pointer settings_;  ///< owns the ids
+  search::lexicon lexicon_;
   std::vector<defined_field> text_fields_;
-  std::vector<defined_option> options_;
-  dictionary option_names_;  ///< its entries are positions in `options_`
+  std::vector<named_thing> named_;
+  dictionary names_;  ///< its entries are positions in `named_`
 };
 
 }  // namespace resalehub::search

@@ -54,6 +54,7 @@ void index_service::schedule_step() {
 void index_service::step() {
   is_step_scheduled_ = false;
   if (!is_built()) {
+    use_current_settings();  // so that the first search need not stem all words again
     build_from_ = read_page(build_from_, [this](auto partition, const document& listing) {
       index_.put(partition, listing);
     });
@@ -70,6 +71,10 @@ void index_service::step() {
   listings_ = index_.size();
   dead_entries_ = index_.dead_entries();
   if (!is_built()) schedule_step();
+}
+
+void index_service::use_current_settings() {
+  if (ports_.settings != nullptr) index_.use_settings(ports_.settings->current());
 }
 
 /// After a crash, the store may have rows of an added partition that the stored map lacks.
@@ -237,7 +242,7 @@ result<results> index_service::try_search(const local_search& part) {
   if (lag > 0)
     return problem{code::projection_lagging, "The search index has not caught up yet."}.with(
         "lag", static_cast<std::int64_t>(lag));
-  if (ports_.settings != nullptr) index_.use_settings(ports_.settings->current());
+  use_current_settings();
   auto found = index_.search(
       part.wanted, part.partitions,
       [this](auto partition, const listing_id& id) {

@@ -66,6 +66,7 @@ class index_service {
 
   void schedule_step();
   void step();
+  void use_current_settings();
   std::string read_page(const std::string& from, const row_visitor& visit) const;
   std::optional<document> read_document(const std::string& key) const;
   std::optional<document> read_hit(const std::string& key);

@@ -16,6 +16,7 @@
 #include "search/field_index.hpp"
 #include "search/field_vocabulary.hpp"
 #include "search/matcher.hpp"
+#include "search/title_table.hpp"
 #include "storage/keys.hpp"
 
 namespace resalehub::search {
@@ -37,8 +38,8 @@ class listing_index {
   void erase_bid(keys::partition_number partition, const campaign_id& campaign,
                  const listing_id& listing);
 
-  /// The settings tell in which fields the following searches look for their words. It costs
-  /// nothing to pass the same settings again.
+  /// The settings give the following searches their languages, synonyms and names. It costs nothing
+  /// to pass the same settings again; another language stems all words again.
   void use_settings(settings_pointer settings);
   /// Searches the listings of these partitions. Calls `read` for each hit that needs JSON.
   /// `slots` may limit each of the partitions to a range.
@@ -64,7 +65,8 @@ class listing_index {
     std::uint16_t category;  ///< position in `categories_`
     keys::partition_number partition;
     slot_number slot;
-    std::uint8_t condition;
+    std::uint8_t title_words;
+    std::uint8_t condition : 4;
     bool is_dead : 1;
     bool has_bids : 1;
   };
@@ -72,7 +74,8 @@ class listing_index {
     std::string id;
     postings entries;
   };
-  class query_run;
+  static constexpr std::size_t block_entries = 64;
+  class query_run;  // in query_run.cpp
 
   void add_to_last_block(std::uint32_t number);
   void drop_dead_entries();
@@ -85,6 +88,7 @@ class listing_index {
   std::vector<instant> latest_in_block_;
   boost::unordered_flat_map<listing_key, std::uint32_t, listing_key_hash> numbers_;
   dictionary words_;
+  title_table titles_;
   field_index fields_;
   field_vocabulary field_words_;
   std::vector<category_entries> categories_;

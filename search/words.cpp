@@ -1,11 +1,14 @@
 #include "search/words.hpp"
 
-#include <libstemmer.h>
-#include <utf8proc.h>
+#include <unicode/brkiter.h>
+#include <unicode/normalizer2.h>
+#include <unicode/translit.h>
+#include <unicode/uchar.h>
+#include <unicode/uscript.h>
+#include <unicode/utf8.h>
 
 #include <algorithm>
 #include <array>
-#include <cstdlib>
 #include <memory>
 
 #include "base/check.hpp"
@@ -14,79 +17,74 @@
 namespace resalehub::search {
 namespace {
 
-const unsigned char* bytes_of(std::string_view text) {
-  return reinterpret_cast<const unsigned char*>(text.data());
+constexpr char32_t soft_hyphen = 0xAD;
+
+bool is_ascii(std::string_view text) {
+  return std::ranges::all_of(text, [](unsigned char byte) { return byte < 0x80; });
+}
+
+char ascii_lower_case(char letter) {
+  return letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
+}
+
+char32_t take_wide_code_point(std::string_view text, std::size_t& at) {
+  UChar32 point = 0;
+  U8_NEXT_OR_FFFD(reinterpret_cast<const std::uint8_t*>(text.data()), at, text.size(), point);
+  return static_cast<char32_t>(point);
 }
 
 /// Returns the code point at the offset `at`, and advances `at`.
-std::int32_t take_code_point(std::string_view text, std::size_t& at) {
-  std::int32_t point = bytes_of(text)[at];
-  const auto left = static_cast<utf8proc_ssize_t>(text.size() - at);
-  const auto size = point < 0x80 ? 1 : utf8proc_iterate(bytes_of(text) + at, left, &point);
-  at += size > 0 ? size : 1;
-  return size > 0 ? point : ' ';
+[[gnu::always_inline]] inline char32_t take_code_point(std::string_view text, std::size_t& at) {
+  if (static_cast<unsigned char>(text[at]) < 0x80) return static_cast<char32_t>(text[at++]);
+  return take_wide_code_point(text, at);
 }
 
-bool is_small_letter(int point) { return point >= 'a' && point <= 'z'; }
-
-bool is_part_of_word(std::int32_t point) {
-  if (point < 0x80) return is_small_letter(point | 0x20) || (point >= '0' && point <= '9');
-  const auto category = utf8proc_category(point);  // letters, marks and numbers are consecutive
-  return category >= UTF8PROC_CATEGORY_LU && category <= UTF8PROC_CATEGORY_NO;
+bool has_category(char32_t point, std::uint32_t categories) {
+  return (U_GET_GC_MASK(static_cast<UChar32>(point)) & categories) != 0;
 }
 
-using replacements = std::initializer_list<std::pair<std::string_view, std::string_view>>;
-std::string replace_letters(std::string word, replacements pairs) {
-  for (const auto& [letter, spelling] : pairs)
-    for (auto at = word.find(letter); at != std::string::npos; at = word.find(letter, at))
-      word.replace(at, letter.size(), spelling);
-  return word;
+bool begins_word(char32_t point) {
+  if (point >= 0x80) return has_category(point, U_GC_L_MASK | U_GC_N_MASK);
+  return ((point | 0x20) >= 'a' && (point | 0x20) <= 'z') || (point >= '0' && point <= '9');
 }
 
-std::string fold(const std::string& lower_case) {
-  if (std::all_of(lower_case.begin(), lower_case.end(), is_small_letter)) return lower_case;
-  constexpr int options =
-      UTF8PROC_CASEFOLD | UTF8PROC_COMPAT | UTF8PROC_DECOMPOSE | UTF8PROC_STRIPMARK;
-  utf8proc_uint8_t* mapped = nullptr;
-  const auto size = utf8proc_map(bytes_of(lower_case), std::ssize(lower_case), &mapped,
-                                 static_cast<utf8proc_option_t>(options));
-  auto folded = size > 0 ? std::string(mapped, mapped + size) : lower_case;
-  std::free(mapped);
-  return replace_letters(std::move(folded), {{"œ", "oe"}, {"æ", "ae"}, {"ø", "o"}});
+bool continues_word(char32_t point) {
+  return begins_word(point) ||
+         (point >= 0x80 && (point == soft_hyphen || has_category(point, U_GC_M_MASK)));
 }
 
-std::string stem_of(std::string_view folded, listing::language language) {
-  // A stemmer has state, so each thread needs its own.
-  thread_local std::array<std::shared_ptr<sb_stemmer>, enum_values<listing::language>.size()> all;
-  auto& stemmer = all[static_cast<std::size_t>(language)];
-  if (!stemmer)
-    stemmer.reset(sb_stemmer_new(std::string{name_of(language)}.c_str(), "UTF_8"),
-                  sb_stemmer_delete);
-  check(stemmer != nullptr, "libstemmer has all languages of listings");
-  const auto* begin =
-      sb_stemmer_stem(stemmer.get(), bytes_of(folded), static_cast<int>(folded.size()));
-  check(begin != nullptr, "libstemmer has enough memory");
-  std::string stem(begin, begin + sb_stemmer_length(stemmer.get()));
-  // Snowball keeps the plural of "vélos", "Autos" and "bijoux".
-  const bool has_plural = stem.size() > 3 && (stem.back() == 's' || stem.back() == 'x') &&
-                          stem.find_last_of("aeiouy") == stem.size() - 2;
-  if (has_plural) stem.pop_back();
-  return stem;
+UScriptCode script_of(UChar32 point) {
+  UErrorCode status = U_ZERO_ERROR;
+  return uscript_getScript(point, &status);
 }
 
-/// A typo is a wrong, missing or additional letter, or two swapped letters.
-bool is_within_typos(std::string_view a, std::string_view b, std::size_t typos) {
-  if (a.size() > b.size() + typos || b.size() > a.size() + typos) return false;
-  const auto same = std::mismatch(a.begin(), a.end(), b.begin(), b.end()).first - a.begin();
-  a.remove_prefix(same);
-  b.remove_prefix(same);
-  if (a.empty() || b.empty()) return true;
-  if (typos == 0) return false;
-  const auto skip = [&](std::size_t of_a, std::size_t of_b) {
-    return is_within_typos(a.substr(of_a), b.substr(of_b), typos - 1);
-  };
-  const bool is_swapped = a.size() > 1 && b.size() > 1 && a[0] == b[1] && a[1] == b[0];
-  return skip(1, 1) || skip(1, 0) || skip(0, 1) || (is_swapped && skip(2, 2));
+/// Appends the words that ICU finds in a run of letters.
+void break_run(std::string_view run, std::vector<std::string_view>& words) {
+  UErrorCode status = U_ZERO_ERROR;
+  // An iterator has state, so each thread needs its own.
+  thread_local const std::unique_ptr<icu::BreakIterator> breaks{
+      icu::BreakIterator::createWordInstance(icu::Locale::getRoot(), status)};
+  const icu::LocalUTextPointer text{utext_openUTF8(nullptr, run.data(), std::ssize(run), &status)};
+  check(breaks != nullptr && U_SUCCESS(status), "ICU has its rules for words");
+  breaks->setText(text.getAlias(), status);
+  for (auto begin = breaks->first(), end = breaks->next(); end != icu::BreakIterator::DONE;
+       begin = end, end = breaks->next())
+    words.push_back(utf8_prefix(run.substr(begin, end - begin), word_bytes_max));
+}
+
+/// In these scripts, people often leave the marks out.
+bool has_optional_marks(UScriptCode script) {
+  return script == USCRIPT_LATIN || script == USCRIPT_GREEK || script == USCRIPT_CYRILLIC ||
+         script == USCRIPT_HEBREW || script == USCRIPT_ARABIC;
+}
+
+/// Replaces the Latin letters that have no decomposition, such as ł, ø and æ.
+void spell_in_ascii(icu::UnicodeString& text) {
+  UErrorCode status = U_ZERO_ERROR;
+  thread_local const std::unique_ptr<icu::Transliterator> to_ascii{
+      icu::Transliterator::createInstance("Latin-ASCII", UTRANS_FORWARD, status)};
+  check(to_ascii != nullptr, "ICU has the transliterator Latin-ASCII");
+  to_ascii->transliterate(text);
 }
 
 }  // namespace
@@ -96,47 +94,117 @@ std::vector<std::string_view> split_words(std::string_view text, std::size_t wor
   words.reserve(std::min(words_max, text.size() / 4));
   for (std::size_t at = 0; at < text.size() && words.size() < words_max;) {
     const auto begin = at;
-    auto end = at;
-    while (at < text.size() && is_part_of_word(take_code_point(text, at))) end = at;
-    if (end > begin) words.push_back(utf8_prefix(text.substr(begin, end - begin), word_bytes_max));
+    const auto first = take_code_point(text, at);
+    if (!begins_word(first)) {
+      if (is_emoji(first)) words.push_back(text.substr(begin, at - begin));
+      continue;
+    }
+    bool needs_dictionary = is_written_without_spaces(first);
+    for (auto next = at; next < text.size(); at = next) {
+      const auto point = take_code_point(text, next);
+      if (!continues_word(point)) break;
+      needs_dictionary = needs_dictionary || is_written_without_spaces(point);
+    }
+    const auto run = text.substr(begin, at - begin);
+    if (needs_dictionary) break_run(run, words);
+    else words.push_back(utf8_prefix(run, word_bytes_max));
   }
+  words.resize(std::min(words_max, words.size()));
+  return words;
+}
+
+std::vector<std::string_view> split_at_digits(std::string_view word) {
+  std::vector<std::string_view> parts;
+  std::size_t begin = 0;
+  bool was_digit = false;
+  for (std::size_t at = 0; at < word.size();) {
+    const auto end = at;
+    const bool is_now_digit = is_digit(take_code_point(word, at));
+    if (end > 0 && is_now_digit != was_digit) {
+      parts.push_back(word.substr(begin, end - begin));
+      begin = end;
+    }
+    was_digit = is_now_digit;
+  }
+  if (begin > 0) parts.push_back(word.substr(begin));
+  return parts;
+}
+
+std::vector<std::string_view> split_title(std::string_view title) {
+  std::vector<std::string_view> words;
+  for (const auto word : split_words(title, title_words_max)) {
+    const auto parts = split_at_digits(word);
+    if (parts.empty()) words.push_back(word);
+    words.insert(words.end(), parts.begin(), parts.end());
+  }
+  words.resize(std::min(title_words_max, words.size()));
   return words;
 }
 
 std::string to_lower_case(std::string_view word) {
-  if (std::all_of(word.begin(), word.end(), is_small_letter)) return std::string{word};
   std::string lower;
   for (std::size_t at = 0; at < word.size();) {
-    std::array<utf8proc_uint8_t, 4> bytes{};
-    const auto size =
-        utf8proc_encode_char(utf8proc_tolower(take_code_point(word, at)), bytes.data());
-    lower.append(reinterpret_cast<const char*>(bytes.data()), size);
+    const auto point = take_code_point(word, at);
+    if (point < 0x80) {
+      lower += ascii_lower_case(static_cast<char>(point));
+      continue;
+    }
+    std::array<char, U8_MAX_LENGTH> bytes{};
+    std::size_t size = 0;
+    const auto small = u_tolower(static_cast<UChar32>(point));
+    U8_APPEND_UNSAFE(bytes, size, small);
+    lower.append(bytes.data(), size);
   }
   return lower;
 }
 
-std::vector<std::string> terms_of(std::string_view word,
-                                  std::optional<listing::language> language) {
-  std::vector<std::string> terms;
-  const auto add = [&](std::string term) {
-    if (std::find(terms.begin(), terms.end(), term) == terms.end())
-      terms.push_back(std::move(term));
-  };
-  const auto lower = to_lower_case(word);
-  add(fold(lower));
-  add(fold(replace_letters(lower, {{"ä", "ae"}, {"ö", "oe"}, {"ü", "ue"}})));
-  for (std::size_t i = 0, spellings = terms.size(); i < spellings; ++i)
-    for (const auto each : enum_values<listing::language>)
-      if (language.value_or(each) == each) add(stem_of(terms[i], each));
-  return terms;
+std::string fold(std::string_view text) {
+  if (is_ascii(text)) return to_lower_case(text);
+  UErrorCode status = U_ZERO_ERROR;
+  const auto* folding = icu::Normalizer2::getInstance(nullptr, "nfkc_cf", UNORM2_DECOMPOSE, status);
+  const auto* composition = icu::Normalizer2::getNFCInstance(status);
+  check(U_SUCCESS(status), "ICU has its tables for normalisation");
+  const auto decomposed = folding->normalize(icu::UnicodeString::fromUTF8(text), status);
+  icu::UnicodeString kept;
+  bool has_special_latin = false;
+  auto script = USCRIPT_COMMON;
+  for (std::int32_t at = 0; at < decomposed.length(); at = decomposed.moveIndex32(at, 1)) {
+    const auto point = decomposed.char32At(at);
+    if (u_charType(point) != U_NON_SPACING_MARK) {
+      script = script_of(point);
+      has_special_latin = has_special_latin || (script == USCRIPT_LATIN && point >= 0x80);
+    } else if (has_optional_marks(script)) {
+      continue;
+    }
+    kept.append(point);
+  }
+  if (has_special_latin) spell_in_ascii(kept);
+  std::string folded;
+  composition->normalize(kept, status).toUTF8String(folded);
+  // Folding removes invisible letters, but a word never becomes empty.
+  return to_lower_case(folded.empty() ? text : folded);
 }
 
-bool approximates(std::string_view typed, std::string_view term) {
-  if (typed.size() < 3 || !term.starts_with(typed.front())) return false;
-  if (term.starts_with(typed)) return true;
-  // Another digit is another size or model, not a typo.
-  return typed.size() >= 4 && is_within_typos(typed, term, typed.size() >= 8 ? 2 : 1) &&
-         std::all_of(typed.begin(), typed.end(), is_small_letter);
+std::u32string code_points_of(std::string_view text) {
+  std::u32string points;
+  for (std::size_t at = 0; at < text.size();) points += take_code_point(text, at);
+  return points;
+}
+
+bool is_digit(char32_t point) {
+  return point < 0x80 ? point >= '0' && point <= '9' : has_category(point, U_GC_ND_MASK);
+}
+
+bool is_emoji(char32_t point) {
+  return point >= 0x80 &&
+         u_hasBinaryProperty(static_cast<UChar32>(point), UCHAR_EMOJI_PRESENTATION) != 0;
+}
+
+bool is_written_without_spaces(char32_t point) {
+  constexpr char32_t first_of_thai = 0x0E00;  // no earlier script is such a one
+  if (point < first_of_thai) return false;
+  const auto script = script_of(static_cast<UChar32>(point));
+  return uscript_breaksBetweenLetters(script) != 0;
 }
 
 }  // namespace resalehub::search

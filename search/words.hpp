@@ -1,32 +1,45 @@
 #pragma once
-/// Splits texts into words and derives the terms by which words are compared. Listings and queries
-/// go through the same functions, so accents and case are ignored in both directions. Pure
-/// functions of valid UTF-8, any thread.
+/// Splits texts into words and folds them, with ICU. Listings and queries go through the same
+/// functions, so accents and case are ignored in both directions. Pure functions of valid UTF-8,
+/// any thread.
 
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
-
-#include "actors/catalog/listing.hpp"
 
 namespace resalehub::search {
 
 inline constexpr std::size_t word_bytes_max = 60;
 inline constexpr std::size_t text_words_max = 1000;
+inline constexpr std::size_t title_words_max = 64;
 inline constexpr std::size_t query_words_max = 10;
 
-/// Returns the first `words_max` runs of letters and digits, each cut to `word_bytes_max`.
+/// Returns the first `words_max` words, each cut to `word_bytes_max`. A word is a run of letters
+/// and digits, or an emoji. ICU's dictionaries divide the runs of scripts without spaces.
 std::vector<std::string_view> split_words(std::string_view text,
                                           std::size_t words_max = text_words_max);
+/// Divides a word wherever a letter and a digit meet: "iPhone13" gives "iPhone" and "13". Returns
+/// nothing if the word has no such place.
+std::vector<std::string_view> split_at_digits(std::string_view word);
+/// Returns the first `title_words_max` words of a title, after dividing each at its digits.
+std::vector<std::string_view> split_title(std::string_view title);
+/// Calls `visit` with each word by which a text is found: its words, and their parts beside digits.
+void for_each_indexed_word(std::string_view text, const auto& visit) {
+  for (const auto word : split_words(text)) {
+    visit(word);
+    for (const auto part : split_at_digits(word)) visit(part);
+  }
+}
+
 std::string to_lower_case(std::string_view word);
+/// Returns the text in lower case, without accents, ligatures and other variants of its letters:
+/// "Łóżko" gives "lozko". Scripts whose marks are vowels keep them.
+std::string fold(std::string_view text);
 
-/// Returns the folded word (lower case, no accents or ligatures), followed by its other spellings
-/// and stems. Without a language, it returns the stems in all languages.
-std::vector<std::string> terms_of(std::string_view word, std::optional<listing::language> language);
-
-/// Returns true if the folded word `typed` may be meant as `term`: it is the beginning (from three
-/// letters), or has one typo (from four) or two (from eight). The first letter must be right.
-bool approximates(std::string_view typed, std::string_view term);
+std::u32string code_points_of(std::string_view text);
+bool is_digit(char32_t point);
+bool is_emoji(char32_t point);
+/// Returns true for the letters of Chinese, Japanese, Thai and their like.
+bool is_written_without_spaces(char32_t point);
 
 }  // namespace resalehub::search

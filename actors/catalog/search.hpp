@@ -77,15 +77,18 @@ struct criteria {
 RESALEHUB_DESCRIBE(criteria, q, category, condition, seller_id, currency, price_min, price_max,
                    near, radius_km, fields)
 
+/// No listing matches in two of the modes `exact`, `approximate` and `partial`. A search shows
+/// their hits in this order.
 enum class word_mode {
-  exact,        ///< a listing has all words, or words with the same stems
-  approximate,  ///< also with typos, or as the beginning of longer words
+  exact,        ///< a listing has all words, in any form or as synonyms
+  approximate,  ///< it has all words, but one only with a typo or as a part of a longer word
   optional,     ///< the words only rank the listings
   complete,     ///< the results are `completions` of the last word instead of hits
+  partial,      ///< it has most of the words; needs `has_partial_matches`
 };
 BOOST_DEFINE_ENUM_CLASS(sort_order, relevance, last_published, last_created, cheapest, dearest,
                         nearest)
-BOOST_DESCRIBE_ENUM(word_mode, exact, approximate, optional, complete)
+BOOST_DESCRIBE_ENUM(word_mode, exact, approximate, optional, complete, partial)
 
 struct request {
   search::criteria criteria = {};
@@ -103,10 +106,12 @@ struct request {
   /// False for a node of format 6, which reads the `json` of a hit instead of its `view`.
   bool reads_views = false;
   std::vector<std::string> counted_fields = {};  ///< the ids for `facets.fields`
+  /// One for each word of the query, from `weights_of`. Without them, all words weigh the same.
+  std::vector<std::uint8_t> word_weights = {};
 };
 RESALEHUB_DESCRIBE(request, criteria, published_after, published_until, except_seller, words, sort,
                    after, limit, with_counts, with_json, min_commits, auction_seed, reads_views,
-                   counted_fields)
+                   counted_fields, word_weights)
 
 // -- results --------------------------------------------------------------------------------------
 
@@ -114,6 +119,9 @@ struct snippet_part {
   std::string text;
   bool highlighted;
 };
+/// How a hit has the words of the query; see `word_mode`.
+BOOST_DEFINE_ENUM_CLASS(match_kind, exact, approximate, partial)
+
 /// A hit as clients see it.
 struct hit_view {
   search::card card;
@@ -124,10 +132,11 @@ struct hit_view {
   std::optional<std::string> ad_token = {};
   money buyer_price = {};  ///< `show_by_settings` fills in this and the next member
   market::way_to_sell way_to_sell = market::way_to_sell::buy;
+  match_kind match = match_kind::exact;
 };
 RESALEHUB_DESCRIBE(snippet_part, text, highlighted)
 RESALEHUB_DESCRIBE(hit_view, card, seller, snippet, distance_m, sponsored, ad_token, buyer_price,
-                   way_to_sell)
+                   way_to_sell, match)
 
 void show_by_settings(hit_view& hit, const market::active_settings& settings);
 
@@ -168,10 +177,13 @@ struct results {
   /// The counts of numbers on one node, at most one more than `counted_numbers_max` for a field.
   /// `merge_results` moves them into `facets.fields`.
   counts_by_field field_numbers = {};
+  /// Estimates that ignore the filters: how many listings have each word, and how many there are.
+  std::vector<std::uint64_t> word_counts = {};
+  std::uint64_t listing_count = 0;
 };
 RESALEHUB_DESCRIBE(hit, key, id, view, json)
 RESALEHUB_DESCRIBE(facet_counts, category, condition, fields)
 RESALEHUB_DESCRIBE(results, hits, has_more, total, facets, completions, index_seq, bids,
-                   field_numbers)
+                   field_numbers, word_counts, listing_count)
 
 }  // namespace resalehub::search

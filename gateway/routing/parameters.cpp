@@ -130,9 +130,9 @@ result<parameters> read_parameters(std::string_view query, const parameter_specs
     query.remove_prefix(end == std::string_view::npos ? query.size() : end + 1);
     const auto equals = pair.find('=');
     const auto name = percent_decode(pair.substr(0, equals), url_part::query);
-    const auto value = equals == std::string_view::npos
-                           ? std::optional<std::string>{""}
-                           : percent_decode(pair.substr(equals + 1), url_part::query);
+    auto value = equals == std::string_view::npos
+                     ? std::optional<std::string>{""}
+                     : percent_decode(pair.substr(equals + 1), url_part::query);
     if (!name || !value)
       return problem{code::malformed_request, "The query is not percent-encoded UTF-8."};
     const auto row = std::find_if(rows.begin(), rows.end(),
@@ -145,6 +145,9 @@ result<parameters> read_parameters(std::string_view query, const parameter_specs
     if (out.text_values(*name).size() >= row->times_max) return repetition_problem(*row);
     // An empty parameter counts as missing, because HTML forms also send their empty fields.
     if (value->empty()) continue;
+    if (row->takes_line_breaks)
+      std::ranges::replace_if(
+          *value, [](char c) { return c >= '\t' && c <= '\r'; }, ' ');
     TRY_VOID(check_parameter(*row, *value));
     out.given_.emplace_back(*name, *value);
   }

@@ -32,7 +32,8 @@ struct parameter_spec {
   std::int64_t high = 0;
   std::string_view default_value{};  ///< value used if the request does not have the parameter
   std::size_t word_bytes_max = 200;
-  std::size_t times_max = 1;  ///< how often a request may have the parameter
+  std::size_t times_max = 1;       ///< how often a request may have the parameter
+  bool takes_line_breaks = false;  ///< for pasted text: tabs and line ends become spaces
 };
 using parameter_specs = std::vector<parameter_spec>;
 

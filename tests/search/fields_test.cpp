@@ -8,6 +8,7 @@
 #include "search/offered_filters.hpp"
 #include "tests/support/field_samples.hpp"
 #include "tests/support/search_samples.hpp"
+#include "tests/support/search_scan.hpp"
 
 namespace resalehub::search {
 namespace {
@@ -59,7 +60,7 @@ struct listings_with_fields {
     std::vector<listed_row> parts;
     for (const auto& partitions : {partition_list{0, 2}, partition_list{1}})
       parts.push_back({.value = packed(index.search(wanted, partitions, {}))});
-    auto found = *merge_results(parts, wanted.limit);
+    auto found = testing::without_estimates(*merge_results(parts, wanted.limit));
     const auto scanned = testing::scan_documents(all, wanted, settings.get());
     CAPTURE(to_json(wanted.criteria));
     REQUIRE(found.facets.fields == scanned.facets.fields);

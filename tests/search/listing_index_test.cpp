@@ -4,6 +4,7 @@
 
 #include "search/client.hpp"
 #include "tests/support/search_samples.hpp"
+#include "tests/support/search_scan.hpp"
 
 namespace resalehub::search {
 namespace {
@@ -13,13 +14,13 @@ document with_texts(const std::string& title, std::string description = {}) {
           .description = std::move(description)};
 }
 
-/// Also checks that the index and the matcher agree.
+/// Also checks that the index and a scan agree.
 bool finds(request wanted, const document& listing) {
   listing_index index;
   index.put(0, listing);
   wanted.with_json = false;
   const bool is_found = index.search(wanted, {0}, {}).total == 1;
-  CHECK(is_found == matcher{wanted}.score(listing).has_value());
+  CHECK(is_found == (testing::scan_documents({{listing.card.id, listing}}, wanted).total == 1));
   return is_found;
 }
 
@@ -84,7 +85,7 @@ TEST_CASE("one typo is allowed from four letters, and two from eight") {
 }
 
 TEST_CASE("a word counts more in the title than in the description, and more than its stem") {
-  const matcher lamp{{.criteria = {.q = "lamp"}}};
+  testing::word_scan lamp{{.criteria = {.q = "lamp"}}};
   CHECK(lamp.score(with_texts("Lamp")) > lamp.score(with_texts("Lamps")));
   CHECK(lamp.score(with_texts("Lamps")) > lamp.score(with_texts("Desk", "lamp lamp lamp")));
 }
@@ -106,11 +107,16 @@ TEST_CASE("filters have exact bounds") {
 TEST_CASE("a snippet marks the matches and does not split characters") {
   const auto snippet_of = [](const document& listing) {
     std::string text;
-    for (const auto& part : matcher{{.criteria = {.q = "velo"}}}.make_view(listing).snippet)
+    listing_index index;
+    index.put(0, listing);
+    const auto found = index.search({.criteria = {.q = "velo"}, .reads_views = true}, {0},
+                                    [&](auto, auto) { return listing; });
+    for (const auto& part : found.hits.at(0).view->snippet)
       text += part.highlighted ? '[' + part.text + ']' : part.text;
     return text;
   };
   CHECK(snippet_of(with_texts("Vélo", "(Deux vélos, un VELO.)")) == "(Deux [vélos], un [VELO].)");
+  CHECK(snippet_of(with_texts("Mon Vélo26")) == "Mon [Vélo26]");
   CHECK(snippet_of(with_texts("Un vélo", "Rouge")) == "Un [vélo]");
   const std::string dots(151, '.');
   CHECK(snippet_of(with_texts("x", "a" + dots + "un vélo" + dots + "é")) ==
@@ -136,7 +142,7 @@ TEST_CASE("words are found while they wait to be renumbered, and after they were
   const auto numbered = [](int number) {
     std::string description;  // more words than the changes renumber
     for (int i = 0; i < 100; ++i) description += std::to_string(1000 * number + i) + "é ";
-    return with_texts("Vélo" + std::to_string(number), description);
+    return with_texts("Vélo" + std::string(1, static_cast<char>('a' + number)), description);
   };
   listing_index index;
   for (int round = 0; round < 2; ++round) {
@@ -175,7 +181,7 @@ TEST_CASE("merged pages equal a scan while listings change") {
     wanted.with_json = false;
     for (const auto& partitions : {partition_list{0, 2}, partition_list{1}})
       parts.push_back({.value = packed(index.search(wanted, partitions, {}))});
-    const auto found = *merge_results(parts, wanted.limit);
+    const auto found = testing::without_estimates(*merge_results(parts, wanted.limit));
     REQUIRE(found == testing::scan_documents(all, wanted));
     for (int change = 0; change < 10; ++change) {
       const auto one = samples.next_document(samples.below(listings));

@@ -1,15 +1,12 @@
 #pragma once
-/// Generated listings and searches, and the scan with which tests compare the search index. Equal
-/// seeds give equal samples. The benchmarks use them too.
+/// Generated listings and searches. Equal seeds give equal samples. The benchmarks use them too.
 
 #include <algorithm>
 #include <cmath>
-#include <map>
 #include <random>
 #include <utility>
 
-#include "actors/entity/row_key.hpp"
-#include "search/matcher.hpp"
+#include "search/lexicon.hpp"
 #include "search/words.hpp"
 
 namespace resalehub::testing {
@@ -54,14 +51,26 @@ class search_samples {
 
   /// Returns any kind of search, with words and filters that often fit this listing.
   search::request next_request(const search::card& like) {
-    search::request made{.words = static_cast<search::word_mode>(below(3)),
+    using enum search::word_mode;
+    search::request made{.words = std::array{exact, approximate, optional, partial}[below(4)],
                          .sort = static_cast<search::sort_order>(below(6)),
                          .limit = static_cast<std::uint32_t>(1 + below(40)),
                          .with_counts = below(4) > 0,
                          .with_json = false};
     auto& only = made.criteria;
     if (below(4) > 0) only.q = next_query(like.title);
-    if (only.q && made.words == search::word_mode::approximate) only.q->value += 'a';
+    if (only.q && made.words == approximate) only.q->value += 'a';
+    if (only.q && made.words == partial) {
+      only.q->value += ' ' + next_text(below(4), 1 + below(2));
+      for (auto left = search::split_query(only.q->value).size(); left > 0; --left)
+        made.word_weights.push_back(static_cast<std::uint8_t>(below(60)));
+    }
+    // Two words as one, or one word as two.
+    if (const auto space = only.q ? only.q->value.find(' ') : 0;
+        made.words == exact && only.q && below(3) == 0) {
+      if (space != std::string::npos) only.q->value.erase(space, 1);
+      else only.q->value.insert(1, " ");
+    }
     if (below(4) == 0) only.category = categories[below(categories.size())];
     if (below(4) == 0) only.condition = like.condition;
     if (below(8) == 0) only.seller_id = like.seller_id;
@@ -99,58 +108,5 @@ class search_samples {
   std::mt19937_64 random_;
   std::size_t vocabulary_;
 };
-
-using documents_by_id = std::map<listing_id, search::document>;
-
-/// Counts each field of the listing whose other fields pass their filters.
-inline void count_fields(const search::card& listing, const search::request& wanted,
-                         const std::vector<std::string>& failed_fields, search::results& found) {
-  const auto& values = search::fields_of(listing);
-  for (const auto& id : wanted.counted_fields) {
-    if (!values.contains(id) || std::ranges::count(failed_fields, id) < std::ssize(failed_fields))
-      continue;
-    for (const auto& value : search::facet_values_of(values.at(id))) {
-      ++found.facets.fields[id][search::facet_text(value)];
-      if (std::holds_alternative<market::field_number>(value))
-        ++found.field_numbers[id][search::facet_text(value)];
-    }
-  }
-}
-
-/// Answers a search without an index.
-inline search::results scan_documents(const documents_by_id& all, const search::request& wanted,
-                                      const market::active_settings* settings = nullptr) {
-  const auto field_filters = search::matcher{wanted}.field_filters();
-  auto without_fields = wanted;
-  without_fields.criteria.fields.reset();
-  const search::matcher matcher{without_fields};
-  search::results found;
-  if (wanted.with_counts)
-    for (const auto& id : wanted.counted_fields) found.facets.fields[id] = {};
-  for (const auto& [id, one] : all) {
-    const auto score = matcher.score(one, settings);
-    if (!score) continue;
-    std::vector<std::string> failed_fields;
-    for (const auto& filter : field_filters)
-      if (!filter.accepts(search::fields_of(one.card))) failed_fields.push_back(filter.field);
-    if (wanted.with_counts) count_fields(one.card, wanted, failed_fields, found);
-    if (!failed_fields.empty()) continue;
-    const auto rank = matcher.rank(search::attributes_of(one.card, one.created_at), *score);
-    const auto key = row_key::ascending(rank) + row_key::of_id(id);
-    if (key > wanted.after) found.hits.push_back({.key = key, .id = id});
-    if (!wanted.with_counts) continue;
-    ++found.total;
-    ++found.facets.condition[std::string{name_of(one.card.condition)}];
-    const auto path = one.card.category + '.';
-    for (auto dot = path.find('.'); dot != std::string::npos; dot = path.find('.', dot + 1))
-      ++found.facets.category[path.substr(0, dot)];
-  }
-  for (const auto& [id, numbers] : std::exchange(found.field_numbers, {}))
-    if (numbers.size() > search::counted_numbers_max) found.facets.fields.erase(id);
-  std::ranges::sort(found.hits, {}, &search::hit::key);
-  found.has_more = found.hits.size() > wanted.limit;
-  if (found.has_more) found.hits.resize(wanted.limit);
-  return found;
-}
 
 }  // namespace resalehub::testing

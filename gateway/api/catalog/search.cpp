@@ -1,5 +1,8 @@
 #include "gateway/api/catalog/listing_search.hpp"
+#include "gateway/api/catalog/search_page.hpp"
 #include "gateway/api/catalog/sponsored_hits.hpp"
+#include "gateway/api/catalog/widening_search.hpp"
+#include "gateway/api/search_aids/missed_search_counter.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
 #include "search/client.hpp"
@@ -10,17 +13,6 @@
 namespace resalehub {
 namespace {
 
-struct search_summary {
-  std::optional<std::uint64_t> total;
-  std::optional<search::facet_counts> facets;
-  bool approximate;
-  std::uint64_t index_seq;
-};
-struct search_page {
-  std::vector<search::hit_view> hits;
-  page_position page;
-  search_summary summary;
-};
 struct similar_listings {
   std::vector<search::hit_view> hits;
   page_position page;
@@ -28,8 +20,6 @@ struct similar_listings {
 struct search_suggestions {
   std::vector<std::string> suggestions;
 };
-RESALEHUB_DESCRIBE_GROUP(search_summary, total, facets, approximate, index_seq)
-RESALEHUB_DESCRIBE(search_page, hits, page, summary)
 RESALEHUB_DESCRIBE(similar_listings, hits, page)
 RESALEHUB_DESCRIBE(search_suggestions, suggestions)
 
@@ -40,40 +30,44 @@ std::vector<search::hit_view> views_of_hits(std::vector<search::hit> hits) {
   return views;
 }
 
-/// A cursor begins with the word mode of the first page, so that all pages have the same matches.
+/// Tells the owner about words that no listing has together. A filter may be the cause instead.
+void count_if_missed(const request_context& context, const search::criteria& criteria,
+                     std::optional<search::match_kind> best) {
+  if (criteria.q && criteria == search::criteria{.q = criteria.q} &&
+      best.value_or(search::match_kind::partial) == search::match_kind::partial)
+    count_missed_search(context.services(), criteria.q->value);
+}
+
 handler_result search_listings(request_context& context) {
   CO_TRY(wanted, read_search_request(context));
   CO_TRY(page, page_request_of(context));
-  if (page.after) {
-    wanted.words = static_cast<search::word_mode>(page.after->front());
-    wanted.after = page.after->substr(1);
-  }
-  wanted.with_counts = context.query_parameters.text_value("facets") == "true";
+  const auto& given = context.query_parameters;
+  wanted.with_counts = given.text_value("facets") == "true";
   const auto settings = context.services().settings();
   if (wanted.with_counts)
     wanted.counted_fields = search::fields_to_count(wanted.criteria, *settings);
-  if (!page.after && context.query_parameters.text_value("sponsored") == "true")
+  if (!page.after && given.text_value("sponsored") == "true")
     wanted.auction_seed = context.services().ports.entropy.next();
-  auto found = co_await run_search(context.loop, wanted, context.deadline, &context.age);
-  if (found && found->hits.empty() && wanted.criteria.q && !page.after) {
-    wanted.words = search::word_mode::approximate;
-    found = co_await run_search(context.loop, wanted, context.deadline, &context.age);
-  }
-  if (!found) co_return std::move(found).problem();
-  std::string last_key;
-  if (found->has_more) last_key = static_cast<char>(wanted.words) + found->hits.back().key;
-  if (wanted.auction_seed) insert_sponsored_hits(context, *wanted.auction_seed, *found);
+  const auto widest =
+      *enum_from_name<search::match_kind>(given.text_value("match").value_or("partial"));
+  CO_TRY(all, co_await run_widening_search(context, wanted, page.after, widest));
+  if (!page.after && widest != search::match_kind::exact)
+    count_if_missed(context, wanted.criteria, all.best);
+  auto& found = all.found;
+  if (wanted.auction_seed) insert_sponsored_hits(context, *wanted.auction_seed, found);
   search_summary summary{.total = {},
                          .facets = {},
-                         .approximate = wanted.words == search::word_mode::approximate,
-                         .index_seq = found->index_seq};
+                         .approximate = wanted.criteria.q && widest != search::match_kind::exact &&
+                                        all.best != search::match_kind::exact,
+                         .index_seq = found.index_seq,
+                         .match = all.best};
   if (wanted.with_counts) {
-    summary.total = found->total;
-    search::remove_unknown_values(found->facets.fields, wanted.criteria, *settings);
-    summary.facets = std::move(found->facets);
+    summary.total = found.total;
+    search::remove_unknown_values(found.facets.fields, wanted.criteria, *settings);
+    summary.facets = std::move(found.facets);
   }
-  search_page shown{views_of_hits(std::move(found->hits)), {}, std::move(summary)};
-  co_return page_response(context, std::move(shown), last_key);
+  search_page shown{views_of_hits(std::move(found.hits)), {}, std::move(summary)};
+  co_return page_response(context, std::move(shown), all.next_position);
 }
 
 handler_result suggest_searches(request_context& context) {
@@ -146,18 +140,27 @@ api_resource search_routes() {
         "facets": {"category": {"bikes": 1, "bikes.city": 1}, "condition": {"good": 1},
                    "fields": {"brand": {"trek": 1}, "frame-height": {"54.5": 1}}},
         "fields": {"brand": "trek", "frame-height": 54.5}, "reserved": false,
-        "suggestions": ["city bicycle"], "differences": [], "sponsored": false, "ad_token": null
+        "suggestions": ["city bicycle"], "differences": [], "sponsored": false, "ad_token": null,
+        "match": "exact"
       })",
       .routes = {
           {.at = {get, "/v1/search"},
            .summary = "Searches the published listings.",
            .description =
-               "A listing must have all words in its title, description or fields, in any form of "
-               "the word. If none has, typos and beginnings of words count too, and "
-               "`approximate` is true.",
+               "Listings with all words come first: in title, description, fields, place or "
+               "category, in any form or as synonyms. Then follow those that have a word only with "
+               "a typo or inside a longer word, then those with most of the words. The `match` of "
+               "a hit tells which it is. `total` and `facets` count the hits that match like the "
+               "first one; `approximate` is true if no hit is exact.",
            .caller = access::optional_sign_in,
            .parameters = search_filter_parameters(
-               {{.name = "q", .description = "Up to ten words. Case and accents do not matter."},
+               {{.name = "q",
+                 .description = "Up to ten words. Case and accents do not matter.",
+                 .takes_line_breaks = true},
+                {.name = "match",
+                 .kind = parameter_kind::choice,
+                 .description = "The loosest kind of hit to return. Without it, all kinds.",
+                 .choices = "exact|approximate|partial"},
                 seller_parameter,
                 field_parameter,
                 {.name = "near",
@@ -198,7 +201,9 @@ api_resource search_routes() {
                           "and the filters. The most frequent one is first.",
            .caller = access::anonymous,
            .parameters = search_filter_parameters(
-               {{.name = "q", .description = "The text so far. Its last word needs two letters."},
+               {{.name = "q",
+                 .description = "The text so far. Its last word needs two letters.",
+                 .takes_line_breaks = true},
                 field_parameter,
                 short_limit}),
            .handler = suggest_searches,

@@ -32,11 +32,14 @@ def test_words_facets_distance_suggestions_and_similar_listings(seller):
     seller.sell(title="Zwei Velos", category="bikes.road", condition="new", location=BERLIN)
     seller.sell(title="Pump", category="bikes.parts")
     seller.sell(title="Poster", category="art", description="Shows a <b>vélo</b>.")
-    wait_until(lambda: search(api, q="VELO")["total"] == 3, "the listings are found")
+    wait_until(lambda: search(api, q="VELO")["total"] == 4, "the listings are found")
     page = search(api, q="VELO")
-    assert titles(page) == ["Vélo de ville", "Zwei Velos", "Poster"] and not page["approximate"]
-    assert page["facets"] == {"category": {"art": 1, "bikes": 2, "bikes.city": 1, "bikes.road": 1},
-                              "condition": {"good": 2, "new": 1}, "fields": {}}
+    # The pump has the word in the French name of its category.
+    assert titles(page) == ["Vélo de ville", "Zwei Velos", "Poster", "Pump"]
+    assert not page["approximate"]
+    assert page["facets"] == {
+        "category": {"art": 1, "bikes": 3, "bikes.city": 1, "bikes.parts": 1, "bikes.road": 1},
+        "condition": {"good": 3, "new": 1}, "fields": {}}
     assert page["hits"][0]["seller"] == city["seller"]
     assert page["hits"][2]["snippet"][1] == {"text": "vélo", "highlighted": True}
     assert search(api, q="velo", facets="false")["total"] is None
@@ -59,6 +62,46 @@ def test_a_cursor_keeps_its_typos_while_listings_come_and_go(seller):
     paused = seller.api.post(f"/v1/listings/{made[2]['id']}/pause")
     second = search(seller.api, paused, cursor=first["page"]["next_cursor"], **query)
     assert titles(second) == ["Guitar 4", "Guitar 5"] and not second["page"]["has_more"]
+
+
+def test_approximate_and_partial_hits_follow_the_exact_ones(seller):
+    expected = [("Teak bench", "exact"), ("Old teak garden bench", "exact"),
+                ("Teak benchh", "approximate"), ("Teak tray", "partial"),
+                ("Bench", "partial"), ("Oak bench", "partial"), ("Low pine bench", "partial")]
+    for number, (title, _) in enumerate(expected):
+        seller.sell(title=title, price=euros(10 - number))
+    wait_until(lambda: len(search(seller.api, q="teak bench")["hits"]) == 7, "all are found")
+    for limit in (1, 2, 3, 7):
+        pages = [search(seller.api, q="teak\tbench\r\n", limit=limit)]
+        while cursor := pages[-1]["page"]["next_cursor"]:
+            pages.append(search(seller.api, q="teak\tbench\r\n", limit=limit, cursor=cursor))
+        assert [(hit["title"], hit["match"]) for page in pages for hit in page["hits"]] == expected
+        assert len(pages) == -(-7 // limit)
+        assert {(page["total"], page["match"], page["approximate"]) for page in pages} == {
+            (2, "exact", False)}
+    assert titles(search(seller.api, q="teak bench", sort="price"))[:4] == [
+        "Old teak garden bench", "Teak bench", "Teak benchh", "Low pine bench"]
+    assert len(search(seller.api, q="teak bench", match="exact")["hits"]) == 2
+    assert len(search(seller.api, q="teak bench", match="approximate")["hits"]) == 3
+    widened = search(seller.api, q="xyzzy teak tray", limit=1)
+    assert (titles(widened), widened["total"], widened["match"]) == (["Teak tray"], 4, "partial")
+    nothing = search(seller.api, q="?!")
+    assert (nothing["hits"], nothing["total"], nothing["match"]) == ([], 0, None)
+
+
+def test_a_cursor_keeps_the_weights_of_its_words(seller):
+    for title in ("Zither one", "Zither two", "Banjo one", "Banjo two", "Banjo three"):
+        seller.sell(title=title)
+    query = {"q": "zither banjo", "limit": 1}
+    wait_until(lambda: search(seller.api, **query)["total"] == 5, "the listings are found")
+    first = search(seller.api, **query)
+    assert titles(first) == ["Zither two"]
+    for _ in range(6):
+        seller.sell(title="Zither")
+    wait_until(lambda: search(seller.api, **query)["total"] == 11, "banjos are the rare ones")
+    assert titles(search(seller.api, **query)) == ["Banjo three"]
+    rest = search(seller.api, q=query["q"], cursor=first["page"]["next_cursor"])
+    assert titles(rest) == ["Zither one", "Banjo three", "Banjo two", "Banjo one"]
 
 
 def test_a_hit_has_its_cover_and_leaves_with_its_seller(start_node):

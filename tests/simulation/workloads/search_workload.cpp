@@ -11,6 +11,7 @@
 #include "tests/simulation/workloads/workloads.hpp"
 #include "tests/support/field_samples.hpp"
 #include "tests/support/search_samples.hpp"
+#include "tests/support/search_scan.hpp"
 
 namespace resalehub::simulation {
 namespace {
@@ -119,7 +120,7 @@ class search_workload final : public client_workload {
       auto found = search::merge_results(
           rows_of(1 + query % cluster_.machines(), search::make_scan(wanted)), wanted.limit);
       found->index_seq = 0;
-      if (*found != testing::scan_documents(published, wanted))
+      if (testing::without_estimates(*found) != testing::scan_documents(published, wanted))
         return "a search differs from the scan: " + to_json(wanted.criteria);
     }
     return {};

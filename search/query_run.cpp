@@ -1,0 +1,382 @@
+// Answers the searches of a listing_index.
+
+#include <algorithm>
+#include <numeric>
+#include <queue>
+#include <span>
+
+#include "actors/entity/row_key.hpp"
+#include "actors/market/active_settings.hpp"
+#include "actors/promotion/auction.hpp"
+#include "base/json.hpp"
+#include "search/field_query.hpp"
+#include "search/listing_index.hpp"
+#include "search/word_query.hpp"
+
+namespace resalehub::search {
+
+/// One search. The shortest postings that all matches must be in give the candidates, the words
+/// give them points, and the filters decide.
+class listing_index::query_run {
+ public:
+  query_run(listing_index& index, const request& wanted, std::string_view text,
+            const partition_list& partitions, const std::vector<slot_range>& slots)
+      : index_(index),
+        wanted_(wanted),
+        matcher_(wanted),
+        query_(parse_query(text, index.field_words_.lexicon())),
+        words_(query_, wanted, index.words_, index.titles_, index.entries_.size()),
+        fields_(
+            index.fields_, matcher_.field_filters(),
+            wanted.with_counts ? std::span{wanted.counted_fields} : std::span<const std::string>{}),
+        counts_(index.categories_.size()) {
+    if (!partitions.empty()) wanted_slots_.resize(std::ranges::max(partitions) + 1);
+    for (std::size_t i = 0; i < partitions.size(); ++i)
+      wanted_slots_[partitions[i]] =
+          slots.empty() ? slot_range{.first = 0, .end = slots_max} : slots[i];
+    for (const auto& one : index.categories_)
+      is_wanted_category_.push_back(matcher_.accepts_category(one.id));
+    for (const auto& one : query_.readings)
+      if (one.words.size() == 1) find_in_settings(one);
+    if (const auto id = row_key::id_at_end<listing_id>(wanted.after))
+      after_ = {*row_key::leading_number(wanted.after), *id};
+  }
+
+  results find_hits(const document_reader& read) {
+    const auto candidates = find_candidates();
+    if (wanted_.words == word_mode::partial) collect_partial_matches();
+    else if (candidates) collect_matches(*candidates);
+    else collect_from_all_entries();
+    results found;
+    if (wanted_.words == word_mode::approximate) {
+      found.word_counts = words_.count_words();
+      found.listing_count = index_.entries_.size();
+    }
+    found.has_more = is_page_full();
+    if (found.has_more) best_.pop();
+    for (; !best_.empty(); best_.pop()) found.hits.push_back(make_hit(best_.top(), read));
+    std::reverse(found.hits.begin(), found.hits.end());
+    if (wanted_.with_counts) add_counts(found);
+    if (wanted_.auction_seed && !index_.bids_.empty())
+      for (const auto& bid : rank_bids(candidates)) {
+        auto hit = make_hit({0, bid.listing}, read);
+        found.bids.push_back(
+            {.bid = bid, .view = std::move(hit.view), .json = std::move(hit.json)});
+      }
+    return found;
+  }
+
+  results find_completions(const std::string& folded_prefix) {
+    const auto candidates = find_candidates();
+    std::vector<bool> is_candidate(index_.entries_.size(), !candidates);
+    if (candidates)
+      for (const auto& one : *candidates) is_candidate[one.number] = true;
+    counts all;
+    for (const auto* word : index_.words_.complete(folded_prefix)) {
+      std::uint64_t count = 0;
+      word->titles.for_each([&](std::uint32_t number) {
+        if (is_candidate[number] && passes_filters(number)) ++count;
+      });
+      if (count > 0) all[std::string{word->text()}] += count;
+    }
+    results found;
+    for (auto& word : most_frequent(all, wanted_.limit)) found.completions.insert(std::move(word));
+    return found;
+  }
+
+ private:
+  using position = std::pair<std::uint64_t, listing_id>;  ///< rank and id
+  using counts_by_condition = std::array<std::uint32_t, enum_names<listing::condition>.size()>;
+
+  /// Adds the entries that have the word in a field or in the name of their category.
+  void find_in_settings(const reading& one) {
+    for (const auto& found :
+         index_.field_words_.find(one.words.front(), words_.least_closeness(one), index_.fields_)) {
+      const auto add = [&](const postings& entries) {
+        words_.add_postings(one.covered,
+                            {&entries, points_of(one.from, found.how, text_place::description)});
+      };
+      if (found.entries != nullptr) {
+        add(within_category(*found.entries, found.category));
+        continue;
+      }
+      for (const auto& category : index_.categories_)
+        if (market::is_within_category(category.id, found.category)) add(category.entries);
+    }
+  }
+
+  /// Returns the entries in the category. Others may stay if the search filters them out anyway.
+  const postings& within_category(const postings& entries, std::string_view category) {
+    const auto& searched = wanted_.criteria.category;
+    if (searched && market::is_within_category(searched->value, category)) return entries;
+    auto& is_within = categories_within_[category];
+    if (is_within.empty())
+      for (const auto& one : index_.categories_)
+        is_within.push_back(market::is_within_category(one.id, category));
+    auto& kept = words_.make_postings();
+    entries.for_each([&](std::uint32_t number) {
+      if (is_within[index_.entries_[number].category]) kept.append(number);
+    });
+    return kept;
+  }
+
+  /// Returns the postings of the wanted seller, or else of the wanted categories.
+  std::optional<alternatives> filter_postings() const {
+    if (const auto& seller = wanted_.criteria.seller_id) {
+      const auto found = index_.sellers_.find(*seller);
+      if (found == index_.sellers_.end()) return alternatives{};
+      return alternatives{{.entries = &found->second, .points = 0}};
+    }
+    // Optional words need candidates, too, if only those of all categories.
+    if (!wanted_.criteria.category && wanted_.words != word_mode::optional) return std::nullopt;
+    alternatives lists;
+    for (std::size_t i = 0; i < is_wanted_category_.size(); ++i)
+      if (is_wanted_category_[i])
+        lists.push_back({.entries = &index_.categories_[i].entries, .points = 0});
+    return lists;
+  }
+
+  /// Returns the numbers of the query's words, sorted by `key`.
+  std::vector<std::size_t> words_sorted_by(const auto& key) const {
+    std::vector<std::size_t> order(query_.word_count);
+    std::iota(order.begin(), order.end(), 0);
+    std::ranges::sort(order, {}, key);
+    return order;
+  }
+
+  /// Returns false if the mode or the words rule out that any entry has all words.
+  bool may_have_candidates() const {
+    if (wanted_.words == word_mode::optional) return true;
+    if (wanted_.words == word_mode::partial || query_.finds_nothing) return false;
+    if (wanted_.words != word_mode::approximate) return true;
+    for (std::size_t word = 0; word < query_.word_count; ++word)
+      if (const auto& lists = words_.postings_of(word);
+          !lists.empty() && lists.back().points <= approximate_points_max)
+        return true;
+    return false;
+  }
+
+  /// Returns nothing if every entry is a candidate.
+  std::optional<std::vector<candidate>> find_candidates() {
+    if (!may_have_candidates()) return std::vector<candidate>{};
+    const auto filter = filter_postings();
+    if (!filter && query_.word_count == 0) return std::nullopt;
+    const auto size_of = [&](std::size_t word) { return count_postings(words_.postings_of(word)); };
+    const auto order = words_sorted_by(size_of);
+    const bool needs_words = wanted_.words != word_mode::optional;
+    const bool starts_with_word = needs_words && !order.empty() &&
+                                  (!filter || size_of(order.front()) < count_postings(*filter));
+    auto candidates = starts_with_word
+                          ? words_.take_candidates(words_.postings_of(order.front()), order.front())
+                          : words_.take_candidates(*filter, std::nullopt);
+    for (const auto word : std::span{order}.subspan(starts_with_word ? 1 : 0))
+      words_.add_word(word, needs_words, candidates);
+    if (wanted_.words == word_mode::approximate)
+      std::erase_if(candidates, [](const candidate& one) {
+        return (one.words & candidate::has_approximate_word) == 0;
+      });
+    return candidates;
+  }
+
+  /// Takes the entries of one word after the other, beginning with the heaviest, and the titles
+  /// before the descriptions. An entry of a later word thus lacks the earlier ones. Usually the
+  /// page is soon so good that the long postings of the common words need not be read.
+  void collect_partial_matches() {
+    const auto& scores = words_.scores();
+    const auto order = words_sorted_by([&](std::size_t word) { return -scores.share_of(word); });
+    auto left = query_.all_words();
+    for (auto word = order.begin(); word != order.end() && scores.is_most_of_query(left); ++word) {
+      const std::span later_words{word + 1, order.end()};
+      const auto& lists = words_.postings_of(*word);
+      const auto weaker = std::ranges::find_if(
+          lists, [](const auto& list) { return list.points <= description_points_max; });
+      for (const auto group : {std::span{lists.begin(), weaker}, std::span{weaker, lists.end()}}) {
+        if (group.empty()) continue;
+        auto points_max = scores.share_of(*word) * group.front().points;
+        for (const auto later : later_words)
+          if (const auto& best = words_.postings_of(later); !best.empty())
+            points_max += scores.share_of(later) * best.front().points;
+        // A skipped entry may return with a later word. Its score is then too low, as it is now.
+        if (!can_reach_page(points_max, left)) break;
+        auto candidates = words_.take_candidates(group, *word);
+        for (const auto later : later_words) words_.add_word(later, false, candidates);
+        std::erase_if(candidates, [&](const candidate& one) {
+          const word_set words = one.words & query_.all_words();
+          return words == query_.all_words() || !scores.is_most_of_query(words);
+        });
+        collect_matches(candidates);
+      }
+      left &= static_cast<word_set>(~(1U << *word));
+    }
+  }
+
+  /// Returns false if entries with these points and words affect neither the page nor the counts.
+  bool can_reach_page(int word_points, word_set words) const {
+    if (wanted_.with_counts || wanted_.sort != sort_order::relevance) return true;
+    const auto score_max = word_points + scorer::points_for_brevity(word_points, 0) +
+                           words_.scores().points_for_order_max(words);
+    return *matcher_.rank_by_publication({}, score_max + 1) < page_rank_max_;
+  }
+
+  void collect_from_all_entries() {
+    std::vector<candidate> candidates;
+    for (auto block = index_.latest_in_block_.size(); block-- > 0;) {
+      if (!wanted_.with_counts && is_after_page(block, 0)) continue;
+      candidates.resize(std::min(block_entries, index_.entries_.size() - block * block_entries));
+      auto number = static_cast<std::uint32_t>(block * block_entries + candidates.size());
+      for (auto& one : candidates) one.number = --number;
+      collect_matches(candidates);
+    }
+  }
+
+  /// Returns true if no entry of the block can get onto the page with this score.
+  bool is_after_page(std::size_t block, int score) const {
+    return matcher_.rank_by_publication(index_.latest_in_block_[block], score).value_or(0) >
+           page_rank_max_;
+  }
+
+  bool passes_filters(std::uint32_t number) {
+    return passes_fixed_filters(number) && fields_.accepts(number);
+  }
+
+  /// Checks all filters but those of the fields.
+  [[gnu::always_inline]] bool passes_fixed_filters(std::uint32_t number) const {
+    const auto& one = index_.entries_[number];
+    return !one.is_dead && one.partition < wanted_slots_.size() &&
+           wanted_slots_[one.partition].contains(one.slot) && is_wanted_category_[one.category] &&
+           (!filters_attributes_ || matcher_.accepts(index_.attributes_[number]));
+  }
+
+  void collect_matches(std::span<const candidate> candidates) {
+    constexpr std::size_t prefetch_distance = 32;
+    const bool has_fields = fields_.is_needed();
+    const auto all_words = query_.all_words();
+    for (std::size_t i = 0; i < candidates.size(); ++i) {
+      if (i + prefetch_distance < candidates.size()) {
+        const auto ahead = candidates[i + prefetch_distance].number;
+        __builtin_prefetch(&index_.entries_[ahead]);
+        if (has_fields) fields_.prefetch(ahead);
+      }
+      const auto& found = candidates[i];
+      if (!passes_fixed_filters(found.number)) continue;
+      if (has_fields && !fields_.count(found.number)) continue;
+      const auto& one = index_.entries_[found.number];
+      ++counts_[one.category][one.condition];
+      const auto score =
+          found.word_points + scorer::points_for_brevity(found.word_points, one.title_words);
+      const auto order_max = words_.scores().points_for_order_max(found.words & all_words);
+      if (is_after_page(found.number / block_entries, score + order_max)) continue;
+      const bool needs_order = order_max > 0 && wanted_.sort == sort_order::relevance;
+      offer_for_page(found.number,
+                     needs_order ? score + words_.points_for_order(found.number) : score);
+    }
+  }
+
+  void offer_for_page(std::uint32_t number, int score) {
+    const auto& listing = index_.attributes_[number];
+    const auto rank = matcher_.rank(listing, score);
+    if (rank > page_rank_max_) return;
+    const position at{rank, listing.id};
+    if ((after_ && at <= *after_) || (is_page_full() && at > best_.top())) return;
+    if (is_page_full()) best_.pop();
+    best_.push(at);
+    if (is_page_full()) page_rank_max_ = best_.top().first;
+  }
+
+  /// Returns the best bids for matching listings.
+  std::vector<auction::bid> rank_bids(const std::optional<std::vector<candidate>>& candidates) {
+    std::vector<auction::bid> ranking;
+    const auto offer = [&](std::uint32_t number) {
+      const auto& one = index_.entries_[number];
+      if (one.has_bids && passes_filters(number))
+        auction::add_bid(ranking,
+                         index_.bids_.at({one.partition, index_.attributes_[number].id}).front(),
+                         *wanted_.auction_seed);
+    };
+    if (candidates) {
+      for (const auto& one : *candidates) offer(one.number);
+      return ranking;
+    }
+    for (const auto& [key, bids] : index_.bids_) {
+      if (auction::is_too_low(ranking, bids.front())) continue;
+      if (const auto found = index_.numbers_.find(key); found != index_.numbers_.end())
+        offer(found->second);
+    }
+    return ranking;
+  }
+
+  /// One hit beyond the limit shows that there is a next page.
+  bool is_page_full() const { return best_.size() > wanted_.limit; }
+
+  keys::partition_number partition_of_hit(const listing_id& id) const {
+    keys::partition_number partition = 0;
+    while (!wanted_slots_.at(partition).contains(id.slot) ||
+           !index_.numbers_.contains({partition, id}))
+      ++partition;
+    return partition;
+  }
+
+  hit make_hit(const position& at, const document_reader& read) const {
+    const auto& [rank, id] = at;
+    hit made{.key = row_key::ascending(rank) + row_key::of_id(id), .id = id};
+    if (!wanted_.with_json) return made;
+    // The stored listing may be newer than its entry.
+    auto listing = read(partition_of_hit(id), id);
+    if (!listing || !matcher_.passes_filters(listing->card)) return made;
+    auto snippet = make_snippet(*listing, words_.found_words());
+    auto view = matcher_.make_view(*std::move(listing), std::move(snippet));
+    if (wanted_.reads_views) made.view = std::move(view);
+    else made.json = to_json(view);
+    return made;
+  }
+
+  void add_counts(results& found) const {
+    counts_by_condition all{};
+    for (std::size_t i = 0; i < counts_.size(); ++i) {
+      const auto sum = std::reduce(counts_[i].begin(), counts_[i].end());
+      if (sum == 0) continue;
+      std::ranges::transform(all, counts_[i], all.begin(), std::plus{});
+      found.total += sum;
+      const auto& id = index_.categories_[i].id;
+      found.facets.category[id] += sum;
+      for (auto dot = id.find('.'); dot != std::string::npos; dot = id.find('.', dot + 1))
+        found.facets.category[id.substr(0, dot)] += sum;
+    }
+    for (std::size_t i = 0; i < all.size(); ++i)
+      if (all[i] > 0) found.facets.condition.emplace(enum_names<listing::condition>[i], all[i]);
+    fields_.add_counts(found);
+  }
+
+  listing_index& index_;
+  const request& wanted_;
+  const matcher matcher_;
+  const bool filters_attributes_ = matcher_.filters_attributes();
+  const query query_;
+  word_query words_;
+  field_query fields_;
+  std::vector<slot_range> wanted_slots_;  ///< by partition
+  std::vector<std::uint8_t> is_wanted_category_;
+  /// For a category that defines a field: which of the index's categories inherit the field.
+  std::map<std::string_view, std::vector<bool>> categories_within_;
+  std::optional<position> after_;
+  std::priority_queue<position> best_;        ///< the worst one is on top
+  std::uint64_t page_rank_max_ = UINT64_MAX;  ///< the rank of that one, once the page is full
+  std::vector<counts_by_condition> counts_;   ///< by category
+};
+
+results listing_index::search(const request& wanted, const partition_list& partitions,
+                              const document_reader& read, const std::vector<slot_range>& slots) {
+  constexpr std::size_t completed_bytes_min = 2;
+  const auto& typed = wanted.criteria.q;
+  const std::string_view text = typed ? std::string_view{typed->value} : "";
+  if (wanted.words != word_mode::complete)
+    return query_run{*this, wanted, text, partitions, slots}.find_hits(read);
+  const auto words = split_words(text, query_words_max);
+  if (words.empty()) return {};
+  const auto prefix = fold(words.back());
+  if (prefix.size() < completed_bytes_min) return {};
+  const auto before = words.size() > 1 ? std::string_view{text.data(), words.back().data()} : "";
+  return query_run{*this, wanted, before, partitions, slots}.find_completions(prefix);
+}
+
+}  // namespace resalehub::search

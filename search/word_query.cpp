@@ -1,0 +1,184 @@
+#include "search/word_query.hpp"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace resalehub::search {
+namespace {
+
+/// Gives the candidates that are in the list its points. Other entries may get them too.
+void set_points(const scored_postings& list, std::span<const candidate> candidates,
+                std::span<std::uint8_t> points) {
+  constexpr std::size_t postings_per_binary_search = 64;  // about the same time
+  const auto set = [points, value = static_cast<std::uint8_t>(list.points)](std::uint32_t number) {
+    points[number] = value;
+  };
+  if (list.entries->size() < postings_per_binary_search * candidates.size()) {
+    list.entries->for_each(set);
+  } else {
+    for (const auto& one : candidates)
+      if (list.entries->contains(one.number)) set(one.number);
+  }
+}
+
+/// Returns what an occurrence with these points adds to `candidate::words`.
+word_set marks_of(std::size_t word, int points) {
+  const unsigned approximate =
+      points <= approximate_points_max ? candidate::has_approximate_word : 0U;
+  return static_cast<word_set>(points > 0 ? (1U << word) | approximate : 0U);
+}
+
+std::size_t count_titles(const std::vector<dictionary::match>& matches) {
+  std::size_t sum = 0;
+  for (const auto& one : matches) sum += one.word->titles.size();
+  return sum;
+}
+
+}  // namespace
+
+std::size_t count_postings(std::span<const scored_postings> lists) {
+  std::size_t sum = 0;
+  for (const auto& list : lists) sum += list.entries->size();
+  return sum;
+}
+
+// -- looking up -----------------------------------------------------------------------------------
+
+word_query::word_query(const query& parsed, const request& wanted, dictionary& words,
+                       const title_table& titles, std::size_t entry_count)
+    : titles_(titles),
+      is_tolerant_(wanted.words == word_mode::approximate || wanted.words == word_mode::partial),
+      scorer_(parsed.word_count, wanted.word_weights),
+      by_word_(parsed.word_count),
+      entry_count_(entry_count) {
+  for (const auto& one : parsed.readings) add_reading(one, words);
+}
+
+closeness word_query::least_closeness(const reading& one) const {
+  return is_tolerant_ && one.from == reading::origin::typed ? closeness::approximate
+                                                            : closeness::same_stem;
+}
+
+void word_query::add_reading(const reading& one, dictionary& words) {
+  found_reading found{.covered = one.covered, .words = {}};
+  for (const auto& terms : one.words) {
+    auto matches = words.find(terms, least_closeness(one));
+    if (matches.empty()) return;
+    found.words.push_back(std::move(matches));
+  }
+  if (found.words.size() > 1) {
+    add_phrase(found, points_of(one.from, closeness::same_stem, text_place::title));
+  } else {
+    for (const auto& [word, how] : found.words.front()) {
+      found_words_.insert(word->text());
+      add_postings(one.covered, {&word->titles, points_of(one.from, how, text_place::title)});
+      add_postings(one.covered,
+                   {&word->descriptions, points_of(one.from, how, text_place::description)});
+    }
+  }
+  readings_.push_back(std::move(found));
+}
+
+void word_query::add_phrase(const found_reading& found, int points) {
+  for (const auto& rarest : *std::ranges::min_element(found.words, {}, count_titles)) {
+    auto& entries = make_postings();
+    rarest.word->titles.for_each([&](std::uint32_t entry) {
+      const auto title = titles_.words_of(entry);
+      for (std::size_t position = 0; position < title.size(); ++position)
+        if (found.is_at(title, position)) entries.append(entry);
+    });
+    add_postings(found.covered, {.entries = &entries, .points = points});
+  }
+}
+
+bool word_query::found_reading::is_at(const title_words& title, std::size_t position) const {
+  return position + words.size() <= title.size() &&
+         std::ranges::all_of(words, [&](const auto& matches) {
+           return std::ranges::binary_search(matches, title[position++], {},
+                                             [](const auto& one) { return one.word->number; });
+         });
+}
+
+void word_query::add_postings(word_set covered, scored_postings list) {
+  if (list.entries->empty()) return;
+  for (std::size_t word = 0; word < by_word_.size(); ++word) {
+    if ((covered >> word & 1) == 0) continue;
+    auto& lists = by_word_[word];
+    lists.insert(
+        std::ranges::upper_bound(lists, list.points, std::greater{}, &scored_postings::points),
+        list);
+  }
+}
+
+/// A word that is only found approximately is probably misspelt, and counts as very rare. That
+/// makes up for its few points.
+std::vector<std::uint64_t> word_query::count_words() const {
+  std::vector<std::uint64_t> counts;
+  for (const auto& lists : by_word_) {
+    const auto approximate = std::ranges::find_if(
+        lists, [](const auto& list) { return list.points <= approximate_points_max; });
+    counts.push_back(std::max<std::uint64_t>(count_postings({lists.begin(), approximate}),
+                                             lists.empty() ? 0 : 1));
+  }
+  return counts;
+}
+
+// -- scoring --------------------------------------------------------------------------------------
+
+std::vector<candidate> word_query::take_candidates(std::span<const scored_postings> lists,
+                                                   std::optional<std::size_t> word) {
+  if (lists.empty()) return {};
+  is_taken_.resize(entry_count_);
+  std::vector<candidate> taken(std::min(count_postings(lists), entry_count_) + 1);
+  auto end = taken.begin();
+  for (const auto& list : lists) {
+    const auto first = end;
+    const auto points =
+        static_cast<std::uint16_t>(word ? scorer_.share_of(*word) * list.points : 0);
+    const word_set marks = word ? marks_of(*word, list.points) : 0;
+    // Write every entry and advance only for a new one, which avoids an unpredictable branch.
+    // The extra element of `taken` takes the last write.
+    list.entries->for_each(
+        [&end, is_taken = is_taken_.data(), points, marks](std::uint32_t number) {
+          *end = {.number = number, .word_points = points, .words = marks};
+          end += 1 - std::exchange(is_taken[number], 1);
+        });
+    std::reverse(first, end);
+  }
+  taken.erase(end, taken.end());
+  return taken;
+}
+
+void word_query::add_word(std::size_t word, bool is_required, std::vector<candidate>& candidates) {
+  if (candidates.empty()) return;
+  points_.resize(entry_count_);
+  const std::span points{points_};
+  for (const auto& one : candidates) points[one.number] = 0;
+  const auto& lists = by_word_[word];
+  for (auto list = lists.rbegin(); list != lists.rend(); ++list)
+    set_points(*list, candidates, points);
+  const auto share = scorer_.share_of(word);
+  std::size_t kept = 0;
+  for (const auto one : candidates) {
+    const int found = points[one.number];
+    candidates[kept] = {.number = one.number,
+                        .word_points = static_cast<std::uint16_t>(one.word_points + share * found),
+                        .words = static_cast<word_set>(one.words | marks_of(word, found))};
+    kept += static_cast<std::size_t>(found > 0 || !is_required);
+  }
+  candidates.resize(kept);
+}
+
+int word_query::points_for_order(std::uint32_t entry) const {
+  const auto title = titles_.words_of(entry);
+  std::array<word_set, title_words_max> covered{};
+  for (const auto& one : readings_)
+    for (std::size_t position = 0; position < title.size(); ++position) {
+      if (!one.is_at(title, position)) continue;
+      for (std::size_t n = 0; n < one.words.size(); ++n) covered[position + n] |= one.covered;
+    }
+  return scorer_.points_for_order(std::span{covered}.first(title.size()));
+}
+
+}  // namespace resalehub::search

@@ -1,0 +1,85 @@
+#pragma once
+/// Looks up the words of one search in a dictionary, and scores the entries that have them. The
+/// index must not change meanwhile. One thread.
+
+#include <cstdint>
+#include <forward_list>
+#include <span>
+#include <vector>
+
+#include "search/snippet.hpp"
+#include "search/title_table.hpp"
+
+namespace resalehub::search {
+
+/// Entries that get these points for a word of the query.
+struct scored_postings {
+  const postings* entries;
+  int points;
+};
+/// Postings of which an entry must be in at least one. Those with the highest points come first.
+using alternatives = std::vector<scored_postings>;
+
+std::size_t count_postings(std::span<const scored_postings> lists);
+
+struct candidate {
+  /// In `words`: one of them matches only approximately.
+  static constexpr word_set has_approximate_word = 1U << query_words_max;
+
+  std::uint32_t number;
+  std::uint16_t word_points;  ///< the first part of its score
+  word_set words;             ///< those that it has
+};
+
+class word_query {
+ public:
+  /// All references must outlive this object.
+  word_query(const query& parsed, const request& wanted, dictionary& words,
+             const title_table& titles, std::size_t entry_count);
+
+  /// Returns how close a word of a listing must be to the word of a reading.
+  closeness least_closeness(const reading& one) const;
+  /// Adds occurrences from outside the dictionary.
+  void add_postings(word_set covered, scored_postings list);
+  /// Returns an empty list that lives as long as this object.
+  postings& make_postings() { return own_postings_.emplace_front(); }
+
+  const scorer& scores() const { return scorer_; }
+  const alternatives& postings_of(std::size_t word) const { return by_word_[word]; }
+  const highlighted_words& found_words() const { return found_words_; }
+  /// See `results::word_counts`.
+  std::vector<std::uint64_t> count_words() const;
+
+  /// Returns each entry of the lists that no earlier call has returned. The best and newest entries
+  /// come first: they fill the page, so most others need no rank. They get points for `word`, if
+  /// there is one.
+  std::vector<candidate> take_candidates(std::span<const scored_postings> lists,
+                                         std::optional<std::size_t> word);
+  /// Adds the points for a word. If it is required, removes the candidates without it.
+  void add_word(std::size_t word, bool is_required, std::vector<candidate>& candidates);
+  int points_for_order(std::uint32_t entry) const;
+
+ private:
+  /// A reading, each of whose words stands for these words of the dictionary.
+  struct found_reading {
+    word_set covered;
+    std::vector<std::vector<dictionary::match>> words;
+
+    bool is_at(const title_words& title, std::size_t position) const;
+  };
+  void add_reading(const reading& one, dictionary& words);
+  void add_phrase(const found_reading& found, int points);
+
+  const title_table& titles_;
+  const bool is_tolerant_;
+  const scorer scorer_;
+  std::vector<found_reading> readings_;
+  std::vector<alternatives> by_word_;
+  std::forward_list<postings> own_postings_;
+  highlighted_words found_words_;
+  const std::size_t entry_count_;
+  std::vector<std::uint8_t> is_taken_;  ///< by entry
+  std::vector<std::uint8_t> points_;    ///< by entry; only `add_word` knows what is valid
+};
+
+}  // namespace resalehub::search
