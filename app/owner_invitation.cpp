@@ -33,7 +33,7 @@ void owner_invitation::tick() {
   using enum staff_search::step;
   if (search_->at == found_nobody) {
     search_->at = finished;
-    print("resalehub has no owner yet: open " + link_);
+    print(std::string{invitation_start} + link_);
   } else if (search_->at == due && has_market_settings(entities_.cluster_format())) {
     search_->at = running;
     entities_.list({.index = std::string{user::staff_index},

@@ -5,12 +5,16 @@
 
 #include <memory>
 #include <string>
+#include <string_view>
 
 #include "actors/runtime/request.hpp"
 #include "base/ports.hpp"
 #include "cluster/node/ticker.hpp"
 
 namespace resalehub {
+
+/// `resalehub up` finds the line in a log by this text.
+inline constexpr std::string_view invitation_start = "resalehub has no owner yet: open ";
 
 class owner_invitation {
  public:

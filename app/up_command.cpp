@@ -11,6 +11,7 @@
 #include <cstdio>
 #include <cstring>
 #include <filesystem>
+#include <fstream>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -18,6 +19,7 @@
 #include "app/admin_client.hpp"
 #include "app/console.hpp"
 #include "app/local_cluster.hpp"
+#include "app/owner_invitation.hpp"
 #include "base/described.hpp"
 #include "base/json.hpp"
 #include "cluster/node/node.hpp"
@@ -30,6 +32,8 @@ namespace {
 constexpr milliseconds poll_interval{100};
 constexpr milliseconds response_timeout{1000};
 constexpr milliseconds stop_timeout{30'000};
+/// A node that has printed no invitation this long after it was ready has found an owner.
+constexpr milliseconds invitation_timeout{10'000};
 
 std::atomic<bool> is_node_requested{false};  ///< set by SIGUSR1
 
@@ -95,7 +99,8 @@ RESALEHUB_DESCRIBE(node_json_row, node, pid, http, admin, dir)
 struct node_process {
   local_node node;
   std::vector<std::string> command;
-  pid_t id;  ///< process id; 0 after the process has ended
+  pid_t id;                     ///< process id; 0 after the process has ended
+  std::streamoff log_position;  ///< the log has no unread line of this process before it
 };
 
 /// One run of `resalehub up`. `run` calls the other functions in the order of their declaration.
@@ -122,6 +127,7 @@ class up_command {
   void print_nodes() const;
 
   // -- watch and stop -----------------------------------------------------------------------------
+  bool print_invitation();
   void report_ended_nodes();
   bool is_any_node_running() const;
   void stop_nodes();
@@ -146,7 +152,10 @@ int up_command::run() {
   }
   if (wait_until_ready()) {
     print_nodes();
+    auto invitation_wait = options_.json ? milliseconds{0} : invitation_timeout;
     while (is_any_node_running() && ports_.signals.pause(poll_interval)) {
+      if (invitation_wait > milliseconds{0})
+        invitation_wait = print_invitation() ? milliseconds{0} : invitation_wait - poll_interval;
       report_ended_nodes();
       if (!is_node_requested.exchange(false)) continue;
       if (const auto added = add_node(); !added) print_error(added.problem().detail);
@@ -234,8 +243,13 @@ result<done> up_command::start_node(const local_node& node) {
   }
   auto as_child = command;
   as_child.push_back("--node.up_pid=" + std::to_string(::getpid()));
+  std::error_code missing;
+  const auto log_bytes = std::filesystem::file_size(cluster_->log_path(node), missing);
   TRY(process, start_process(as_child, cluster_->log_path(node), ports_.environment));
-  processes_.push_back({.node = node, .command = std::move(command), .id = process});
+  processes_.push_back({.node = node,
+                        .command = std::move(command),
+                        .id = process,
+                        .log_position = missing ? 0 : static_cast<std::streamoff>(log_bytes)});
   return done{};
 }
 
@@ -281,7 +295,7 @@ bool up_command::is_fully_replicated(const node_process& responding) const {
 
 void up_command::print_nodes() const {
   std::vector<node_json_row> started;
-  for (const auto& [node, command, id] : processes_)
+  for (const auto& [node, command, id, log_position] : processes_)
     if (id != 0)
       started.push_back(
           {.node = node.node, .pid = id, .http = node.http, .admin = node.admin, .dir = node.dir});
@@ -297,6 +311,20 @@ void up_command::print_nodes() const {
 }
 
 // -- watch and stop -------------------------------------------------------------------------------
+
+/// The output of the nodes goes to their logs. Prints the first node's link for the first owner,
+/// and returns false if its log has none yet.
+bool up_command::print_invitation() {
+  auto& first = processes_.front();
+  std::ifstream log{cluster_->log_path(first.node)};
+  log.seekg(first.log_position);
+  for (std::string line; std::getline(log, line) && !log.eof(); first.log_position = log.tellg()) {
+    if (!line.starts_with(invitation_start)) continue;
+    print(line);
+    return true;
+  }
+  return false;
+}
 
 /// Prints which nodes have ended. It does not start them again: the operator may want to find the
 /// cause first.

@@ -177,7 +177,7 @@ def test_nodes_stop_when_up_is_killed():
         wait_until(lambda: not member.is_running(), "the node ended by itself", 20)
 
 
-def test_a_cluster_of_one_prints_a_line_for_its_node(tmp_path):
+def test_a_cluster_of_one_prints_a_line_for_its_node_and_the_link_for_its_owner(tmp_path):
     base = reserve_ports()
     up = subprocess.Popen([binary(), "up", "--nodes", "1", "--dir", str(tmp_path / "one"),
                            "--http-base", str(base)], stdout=subprocess.PIPE, text=True,
@@ -186,6 +186,7 @@ def test_a_cluster_of_one_prints_a_line_for_its_node(tmp_path):
         line = up.stdout.readline()
         assert re.match(rf"n1 +ready +pid \d+ +http://127\.0\.0\.1:{base} ", line), line
         assert str(pathlib.Path(tmp_path / "one" / "n1")) in line
+        assert f"no owner yet: open http://127.0.0.1:{base}/setup#" in up.stdout.readline()
         up.send_signal(signal.SIGINT)
         assert up.wait(20) == 0
     finally:
