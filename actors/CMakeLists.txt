@@ -62,12 +62,20 @@ foreach(name general clothes bicycles cameras)
   file(READ ${path} content)
   string(APPEND PRESET_FILES "  {\"${name}\", R\"json(${content})json\"},\n")
 endforeach()
+foreach(language en de fr es)
+  set(path ${PROJECT_SOURCE_DIR}/config/presets/synonyms/${language}.json)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${path})
+  file(READ ${path} content)
+  list(APPEND SYNONYMS "\"${language}\": ${content}")
+endforeach()
+list(JOIN SYNONYMS "," SYNONYMS)
 file(CONFIGURE OUTPUT preset_files.cpp @ONLY CONTENT [[
 #include <array>
 #include <string_view>
 namespace resalehub::market {
 extern const std::array<std::array<std::string_view, 2>, 4> preset_files{{
 @PRESET_FILES@}};
+extern const std::string_view synonyms_json = R"json({@SYNONYMS@})json";
 }
 ]])
 
@@ -113,8 +121,10 @@ add_library(resalehub_actors STATIC
   market/fees.cpp
   market/field_check.cpp
   market/fields.cpp
+  market/gazetteer.cpp
   market/legal_pages.cpp
   market/market.cpp
+  market/missed_searches.cpp
   market/palette.cpp
   market/presets.cpp
   market/settings_check.cpp

@@ -177,6 +177,14 @@ class Shop:
         settings["front_page"][0]["picture"] = banner["hash"]
         self.send("admin", "PUT", "/v1/admin/market", settings, if_match=current.etag)
 
+    def load_places(self):
+        """Loads a few towns in the format of GeoNames, unless the market has places."""
+        if self.send(None, "GET", "/v1/places/countries")["data"]:
+            return
+        token = self.post("admin", "/v1/admin/places/uploads", {})["token"]
+        self.send("admin", "PUT", f"/v1/admin/places/uploads/{token}",
+                  (HERE / "demo" / "places.tsv").read_bytes(), headers={"Content-Type": "text/plain"})
+
     def request_refund(self, buyer):
         orders = self.send(buyer, "GET", "/v1/orders")["data"]
         order = next(one for one in orders if one["status"] == "shipped")
@@ -326,6 +334,7 @@ def fill(address, admin=None):
             list(threads.map(shop.sign_up, *zip(*people["people"].items())))
             if admin and shop.hire(admin, *OWNER):
                 shop.set_up_market()
+                shop.load_places()
             list(threads.map(shop.add_address, *zip(*people["addresses"].items())))
             list(threads.map(lambda name: shop.post(name, "/v1/me/seller", {}),
                              {row["seller"] for row in listings}))

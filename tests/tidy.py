@@ -22,7 +22,9 @@ FOLDERS = [
     "search",
     "cluster/network", "cluster/raft", "cluster/placement", "cluster/node",
     "gateway/server", "gateway/auth", "gateway/routing",
-    "gateway/api/shared", *(f"gateway/api/{area}" for area in AREAS), "gateway/api/live",
+    "gateway/api/shared", "gateway/api/search_aids",
+    *(f"gateway/api/{area}" for area in AREAS), "gateway/api/live",
+    "gateway/api/catalog/imports",
     "gateway/pages", "gateway/api/operations", "gateway", "gateway/providers",
     "app",
 ]
@@ -41,6 +43,7 @@ LIBRARIES = [
     (r"curl/", r"gateway/providers/|app/"),
     (r"rust/raft\.h", r"cluster/raft/raft_group\.cpp"),
     (r"rust/picture\.h", r"gateway/api/catalog/picture_decoder\.cpp"),
+    (r"rust/workbook\.h", r"gateway/api/catalog/imports/workbook\.cpp"),
 ]
 SLOW_HEADERS = r"spdlog/|nlohmann/|rocksdb/|caf/all|toml\+\+/|CLI/|boost/beast\."
 MAY_LOCK = r"base/log\.|config/|storage/|cluster/network/|gateway/providers/|app/"

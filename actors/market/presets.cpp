@@ -10,6 +10,7 @@ namespace resalehub::market {
 
 /// The name and the content of each file. The definition is generated: see actors/CMakeLists.txt.
 extern const std::array<std::array<std::string_view, 2>, 4> preset_files;
+extern const std::string_view synonyms_json;
 
 struct category_file {
   std::vector<category> data;
@@ -38,6 +39,20 @@ result<std::vector<category>> read_category_file(std::string_view json) {
   auto detail = file ? "The categories have mistakes." : file.problem().detail;
   for (const auto& one : errors) detail += ' ' + one.pointer + ' ' + one.detail + '.';
   return problem{code::validation_failed, std::move(detail)};
+}
+
+const synonyms_by_language& built_in_synonyms() {
+  static const auto all = from_json<synonyms_by_language>(synonyms_json);
+  check(all.ok(), "the files in config/presets/synonyms/ are valid");
+  return *all;
+}
+
+const std::vector<synonym_group>& synonyms_of(const market_language& language) {
+  static const std::vector<synonym_group> none;
+  if (language.synonyms) return *language.synonyms;
+  const auto& code = language.code.value;
+  const auto found = built_in_synonyms().find(code.substr(0, code.find('-')));
+  return found != built_in_synonyms().end() ? found->second : none;
 }
 
 market_settings default_settings() {

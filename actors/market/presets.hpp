@@ -1,7 +1,8 @@
 #pragma once
-/// A new market's defaults: the trees of categories in config/presets/, which are built in, and
-/// the default settings. Any thread.
+/// A new market's defaults: the trees of categories and the synonyms in config/presets/, which are
+/// built in, and the default settings. Any thread.
 
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -23,6 +24,12 @@ const std::vector<preset>& presets();
 /// Reads a file such as those in config/presets/. The detail of an error is a sentence for the
 /// operator.
 result<std::vector<category>> read_category_file(std::string_view json);
+
+using synonyms_by_language = std::map<std::string, std::vector<synonym_group>>;
+const synonyms_by_language& built_in_synonyms();
+
+/// Returns the synonyms of the language: the owner's, else the built-in ones, else none.
+const std::vector<synonym_group>& synonyms_of(const market_language& language);
 
 /// Returns the settings of a market whose options all have their defaults, but without fees.
 market_settings default_settings();

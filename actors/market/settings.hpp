@@ -28,6 +28,9 @@ inline constexpr std::size_t sections_max = 12;
 inline constexpr std::size_t section_items_max = 24;
 inline constexpr std::size_t pages_max = 20;
 inline constexpr std::size_t footer_links_max = 12;
+inline constexpr std::size_t synonym_groups_max = 1000;  ///< of one language
+inline constexpr std::size_t synonyms_max = 10;          ///< in one group
+inline constexpr std::size_t synonym_words_max = 4;
 inline constexpr std::int64_t field_number_max = 1'000'000'000;
 
 /// Lower-case letters, digits and hyphens. The id of a category also has dots.
@@ -138,14 +141,19 @@ RESALEHUB_DESCRIBE(footer_link, title, link)
 
 // -- the document ---------------------------------------------------------------------------------
 
+/// A search for one of these words or phrases also finds the others.
+using synonym_group = std::vector<text<1, 60>>;
+
 struct market_language {
   text<2, 12, text_form::printable_ascii> code;  ///< such as `fr` or `pt-BR`
   text<1, 40> name;                              ///< in the language itself
   /// ICU messages by key. They replace the built-in texts of this language, then the English ones.
   std::map<std::string, text<1, 2000, text_form::paragraph>> texts = {};
+  /// Null stands for the built-in list of this language, if there is one.
+  std::optional<std::vector<synonym_group>> synonyms = {};
   static constexpr bool has_defaults = true;
 };
-RESALEHUB_DESCRIBE(market_language, code, name, texts)
+RESALEHUB_DESCRIBE(market_language, code, name, texts, synonyms)
 
 struct market_settings {
   text<1, 60> name;

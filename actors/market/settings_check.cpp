@@ -44,6 +44,13 @@ bool is_safe_link(std::string_view link) {
                              });
 }
 
+std::size_t count_words(std::string_view text) {
+  std::size_t count = 0;
+  for (std::size_t i = 0; i < text.size(); ++i)
+    if (text[i] != ' ' && (i == 0 || text[i - 1] == ' ')) ++count;
+  return count;
+}
+
 /// Calls `visit(item, pointer of the item)` for each item of a list.
 template <class Item, class Visit>
 void for_each_at(const std::vector<Item>& items, const std::string& pointer, Visit visit) {
@@ -121,7 +128,22 @@ class settings_checker {
                   require(codes.insert(lowercased(language.code.value)).second, at + "/code",
                           "appears twice");
                   require(!language.name.value.empty(), at + "/name", "is missing");
+                  if (language.synonyms) check_synonyms(*language.synonyms, at + "/synonyms");
                 });
+  }
+
+  void check_synonyms(const std::vector<synonym_group>& groups, const std::string& pointer) {
+    limit(groups.size(), synonym_groups_max, pointer, "groups");
+    for_each_at(groups, pointer, [&](const synonym_group& group, const std::string& at) {
+      require(group.size() >= 2, at, "must have at least two synonyms");
+      limit(group.size(), synonyms_max, at, "synonyms");
+      std::set<std::string> taken;
+      for_each_at(group, at, [&](const auto& one, const std::string& one_at) {
+        limit(count_words(one.value), synonym_words_max, one_at, "words");
+        require(taken.insert(lowercased(one.value)).second, one_at,
+                '"' + one.value + "\" appears twice in this group");
+      });
+    });
   }
 
   void check_regions(const market_settings& document) {

@@ -23,6 +23,7 @@
 
 namespace resalehub {
 
+class missed_search_counter;
 class object_bucket;
 class picture_decoder;
 class worker_pool;
@@ -75,6 +76,8 @@ struct gateway_services {
   std::shared_ptr<picture_decoder> pictures;
   std::unique_ptr<password_hasher> passwords;
   std::shared_ptr<worker_pool> verify_thread;  ///< its queue has no limit
+  std::shared_ptr<worker_pool> import_thread;  ///< reads files of listings
+  std::shared_ptr<missed_search_counter> missed_searches = {};
   std::vector<std::unique_ptr<loop_state>> loops{};
 
   loop_state& first_loop() const { return *loops.front(); }

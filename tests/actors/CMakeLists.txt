@@ -27,6 +27,8 @@ resalehub_test(actors
   integration/webhook_endpoint_test.cpp
   market/market_test.cpp
   market/fees_test.cpp
+  market/gazetteer_test.cpp
+  market/missed_searches_test.cpp
   market/presets_test.cpp
   market/settings_test.cpp
   money/balance_test.cpp

@@ -35,6 +35,7 @@ bool fuzz_picture_container(std::string_view input) {
 constexpr std::pair<std::string_view, fuzzer> fuzzers[] = {
     {"csv", fuzz_csv},
     {"forwarded", fuzz_forwarded},
+    {"geonames", fuzz_geonames},
     {"http_body", fuzz_http_body},
     {"http_head", fuzz_http_head},
     {"json", fuzz_json},

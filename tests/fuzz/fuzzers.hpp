@@ -15,6 +15,7 @@ namespace resalehub::fuzz {
 
 bool fuzz_csv(std::string_view input);
 bool fuzz_forwarded(std::string_view input);
+bool fuzz_geonames(std::string_view input);
 bool fuzz_http_body(std::string_view input);
 bool fuzz_http_head(std::string_view input);
 bool fuzz_json(std::string_view input);

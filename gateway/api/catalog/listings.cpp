@@ -3,6 +3,7 @@
 #include "actors/entity/row_key.hpp"
 #include "actors/market/active_settings.hpp"
 #include "gateway/api/catalog/listing_search.hpp"
+#include "gateway/api/search_aids/place_lookup.hpp"
 #include "gateway/api/shared/picture_files.hpp"
 #include "gateway/api/shared/screening.hpp"
 #include "gateway/routing/entity_lists.hpp"
@@ -38,7 +39,8 @@ handler_result create_listing(request_context& context, const listing::create_bo
   CO_TRY_VOID(co_await check_listing_images(context, body.details));
   CO_TRY(seller, co_await context.call(context.user(), user::read_seller_status{}));
   const listing_id id{context.user().slot, context.ulid_from_idempotency_key("listing")};
-  const listing::create command{body, seller};
+  listing::create command{body, seller};
+  co_await locate_listing(context.loop, command.body.details);
   co_return co_await context.relay(id, command);
 }
 
@@ -47,7 +49,8 @@ handler_result edit_listing(request_context& context, const listing::edit_body& 
   CO_TRY_VOID(co_await check_listing_images(context, body.values));
   const auto text = listing::moderated_text(body.values);
   CO_TRY(screened, co_await screen_text(context, moderation::content_kind::listing, text));
-  const listing::edit command{.body = body, .screening = screened};
+  listing::edit command{.body = body, .screening = screened};
+  co_await locate_listing(context.loop, command.body.values);
   co_return co_await context.relay_to_path(command);
 }
 

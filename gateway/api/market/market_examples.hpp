@@ -15,7 +15,7 @@ inline constexpr std::string_view market_example_values = R"({
   "classified_days": 60, "fees": [], "changed": ["/name"], "restored": null,
   "action": "#1d4ed8", "action_hover": "#1840b1", "on_action": "#ffffff", "action_soft": "#e8edfb",
   "language": "en", "texts": {"nav.sell": "List a bicycle"}, "title": {"en": "About us"},
-  "text": {"en": "We ride what others have ridden."}, "missing": [],
+  "text": {"en": "We ride what others have ridden."}, "missing": [], "synonyms": null,
   "hash": "9f86d081884c7d659a2feaa0c55ad015", "token": "gapzZXR1cF9saW5r"
 })";
 

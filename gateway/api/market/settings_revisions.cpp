@@ -23,9 +23,10 @@ struct revision_view {
 };
 struct preset_list {
   std::vector<market::preset> data;
+  market::synonyms_by_language synonyms;
 };
 RESALEHUB_DESCRIBE(revision_view, revision, at, author, changed, restored)
-RESALEHUB_DESCRIBE(preset_list, data)
+RESALEHUB_DESCRIBE(preset_list, data, synonyms)
 
 struct numbered_settings {
   std::uint64_t revision;
@@ -142,7 +143,7 @@ handler_result list_revisions(request_context& context) {
 }
 
 handler_result list_presets(request_context&) {
-  co_return json_response(200, preset_list{market::presets()});
+  co_return json_response(200, preset_list{market::presets(), market::built_in_synonyms()});
 }
 
 route replace_route(std::string_view pattern, std::vector<code> problems) {
@@ -196,10 +197,11 @@ api_resource market_routes() {
                .responses = {json_response_spec<market::market_settings>()},
                .problems = {code::version_required, code::invalid_transition}},
               {.at = {get, "/v1/admin/market/presets"},
-               .summary = "Lists the built-in trees of categories.",
+               .summary = "Lists the built-in trees of categories, and the built-in synonyms.",
                .caller = access::administrator,
                .handler = list_presets,
-               .responses = {json_response_spec<preset_list>()}},
+               .responses = {json_response_spec<preset_list>()},
+               .example_values = R"({"synonyms": {"en": [["sofa", "couch"]]}})"},
               admin_route({.at = {get, "/admin/market"},
                            .summary = "Returns the newest settings of the market.",
                            .handler = read_newest_settings,

@@ -24,6 +24,19 @@ TEST_CASE("every preset is valid, and named in all built-in languages") {
   }
 }
 
+TEST_CASE("the built-in synonyms are valid, and apply until the owner has a list") {
+  auto document = default_settings();
+  for (auto& language : document.languages) {
+    language.synonyms = synonyms_of(language);
+    CHECK(language.synonyms->size() >= 60);
+  }
+  CHECK(check_settings(document).empty());
+  CHECK(synonyms_of({.code = "en-GB", .name = "British"}) == built_in_synonyms().at("en"));
+  CHECK(synonyms_of({.code = "sv", .name = "Svenska"}).empty());
+  CHECK(synonyms_of({.code = "en", .name = "English", .synonyms = std::vector<synonym_group>{}})
+            .empty());
+}
+
 TEST_CASE("the default categories demand no field from existing clients") {
   const active_settings settings{default_settings(), 0};
   for (const auto* id :

@@ -59,6 +59,22 @@ TEST_CASE("each wrong field of the settings is named") {
         "/fees/0/category /fees/0/currency /fees/0/cap /colour /pages/0/id /pages/0/text");
 }
 
+TEST_CASE("each wrong group of synonyms is named") {
+  auto document = small_market();
+  auto& groups = document.languages[1].synonyms.emplace();
+  groups.push_back({"Sofa", "a  b c d"});
+  CHECK(check_settings(document).empty());
+  groups.push_back({"alone"});
+  groups.push_back({"Sofa", "Couch", "sofa"});
+  groups.push_back({"Sofa", "a b c d e"});
+  groups.push_back({"1", "2", "3", "4", "5", "6", "7", "8", "9", "10", "11"});
+  CHECK(wrong_fields_of(document) ==
+        "/languages/1/synonyms/1 /languages/1/synonyms/2/2 /languages/1/synonyms/3/1 "
+        "/languages/1/synonyms/4");
+  groups = std::vector(synonym_groups_max + 1, groups.front());
+  CHECK(check_settings(document).at(0).detail == "must have at most 1000 groups, but has 1001");
+}
+
 TEST_CASE("a language has a code that browsers can format") {
   auto document = small_market();
   for (const auto* valid : {"fr", "fil", "pt-BR", "es-419", "zh-Hant", "zh-Hant-TW"}) {

@@ -15,7 +15,9 @@
 #include "actors/entity_kinds.hpp"
 #include "actors/integration/consumer.hpp"
 #include "actors/integration/webhook_endpoint.hpp"
+#include "actors/market/gazetteer.hpp"
 #include "actors/market/market.hpp"
+#include "actors/market/missed_searches.hpp"
 #include "actors/market/presets.hpp"
 #include "actors/money/payout_account.hpp"
 #include "actors/promotion/campaign.hpp"
@@ -129,6 +131,7 @@ class random_marketplace {
       carts_.push_back(market_.open_cart(who));
       import_and_advertise(who);
       accept_new_terms(who);
+      store_search_aids();
       wish_and_review(who);
       guess_code(who);
       bargain(who);
@@ -239,6 +242,13 @@ class random_marketplace {
     send<market::command>(market::derive_id({}), staff_caller,
                           market::save{market::default_settings()});
     send<consents::command>(consents::derive_id(who), who, consents::accept{{terms, 1}, 1});
+  }
+  void store_search_aids() {
+    const auto places = gazetteer::derive_id({});
+    send<gazetteer::command>(places, staff_caller, gazetteer::start_load{{.country = "DE"}});
+    send<gazetteer::command>(places, staff_caller, gazetteer::finish_load{1});
+    send<missed_searches::command>(missed_searches::derive_id({}), gateway_caller,
+                                   missed_searches::store_tally{entropy_.next(), {{"pram", 1}}});
   }
   void wish_and_review(const user_id& seller) {
     const auto buyer = users_[seller == users_[0] ? 1 : 0];

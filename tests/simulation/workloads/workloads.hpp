@@ -26,6 +26,7 @@ std::unique_ptr<workload> make_list_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_region_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_search_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_field_search_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_search_aids_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_bicycle_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_bargain_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_purchase_workload(simulated_cluster& cluster);
@@ -46,12 +47,13 @@ struct workload_row {
   std::unique_ptr<workload> (*make)(simulated_cluster& cluster);
 };
 /// No seed draws the first rows: `--splits` adds one of them, and `--workloads` chooses the others.
-inline constexpr std::size_t undrawn_workloads = 4;
+inline constexpr std::size_t undrawn_workloads = 5;
 inline constexpr std::array workload_rows{
     workload_row{"splits", make_split_workload},
     workload_row{"deadlines", make_deadline_workload},
     workload_row{"fees", make_fee_workload},
     workload_row{"fields", make_field_search_workload},
+    workload_row{"search_aids", make_search_aids_workload},
     workload_row{"registers", make_register_workload},
     workload_row{"emails", make_email_workload},
     workload_row{"outbox", make_outbox_workload},
