@@ -65,6 +65,25 @@ def test_a_passkey_needs_a_code_and_works_until_a_password_reset(browse, market)
     expect(page.get_by_role("heading", name="Sign-in and security")).to_be_visible()
 
 
+def test_an_error_goes_while_the_person_types_so_that_the_button_stays_under_the_pointer(browse):
+    page = browse(viewport={"width": 390, "height": 844})
+    page.goto("/sign-up")
+    page.get_by_label("Name").fill("Ada")
+    page.get_by_label("Password").fill("password1")
+    press(page, "Create account")
+    email = page.get_by_label("Email")
+    expect(email).to_have_attribute("aria-invalid", "true")
+    email.fill("corrected@example.org")
+    expect(email).not_to_have_attribute("aria-invalid", "true")
+    press(page, "Create account")
+    expect(page.get_by_text("too easy to guess")).to_be_visible()
+    page.get_by_label("Password").fill(PASSWORD)
+    expect(page.get_by_text("too easy to guess")).to_have_count(0)
+    with page.expect_response("**/v1/auth/signup") as response:
+        page.get_by_role("button", name="Create account").click(delay=100)
+    assert response.value.status == 201
+
+
 def test_the_fifth_try_verifies_a_phone_and_others_see_the_mark(browse, market):
     person, mailbox = market.person(), Mailbox(market, "+4915112345678")
     page = browse(person)

@@ -98,9 +98,17 @@ interface FieldProps extends TextFieldProps {
   placeholder?: string;
 }
 
+/**
+ * React Aria checks a field again on `change`, which the browser sends when the focus leaves. An error would then
+ * vanish between the press and the release of a button, and move the button away from the pointer.
+ */
+export function recheckWhileTyping({ currentTarget: input }: React.FormEvent<HTMLElement>) {
+  if (input.getAttribute('aria-invalid') === 'true') input.dispatchEvent(new Event('change'));
+}
+
 export function Field({ label, hint, rows = 1, placeholder, ...props }: FieldProps) {
   return (
-    <TextField {...props} className="field">
+    <TextField {...props} className="field" onInput={recheckWhileTyping}>
       <Label>{label}</Label>
       {rows > 1 ? <TextArea rows={rows} placeholder={placeholder} /> : <Input placeholder={placeholder} />}
       {hint && <Text slot="description">{hint}</Text>}
