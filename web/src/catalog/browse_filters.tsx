@@ -8,11 +8,13 @@ import { api, bodyOf } from '../api/client';
 import type { SearchFilters, SearchPage } from '../api/types';
 import { conditions } from '../market/market';
 import { useStorefront } from '../market/storefront';
+import { parseMoney } from '../texts/format';
 import { useTexts } from '../texts/language';
 import { Button } from '../ui/button';
 import type { AddressChanges } from './browse_address';
 import { FacetCount } from './browse_categories';
 import { FieldFilter, Limit } from './browse_filter_inputs';
+import PlaceFilter from './browse_place';
 import { conditionOf, filterFieldsOf, withCondition } from './field_filters';
 
 interface FilterPanelProps {
@@ -26,6 +28,7 @@ export default function FilterPanel({ filters, facets, onChange }: FilterPanelPr
   const t = useTexts();
   const [address] = useSearchParams();
   const hasBuyerFee = useStorefront().fees.some(({ payer }) => payer === 'buyer');
+  const { currency } = useStorefront();
   const fields = filterFieldsOf(filters.category);
   const chosen = filters.field ?? [];
   // The list of all listings comes without counts, but a field offers only the values that have hits.
@@ -37,7 +40,12 @@ export default function FilterPanel({ filters, facets, onChange }: FilterPanelPr
   });
   const counts = facets ?? counted.data?.facets;
   const price = (name: 'from' | 'to') => (
-    <Limit label={t.browse[name]} value={address.get(name) ?? ''} onCommit={(typed) => onChange({ [name]: typed })} />
+    <Limit
+      label={t.browse[name]}
+      value={address.get(name) ?? ''}
+      check={(typed) => (typed.trim() && !parseMoney(typed, currency) ? t.fieldProblems.price : undefined)}
+      onCommit={(typed) => onChange({ [name]: typed })}
+    />
   );
   return (
     <section className="filter-panel" aria-label={t.browse.filters({ count: 0 })}>
@@ -61,6 +69,7 @@ export default function FilterPanel({ filters, facets, onChange }: FilterPanelPr
           ))}
         </div>
       </RadioGroup>
+      <PlaceFilter value={address.get('place') ?? ''} onChange={onChange} />
       {filters.near && (
         <RadioGroup className="choices" value={address.get('radius') ?? ''} onChange={(radius) => onChange({ radius })}>
           <Label>{t.browse.distance}</Label>

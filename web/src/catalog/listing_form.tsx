@@ -6,24 +6,19 @@ import { Radio, RadioGroup } from 'react-aria-components/RadioGroup';
 
 import { Problem } from '../api/client';
 import type { Listing, ListingDetails } from '../api/types';
-import { countryChoices } from '../market/countries';
 import { offeredCurrencies } from '../market/currencies';
 import { FeeNote } from '../market/fee_note';
 import { conditions, listingLanguages, shippingMethods } from '../market/market';
 import { reloadStorefront, useStorefront } from '../market/storefront';
 import { moneyForField, parseMoney } from '../texts/format';
 import { currentLanguage, refreshTexts, useTexts } from '../texts/language';
-import { useAction } from '../ui/action';
-import { Button } from '../ui/button';
 import { Field, Form } from '../ui/forms/form';
 import { moneyIn } from '../ui/forms/money_field';
 import { Select } from '../ui/forms/select';
 import { PicturesField, useUploads } from '../ui/forms/uploads';
-import { Icon } from '../ui/icons';
-import { ProblemNote } from '../ui/problem';
 import { categoryChoices, wayToSellIn } from './category';
 import { CategoryFields, useCategoryFields } from './listing_form_fields';
-import { findPosition } from './position';
+import { PlaceFields, useListingPlace } from './listing_form_place';
 
 const imagesMax = 12;
 
@@ -52,8 +47,7 @@ export function ListingForm({ listing, submit, onSubmit, actions, children }: Li
   const isAd = wayToSellIn(category ?? '') === 'contact';
   const fields = useCategoryFields(category ?? '', listing);
   const language = listing ? listing.language : currentLanguage();
-  const [coordinates, setCoordinates] = useState(listing?.location?.coordinates ?? null);
-  const togglePosition = useAction(async () => setCoordinates(coordinates ? null : await findPosition()));
+  const place = useListingPlace(listing?.location);
   const uploads = useUploads(imagesMax, listing?.images ?? []);
   async function send(values: Record<string, string>) {
     const images = await uploads.finish();
@@ -67,7 +61,7 @@ export function ListingForm({ listing, submit, onSubmit, actions, children }: Li
       price: moneyIn(values, 'price', currency),
       images,
       language: (values.language || undefined) as Listing['language'],
-      location: { place: values.location ?? '', coordinates, country: values.country || undefined },
+      location: place.location,
       ...(!isAd && termsOfSale(values, currency)),
     };
     return onSubmit(details, values).catch(reloadSettingsAfter);
@@ -133,17 +127,7 @@ export function ListingForm({ listing, submit, onSubmit, actions, children }: Li
         rows={7}
         maxLength={20000}
       />
-      <div className="side-by-side">
-        <Field name="location" label={t.place.name} defaultValue={listing?.location?.place} maxLength={80} />
-        {market.countries.length > 1 && (
-          <Select
-            name="country"
-            label={t.place.country}
-            placeholder={t.sell.choose}
-            choices={countryChoices(market.countries)}
-            defaultValue={listing?.location?.country ?? undefined}
-          />
-        )}
+      <PlaceFields place={place}>
         <Select
           name="language"
           label={t.place.language}
@@ -151,17 +135,7 @@ export function ListingForm({ listing, submit, onSubmit, actions, children }: Li
           choices={Object.entries(listingLanguages).map(([id, name]) => ({ id, name }))}
           defaultValue={language && language in listingLanguages ? language : undefined}
         />
-      </div>
-      <div className="field">
-        <div className="buttons">
-          <Button onPress={() => togglePosition.run()} isPending={togglePosition.isPending}>
-            <Icon name={coordinates ? 'close' : 'place'} />
-            {coordinates ? t.place.remove : t.place.add}
-          </Button>
-        </div>
-        <span slot="description">{t.place.hint}</span>
-        <ProblemNote error={togglePosition.error} />
-      </div>
+      </PlaceFields>
       {isAd ? (
         <p className="quiet">{t.classified.formNote({ days: market.classified_days })}</p>
       ) : (

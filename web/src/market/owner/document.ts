@@ -1,5 +1,5 @@
 /** Reads, compares and merges settings documents. Pure functions. */
-import type { Member, Settings } from './settings';
+import type { Member, Part, Settings } from './settings';
 
 export const isContainer = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null;
@@ -27,6 +27,17 @@ export const isWithin = (pointer: string, outer: string) => pointer === outer ||
 
 export const changedMembers = (before: Settings, after: Settings) =>
   (Object.keys(after) as Member[]).filter((member) => !isSame(before[member], after[member]));
+
+export function changedParts(before: Settings, after: Settings): Part[] {
+  const apart = (document: Settings) => ({
+    ...document,
+    languages: document.languages.map((language) => ({ ...language, synonyms: null })),
+    synonyms: Object.fromEntries(
+      document.languages.flatMap(({ code, synonyms }) => (synonyms ? [[code, synonyms]] : [])),
+    ),
+  });
+  return changedMembers(apart(before), apart(after));
+}
 
 /**
  * Applies the changes from `base` to `mine` to `theirs`, member by member. Lists are not merged, since their entries

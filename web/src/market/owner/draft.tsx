@@ -5,7 +5,7 @@ import { useSearchParams } from 'react-router-dom';
 import { type FieldProblem, Problem } from '../../api/client';
 import { currentLanguage } from '../../texts/language';
 import { type OwnerTexts, useOwnerTexts } from '../../texts/owner_texts';
-import { changedMembers, isSame, isWithin, merge, valueAt } from './document';
+import { changedParts, isSame, isWithin, merge, valueAt } from './document';
 import { loadSettings, type Revision, saveSettings } from './requests';
 import type { Member, Settings } from './settings';
 
@@ -38,7 +38,7 @@ function useDraftState(first: Revision) {
   const [state, setState] = useState<State>({ latest: first, draft: first.document, generation: 0 });
   const [chosenLanguage, setLanguage] = useState(currentLanguage());
   const { latest, draft, refusal } = state;
-  const changed = useMemo(() => changedMembers(latest.document, draft), [latest, draft]);
+  const changed = useMemo(() => changedParts(latest.document, draft), [latest, draft]);
   const codes = draft.languages.map(({ code }) => code);
 
   function change(edit: (next: Settings) => void) {

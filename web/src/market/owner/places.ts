@@ -3,9 +3,9 @@ import { textOf } from '../../texts/language';
 import type { OwnerTexts } from '../../texts/owner_texts';
 import { translate } from '../storefront';
 import { childOf, stepsOf } from './document';
-import type { Member, Settings, Translated } from './settings';
+import type { Part, Settings, Translated } from './settings';
 
-/** The owner's pages in the order of the navigation, with the members of the document that each edits. */
+/** The owner's pages in the order of the navigation, with the parts of the document that each edits. */
 export const ownerPages = [
   { name: 'checklist', path: '/owner', members: [] },
   { name: 'look', path: '/owner/look', members: ['name', 'slogan', 'colour', 'logo', 'icon'] },
@@ -15,11 +15,16 @@ export const ownerPages = [
   { name: 'fees', path: '/owner/fees', members: ['fees'] },
   { name: 'languages', path: '/owner/languages', members: ['languages'] },
   { name: 'regions', path: '/owner/regions', members: ['time_zone', 'countries', 'currency', 'currencies'] },
+  { name: 'search', path: '/owner/search', members: ['synonyms'] },
+  { name: 'places', path: '/owner/places', members: [] },
   { name: 'history', path: '/owner/history', members: [] },
-] as const satisfies { name: string; path: string; members: Member[] }[];
+] as const satisfies { name: string; path: string; members: Part[] }[];
 
-export const pageOf = (pointer: string) =>
-  ownerPages.find(({ members }) => members.some((member) => member === stepsOf(pointer)[0]));
+export function pageOf(pointer: string) {
+  const [first, , third] = stepsOf(pointer);
+  const part = first === 'languages' && third === 'synonyms' ? third : first;
+  return ownerPages.find(({ members }) => members.some((member) => member === part));
+}
 
 /** The name of an entry of a list, such as a category or a language, if it has one. */
 export function nameOfEntry(entry: unknown): string | undefined {

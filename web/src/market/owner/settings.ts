@@ -7,6 +7,8 @@ export type Settings = MarketSettings;
 
 /** A top-level member of the document. */
 export type Member = keyof Settings;
+/** The synonyms are stored with the languages, but have a page of their own. */
+export type Part = Member | 'synonyms';
 
 /** Returns an id such as "frame-height" that is not in `taken`. It is short enough to follow the id of a parent. */
 export function identifierFrom(name: string, taken: string[]): string {

@@ -49,7 +49,9 @@ function Change({ pointer, before, after, earlier }: Difference & { earlier: Set
   const t = useOwnerTexts();
   const words = t.owner.history;
   const member = stepsOf(pointer).at(-1)!;
-  if (Array.isArray(before)) return <span>{words.reordered}</span>;
+  if (member === 'synonyms' && before === null) return <span>{t.owner.search.ownList}</span>;
+  if (member === 'synonyms' && after === null) return <span>{t.owner.search.builtInList}</span>;
+  if (Array.isArray(before) && Array.isArray(after)) return <span>{words.reordered}</span>;
   if (isContainer(before)) return <span>{words.removed}</span>;
   if (isContainer(after)) return <span>{words.added({ name: describeEntry(t, after, pointer) })}</span>;
 
@@ -82,6 +84,7 @@ const describeValue = (t: OwnerTexts, value: string) =>
   textOf(t.owner.values, value) ?? textOf(t.owner.frontPage.kinds, value) ?? value;
 
 function describeEntry(t: OwnerTexts, entry: object, list: string): string {
+  if (Array.isArray(entry)) return entry.join(', ');
   if (list !== '/fees') return nameOfEntry(entry) || describeValue(t, String(childOf(entry, 'kind')));
   const { payer, percent_bp } = entry as FeeRule;
   return `${describeValue(t, payer)}, ${formatPercent(percent_bp)}`;

@@ -71,7 +71,7 @@ function Question({ content, guess, onClose }: { content: TextFile; guess?: stri
     change(({ languages }) => {
       const language = languages.find((one) => one.code === code);
       if (language) language.texts = texts;
-      else languages.push({ code, name: nativeName(code), texts });
+      else languages.push({ code, name: nativeName(code), texts, synonyms: null });
     });
     onClose();
   }

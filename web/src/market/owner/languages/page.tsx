@@ -33,7 +33,7 @@ function ListPage() {
   const missing = builtInLanguages.filter((one) => !draft.languages.some(({ code }) => code === one.code));
   function add(code: string, name: string) {
     // A language that was removed by mistake comes back with its texts.
-    const language = saved.languages.find((one) => one.code === code) ?? { code, name, texts: {} };
+    const language = saved.languages.find((one) => one.code === code) ?? { code, name, texts: {}, synonyms: null };
     change((next) => next.languages.push(language));
   }
   return (

@@ -77,7 +77,7 @@ export function settingsFrom(answers: Answers, defaults: Settings, preset: Categ
     name: answers.name.trim(),
     logo: answers.logo,
     colour: answers.colour,
-    languages: languages.map(({ code, name }) => ({ code, name, texts: {} })),
+    languages: languages.map(({ code, name }) => ({ code, name, texts: {}, synonyms: null })),
     time_zone: answers.timeZone,
     countries: [answers.country],
     currency: answers.currency,
