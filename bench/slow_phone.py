@@ -14,17 +14,19 @@ import pathlib
 import shutil
 import statistics
 import sys
+import tempfile
 import time
+from collections.abc import Iterator
 
 from PIL import Image
-from playwright.sync_api import sync_playwright
+from playwright.sync_api import Browser, Page, sync_playwright
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 sys.path.append(str(ROOT / "tests" / "process"))
 
 from harness import pictures
 from harness.node import Node
-from harness.story import PASSWORD, Market
+from harness.story import PASSWORD, Market, Person
 
 PHONE = {"viewport": {"width": 390, "height": 844}, "device_scale_factor": 3, "is_mobile": True,
          "has_touch": True, "locale": "en-GB"}
@@ -32,6 +34,7 @@ BYTES_PER_S = 1_600_000 / 8
 NETWORK = {"offline": False, "latency": 150, "downloadThroughput": BYTES_PER_S,
            "uploadThroughput": BYTES_PER_S}
 ROUNDS = 5
+Rows = list[tuple[str, float, float | None]]
 FRONT_PAGE_LISTINGS = 24
 
 # The scripts of the page have run when the root loses its mark.
@@ -46,7 +49,7 @@ FRONT_PAGE_TIMES = """() => {
 
 
 @contextlib.contextmanager
-def slow_phone(browser, market, person=None):
+def slow_phone(browser: Browser, market: Market, person: Person | None = None) -> Iterator[Page]:
     """Yields the page of a new browser on the slow network, signed in if there is a person."""
     context = browser.new_context(base_url=f"http://{market.http}", **PHONE)
     if person:
@@ -60,7 +63,7 @@ def slow_phone(browser, market, person=None):
     context.close()
 
 
-def detailed_photograph(seed):
+def detailed_photograph(seed: int) -> Image.Image:
     """Returns a picture with detail at every scale, which compresses as badly as a real one."""
     size = (1200, 900)
     picture = pictures.photograph(seed, size, grain=150)
@@ -69,7 +72,7 @@ def detailed_photograph(seed):
     return picture
 
 
-def measure_front_page(browser, market):
+def measure_front_page(browser: Browser, market: Market) -> Rows:
     seller = market.seller()
     for number in range(FRONT_PAGE_LISTINGS):
         photo = pictures.upload(seller, pictures.encode(detailed_photograph(number)))
@@ -88,21 +91,25 @@ def measure_front_page(browser, market):
             ("front page: the shop has taken over", scripts, None)]
 
 
-def seconds_to_upload(browser, market, file):
+def seconds_to_upload(browser: Browser, market: Market, file: bytes) -> float:
     """Returns the time from choosing the file until the server has stored the picture."""
-    with slow_phone(browser, market, market.seller()) as page:
+    with (slow_phone(browser, market, market.seller()) as page,
+          tempfile.NamedTemporaryFile(suffix=".jpg") as chosen):
+        # Playwright would copy a buffer into the page by a script, which would count as upload.
+        pathlib.Path(chosen.name).write_bytes(file)
         page.goto("/sell/new")
         chooser = page.get_by_label("Add pictures")
         chooser.wait_for(state="attached")
         with page.expect_response("**/complete") as completed:
             start = time.monotonic()
-            chooser.set_input_files({"name": "photo.jpg", "mimeType": "image/jpeg", "buffer": file})
+            chooser.set_input_files(chosen.name)
         assert completed.value.ok
         return time.monotonic() - start
 
 
-def measure_upload(browser, market):
-    photo, rows = pictures.grainy_photograph(), []
+def measure_upload(browser: Browser, market: Market) -> Rows:
+    photo = pictures.grainy_photograph()
+    rows: Rows = []
     # An upright photo keeps more pixels, because the limit is on its width.
     for name, orientation in ("wide", 1), ("upright", 6):
         exif = Image.Exif()
@@ -120,7 +127,7 @@ MEASUREMENTS = {
 }
 
 
-def main():
+def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("names", nargs="*", metavar="NAME", help=", ".join(MEASUREMENTS))
