@@ -12,18 +12,18 @@ add_executable(resalehub_bench EXCLUDE_FROM_ALL
   cluster_reads.cpp
   commits.cpp
   consumer.cpp
-  etcd.cpp
   harness.cpp
   hot.cpp
   load.cpp
   local_nodes.cpp
   main.cpp
-  meilisearch.cpp
   memory.cpp
+  others/etcd.cpp
+  others/meilisearch.cpp
+  others/postgres.cpp
+  others/purchase_sql.cpp
   pages.cpp
-  postgres.cpp
   process.cpp
-  purchase_sql.cpp
   readers.cpp
   reads.cpp
   report.cpp
@@ -36,9 +36,9 @@ target_link_libraries(resalehub_bench PRIVATE resalehub_search resalehub_actors 
 
 # Programs that use only Beast or only RocksDB. Benchmarks print their speed as the upper limit for
 # Resale Hub.
-add_executable(bare_beast EXCLUDE_FROM_ALL bare_beast.cpp)
+add_executable(bare_beast EXCLUDE_FROM_ALL others/bare_beast.cpp)
 target_link_libraries(bare_beast PRIVATE resalehub_flags)
-add_executable(bare_rocksdb EXCLUDE_FROM_ALL bare_rocksdb.cpp)
+add_executable(bare_rocksdb EXCLUDE_FROM_ALL others/bare_rocksdb.cpp)
 target_link_libraries(bare_rocksdb PRIVATE resalehub_flags rocksdb)
 
 add_custom_target(benchmarks DEPENDS resalehub_bench bare_beast bare_rocksdb)

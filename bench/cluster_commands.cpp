@@ -3,8 +3,8 @@
 
 #include "bench/benchmarks.hpp"
 #include "bench/chat_load.hpp"
-#include "bench/etcd.hpp"
 #include "bench/local_nodes.hpp"
+#include "bench/others/etcd.hpp"
 
 namespace resalehub::bench {
 namespace {

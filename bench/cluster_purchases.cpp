@@ -3,7 +3,7 @@
 
 #include "bench/benchmarks.hpp"
 #include "bench/local_nodes.hpp"
-#include "bench/postgres.hpp"
+#include "bench/others/postgres.hpp"
 #include "bench/shoppers.hpp"
 
 namespace resalehub::bench {

@@ -38,9 +38,8 @@ figure compare_with_json(const settings& all, const server& node,
   figure found{.name = "pages." + encoding,
                .value = median(html_per_s),
                .unit = "pages/s",
-               .ceiling = median(json_per_s)};
-  // The JSON is too short to be compressed, so with gzip the two do different work.
-  if (encoding == "identity") found.floor = floor_ratio;
+               .ceiling = median(json_per_s),
+               .floor = floor_ratio};
   add_latency(found, latency);
   add_costs(found, before, after, answers);
   return found;

@@ -13,7 +13,7 @@
 #include "base/format_codec.hpp"
 #include "base/json.hpp"
 #include "bench/benchmarks.hpp"
-#include "bench/meilisearch.hpp"
+#include "bench/others/meilisearch.hpp"
 #include "bench/readers.hpp"
 #include "search/client.hpp"
 #include "search/listing_index.hpp"

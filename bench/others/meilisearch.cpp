@@ -1,4 +1,4 @@
-#include "bench/meilisearch.hpp"
+#include "bench/others/meilisearch.hpp"
 
 #include <unistd.h>
 

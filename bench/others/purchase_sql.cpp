@@ -1,4 +1,4 @@
-#include "bench/purchase_sql.hpp"
+#include "bench/others/purchase_sql.hpp"
 
 #include "bench/shoppers.hpp"
 

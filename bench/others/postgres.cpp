@@ -1,4 +1,4 @@
-#include "bench/postgres.hpp"
+#include "bench/others/postgres.hpp"
 
 #include <pwd.h>
 #include <unistd.h>
@@ -14,7 +14,7 @@
 #include <stdexcept>
 #include <thread>
 
-#include "bench/purchase_sql.hpp"
+#include "bench/others/purchase_sql.hpp"
 #include "bench/shoppers.hpp"
 
 namespace resalehub::bench {

@@ -1,4 +1,4 @@
-#include "bench/etcd.hpp"
+#include "bench/others/etcd.hpp"
 
 #include <unistd.h>
 
