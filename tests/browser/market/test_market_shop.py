@@ -274,7 +274,8 @@ def test_a_buyer_must_accept_a_fee_that_is_newer_than_the_page_or_the_cart(brows
     ada.add_to_cart(ada.cart(), listing)
     page = browse(ada)
     page.route_web_socket("**/*", lambda socket: None)  # no live message reloads the listing
-    page.goto(f"/listings/{listing['id']}")
+    with page.expect_response(f"**/v1/listings/{listing['id']}"):  # loaded again, as Ada
+        page.goto(f"/listings/{listing['id']}")
     expect(page.locator(".sticker.large")).to_have_text("€200")
     change_market(node, fees=FEES)
     page.get_by_role("button", name="Buy now").click()

@@ -122,7 +122,7 @@ def test_an_owner_opens_a_french_bicycle_market_and_makes_a_first_sale(node, mar
     assert count <= OWNER_STEPS_MAX
     expected = {"name": NAME, "colour": "#1d4ed8", "countries": ["FR"], "currencies": ["EUR"],
                 "time_zone": "Europe/Paris",
-                "languages": [{"code": "fr", "name": "Français", "texts": {}}]}
+                "languages": [{"code": "fr", "name": "Français", "texts": {}, "synonyms": None}]}
     assert expected.items() <= settings_of(market).items()
     logo = odile.get_by_role("banner").get_by_role("link", name=NAME).locator("img")
     expect(logo).to_have_js_property("naturalHeight", 480)

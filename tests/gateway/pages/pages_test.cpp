@@ -17,10 +17,10 @@ bool contains(const std::string& text, const std::string& part) {
 const request_parts as_browser{
     .fields = {{"accept", "text/html,*/*;q=0.8"}, {"host", "shop.test"}}};
 
-/// Returns the path of the script that index.html loads.
-std::string script_path() {
+/// Returns the path of the style sheet that index.html loads.
+std::string style_sheet_path() {
   const std::string index{find_web_file("/index.html")->content};
-  const auto begin = index.find("/assets/");
+  const auto begin = index.find("/assets/style-");
   return index.substr(begin, index.find('"', begin) - begin);
 }
 
@@ -45,16 +45,16 @@ TEST_CASE("a browser gets the shop at every address of a page, with a security p
 
 TEST_CASE("files with a hash in their name are cached for a year, and compressed if possible") {
   gateway_fixture api;
-  const auto plain = api.call("GET", script_path());
+  const auto plain = api.call("GET", style_sheet_path());
   REQUIRE(plain.status == 200);
   CHECK(plain.fields.at("Cache-Control") == "public, max-age=31536000, immutable");
   CHECK(plain.fields.count("Content-Encoding") == 0);
   const auto gzipped =
-      api.call("GET", script_path(), {.fields = {{"accept-encoding", "gzip, br"}}});
+      api.call("GET", style_sheet_path(), {.fields = {{"accept-encoding", "gzip, br"}}});
   CHECK(gzipped.fields.at("Content-Encoding") == "gzip");
   CHECK(gzipped.text.size() < plain.text.size());
   const auto known =
-      api.call("GET", script_path(), {.fields = {{"if-none-match", plain.fields.at("ETag")}}});
+      api.call("GET", style_sheet_path(), {.fields = {{"if-none-match", plain.fields.at("ETag")}}});
   CHECK(known.status == 304);
   CHECK(known.text.empty());
 }
