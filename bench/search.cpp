@@ -9,6 +9,7 @@
 #include <future>
 #include <thread>
 
+#include "actors/entity/row_key.hpp"
 #include "actors/market/presets.hpp"
 #include "base/format_codec.hpp"
 #include "base/json.hpp"

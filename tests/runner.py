@@ -39,6 +39,7 @@ SIMULATED_SEEDS_SANITIZED = 100  # a run takes ten times as long
 SPLIT_SEEDS = 12  # with splits and merges; `./test sim --splits --seeds 1000` is the full check
 FEE_SEEDS = 30  # with changing fee rules; the full check has 2,000 seeds
 FIELD_SEEDS = 12  # with field filters in searches
+SEARCH_AID_SEEDS = 10  # with places, and searches that found nothing
 DEADLINE_SEEDS = 30  # with wrong clocks; the full check has 1,000 seeds
 # Variants of base/bugs.inc that fail within a few seeds.
 # docs/internals/simulation.md has all of them.
@@ -272,6 +273,9 @@ def simulation_jobs(folder, sanitizer, name, output):
     command = [str(program), "--workloads", "fields", "--seeds", str(FIELD_SEEDS),
                "--jobs", str(os.cpu_count() or 1)]
     yield Job("simulated field filters", command, output / "fields.none", parse_simulation)
+    command = [str(program), "--workloads", "search_aids", "--seeds", str(SEARCH_AID_SEEDS),
+               "--jobs", str(os.cpu_count() or 1)]
+    yield Job("simulated search aids", command, output / "search_aids.none", parse_simulation)
     command = [str(program), "--workloads", "fees", "--seeds", str(FEE_SEEDS),
                "--jobs", str(os.cpu_count() or 1)]
     yield Job("simulated fees", command, output / "fees.none", parse_simulation)

@@ -400,6 +400,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/admin/missed-searches": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_missed_searches"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/admin/orders/{id}": {
         parameters: {
             query?: never;
@@ -409,6 +425,54 @@ export interface paths {
         };
         get: operations["get_v1_admin_orders_id"];
         put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/places/countries/{code}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        delete: operations["delete_v1_admin_places_countries_code"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/places/uploads": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_admin_places_uploads"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/places/uploads/{token}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put: operations["put_v1_admin_places_uploads_token"];
         post?: never;
         delete?: never;
         options?: never;
@@ -1648,6 +1712,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/imports/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_imports_preview"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/jobs": {
         parameters: {
             query?: never;
@@ -1688,6 +1768,22 @@ export interface paths {
             cookie?: never;
         };
         get: operations["get_v1_jobs_id_errors"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/jobs/{id}/notes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_jobs_id_notes"];
         put?: never;
         post?: never;
         delete?: never;
@@ -3152,6 +3248,38 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/places": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_places"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/places/countries": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_places_countries"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/questions/{id}/answer": {
         parameters: {
             query?: never;
@@ -4171,6 +4299,11 @@ export interface components {
         forgot_password_body_request: {
             email: string;
         };
+        gazetteer_country_summary: {
+            country: string;
+            towns: number;
+            postal_codes: number;
+        };
         guest_view: {
             access_token: string;
             token_type: string;
@@ -4190,6 +4323,11 @@ export interface components {
             code: string;
             detail: string;
         };
+        import_job_line_note: {
+            line: number;
+            kind: "imported_before" | "sold" | "no_item" | "kept_as_draft" | "picture_missing";
+            detail: string;
+        };
         import_job_view: {
             id: string;
             seller_id: string;
@@ -4199,6 +4337,43 @@ export interface components {
             progress: components["schemas"]["import_job_line_counts"];
             errors_url: string;
             version: number;
+            skipped: number;
+            notes: number;
+        };
+        import_preview_column: {
+            name: string;
+            used_as: string | null;
+            example: string;
+        };
+        import_preview_counts: {
+            publish: number;
+            draft: number;
+            update: number;
+            skip: number;
+            fail: number;
+        };
+        import_preview_line: {
+            number: number;
+            outcome: "publish" | "draft" | "update" | "skip" | "fail";
+            title: string | null;
+            category: string | null;
+            condition: ("new" | "like_new" | "good" | "fair" | "poor") | null;
+            price: components["schemas"]["money"] | null;
+            quantity: number | null;
+            pictures: number;
+            error: string | null;
+            line_notes: components["schemas"]["import_job_line_note"][];
+        };
+        import_preview_view: {
+            origin: "table" | "ndjson" | "shopify" | "woocommerce" | "ebay";
+            encoding: string | null;
+            sheets: string[];
+            sheet: string | null;
+            header_row: number;
+            columns: components["schemas"]["import_preview_column"][];
+            missing_columns: string[];
+            counts: components["schemas"]["import_preview_counts"];
+            lines: components["schemas"]["import_preview_line"][];
         };
         inbox_device_view: {
             id: string;
@@ -4393,6 +4568,10 @@ export interface components {
             way_to_sell: "buy" | "contact";
             classified: components["schemas"]["listing_classified_ad"] | null;
         };
+        loaded_places: {
+            countries: components["schemas"]["gazetteer_country_summary"][];
+            skipped_lines: number;
+        };
         login_body_request: {
             email: string;
             password: string;
@@ -4521,6 +4700,7 @@ export interface components {
             texts: {
                 [key: string]: string;
             };
+            synonyms: string[][] | null;
         };
         market_market_language_request: {
             code?: string;
@@ -4528,6 +4708,7 @@ export interface components {
             texts?: {
                 [key: string]: string;
             };
+            synonyms?: string[][] | null;
         };
         market_market_settings: {
             name: string;
@@ -4670,6 +4851,13 @@ export interface components {
         messaging_push_keys_request: {
             p256dh: string;
             auth: string;
+        };
+        missed_search: {
+            q: string;
+            count: number;
+        };
+        missed_search_list: {
+            data: components["schemas"]["missed_search"][];
         };
         moderation_case_appeal_body_request: {
             text: string;
@@ -5047,8 +5235,30 @@ export interface components {
             sha256: string;
             status: "approved" | "pending" | "changes_requested" | "rejected";
         };
+        place_country: {
+            country: string;
+            towns: number;
+            postal_codes: number;
+            loaded_at: string;
+        };
+        place_country_list: {
+            data: components["schemas"]["place_country"][];
+        };
+        place_list: {
+            data: components["schemas"]["place_view"][];
+        };
+        place_view: {
+            name: string;
+            postal_code: string | null;
+            region: string;
+            country: string;
+            coordinates: components["schemas"]["coordinates"];
+        };
         preset_list: {
             data: components["schemas"]["market_preset"][];
+            synonyms: {
+                [key: string]: string[][];
+            };
         };
         price: {
             amount: number;
@@ -5307,6 +5517,7 @@ export interface components {
             ad_token: string | null;
             buyer_price: components["schemas"]["money"];
             way_to_sell: "buy" | "contact";
+            match: "exact" | "approximate" | "partial";
         };
         search_page: {
             hits: components["schemas"]["search_hit_view"][];
@@ -5315,6 +5526,7 @@ export interface components {
             facets: components["schemas"]["search_facet_counts"] | null;
             approximate: boolean;
             index_seq: number;
+            match: ("exact" | "approximate" | "partial") | null;
         };
         search_snippet_part: {
             text: string;
@@ -5366,6 +5578,9 @@ export interface components {
         similar_listings: {
             hits: components["schemas"]["search_hit_view"][];
             page: components["schemas"]["page_position"];
+        };
+        started_places_upload: {
+            token: string;
         };
         support_ticket_open_body_request: {
             subject: string;
@@ -6519,6 +6734,35 @@ export interface operations {
             };
         };
     };
+    get_v1_admin_missed_searches: {
+        parameters: {
+            query?: {
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["missed_search_list"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     get_v1_admin_orders_id: {
         parameters: {
             query?: never;
@@ -6545,6 +6789,97 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    delete_v1_admin_places_countries_code: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-Match"?: string;
+            };
+            path: {
+                code: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_admin_places_uploads: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["empty_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["started_places_upload"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    put_v1_admin_places_uploads_token: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-Match"?: string;
+            };
+            path: {
+                token: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["loaded_places"];
+                };
             };
             400: {
                 headers: {
@@ -9614,6 +9949,13 @@ export interface operations {
         parameters: {
             query?: {
                 status?: "draft" | "published";
+                duplicates?: "skip" | "create";
+                encoding?: "windows-1252" | "windows-1250" | "windows-1254" | "windows-1257" | "windows-1251" | "windows-1253" | "windows-1255" | "windows-1256" | "windows-874" | "iso-8859-15" | "iso-8859-2" | "koi8-r" | "macintosh" | "ibm850" | "shift_jis" | "euc-jp" | "gb18030" | "big5" | "windows-949";
+                sheet?: string;
+                header_row?: number;
+                column?: string[];
+                category?: string;
+                condition?: "new" | "like_new" | "good" | "fair" | "poor";
             };
             header: {
                 "Idempotency-Key": string;
@@ -9629,6 +9971,42 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["import_job_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_imports_preview: {
+        parameters: {
+            query?: {
+                status?: "draft" | "published";
+                duplicates?: "skip" | "create";
+                encoding?: "windows-1252" | "windows-1250" | "windows-1254" | "windows-1257" | "windows-1251" | "windows-1253" | "windows-1255" | "windows-1256" | "windows-874" | "iso-8859-15" | "iso-8859-2" | "koi8-r" | "macintosh" | "ibm850" | "shift_jis" | "euc-jp" | "gb18030" | "big5" | "windows-949";
+                sheet?: string;
+                header_row?: number;
+                column?: string[];
+                category?: string;
+                condition?: "new" | "like_new" | "good" | "fair" | "poor";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["import_preview_view"];
                 };
             };
             400: {
@@ -9735,6 +10113,44 @@ export interface operations {
                 content: {
                     "application/json": {
                         data: components["schemas"]["import_job_line_error"][];
+                        page: {
+                            next_cursor: string | null;
+                            has_more: boolean;
+                        };
+                    };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_jobs_id_notes: {
+        parameters: {
+            query?: {
+                limit?: number;
+                cursor?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["import_job_line_note"][];
                         page: {
                             next_cursor: string | null;
                             has_more: boolean;
@@ -13368,6 +13784,63 @@ export interface operations {
             };
         };
     };
+    get_v1_places: {
+        parameters: {
+            query?: {
+                q?: string;
+                country?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["place_list"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_places_countries: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["place_country_list"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     post_v1_questions_id_answer: {
         parameters: {
             query?: never;
@@ -14061,6 +14534,7 @@ export interface operations {
                 "price[gte]"?: number;
                 "price[lte]"?: number;
                 q?: string;
+                match?: "exact" | "approximate" | "partial";
                 seller_id?: string;
                 field?: string[];
                 near?: string;
