@@ -92,16 +92,14 @@ class listing_index::query_run {
   void find_in_settings(const reading& one) {
     for (const auto& found :
          index_.field_words_.find(one.words.front(), words_.least_closeness(one), index_.fields_)) {
-      const auto add = [&](const postings& entries) {
-        words_.add_postings(one.covered,
-                            {&entries, points_of(one.from, found.how, text_place::description)});
-      };
       if (found.entries != nullptr) {
-        add(within_category(*found.entries, found.category));
-        continue;
+        words_.add_postings(one.covered, {&within_category(*found.entries, found.category),
+                                          points_of(one.from, found.how, text_place::description)});
+      } else if (is_tolerant(wanted_.words)) {
+        for (const auto& category : index_.categories_)
+          if (market::is_within_category(category.id, found.category))
+            words_.add_postings(one.covered, {&category.entries, points_for_category(found.how)});
       }
-      for (const auto& category : index_.categories_)
-        if (market::is_within_category(category.id, found.category)) add(category.entries);
     }
   }
 

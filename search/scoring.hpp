@@ -22,7 +22,7 @@
 namespace resalehub::search {
 
 enum class closeness : std::uint8_t { approximate, same_stem, same_word };
-/// Fields, the place and the name of the category count like the description.
+/// Fields and the place count like the description.
 enum class text_place : std::uint8_t { title, description };
 
 /// The points of all exact occurrences are higher than this, and those of no approximate one.
@@ -36,6 +36,16 @@ constexpr int points_of(reading::origin from, closeness how, text_place where) {
   else if (from == reading::origin::synonym) in_title = 80;
   else if (from == reading::origin::typed && how == closeness::same_word) in_title = 100;
   return where == text_place::title ? in_title : in_title * description_points_max / 100;
+}
+
+/// The name of a category is only an approximate match: a sofa in "Home and garden" has nothing to
+/// do with a garden.
+constexpr int points_for_category(closeness how) {
+  return how == closeness::approximate ? approximate_points_max / 4 : approximate_points_max;
+}
+
+constexpr bool is_tolerant(word_mode mode) {
+  return mode == word_mode::approximate || mode == word_mode::partial;
 }
 
 /// Returns `request::word_weights` for the results of an approximate search. A rare word weighs

@@ -48,7 +48,7 @@ std::size_t count_postings(std::span<const scored_postings> lists) {
 word_query::word_query(const query& parsed, const request& wanted, dictionary& words,
                        const title_table& titles, std::size_t entry_count)
     : titles_(titles),
-      is_tolerant_(wanted.words == word_mode::approximate || wanted.words == word_mode::partial),
+      is_tolerant_(is_tolerant(wanted.words)),
       scorer_(parsed.word_count, wanted.word_weights),
       by_word_(parsed.word_count),
       entry_count_(entry_count) {

@@ -81,7 +81,7 @@ RESALEHUB_DESCRIBE(criteria, q, category, condition, seller_id, currency, price_
 /// their hits in this order.
 enum class word_mode {
   exact,        ///< a listing has all words, in any form or as synonyms
-  approximate,  ///< it has all words, but one only with a typo or as a part of a longer word
+  approximate,  ///< it has all words, but one only with a typo, in a compound or as a category
   optional,     ///< the words only rank the listings
   complete,     ///< the results are `completions` of the last word instead of hits
   partial,      ///< it has most of the words; needs `has_partial_matches`

@@ -68,8 +68,8 @@ void add_search_field(html& out, const page_visit& visit) {
   out.add(R"(<form role="search" class="search-field" action="{}" aria-label="{}">)"
           R"(<input name="q" aria-label="{}" placeholder="{}" value="{}" autocomplete="off" )"
           R"(enterkeyhint="search" maxlength="64">)",
-          path.starts_with("/categories/") ? path : "/", visit.texts.text("browse.search"),
-          label, label, find_query_value(visit.request.query, "q").value_or(""));
+          path.starts_with("/categories/") ? path : "/", visit.texts.text("browse.search"), label,
+          label, find_query_value(visit.request.query, "q").value_or(""));
   if (visit.names_language)
     out.add(R"(<input type="hidden" name="{}" value="{}">)", language_parameter,
             visit.texts.language());

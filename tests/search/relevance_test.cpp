@@ -151,8 +151,11 @@ TEST_CASE_METHOD(titled_listings,
   add("Trek 520", {}, "bikes.city", "Köln");
   add("Piano");
   CHECK(find("koln") == title_list{"Trek 520"});
-  CHECK(find("Stadträder") == title_list{"Trek 520"});
-  CHECK(find("bicycle") == title_list{"Trek 520"});
+  for (const auto* typed : {"Stadträder", "bike", "trek bicycle"}) {
+    CAPTURE(typed);
+    CHECK(find(typed).empty());
+    CHECK(find(typed, word_mode::approximate) == title_list{"Trek 520"});
+  }
 }
 
 TEST_CASE_METHOD(titled_listings, "a new language and new synonyms apply to existing listings") {

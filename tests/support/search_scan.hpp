@@ -69,8 +69,7 @@ class word_scan {
     if (typed.front() == terms.front()) return search::closeness::same_word;
     if (std::ranges::find_first_of(terms, typed) != terms.end())
       return search::closeness::same_stem;
-    if (one.from != search::reading::origin::typed ||
-        (mode_ != search::word_mode::approximate && mode_ != search::word_mode::partial))
+    if (one.from != search::reading::origin::typed || !search::is_tolerant(mode_))
       return std::nullopt;
     const search::resemblance wanted{typed};
     if (std::ranges::none_of(terms, [&](const auto& term) { return wanted.matches(term); }))
@@ -94,13 +93,18 @@ class word_scan {
       if ((words >> word & 1) != 0) points_[word] = std::max(points_[word], points);
   }
 
+  /// Without a place, the text is the name of a category.
   void read_text(std::string_view text, language of_text,
-                 search::text_place where = search::text_place::description) {
+                 std::optional<search::text_place> where = search::text_place::description) {
     search::for_each_indexed_word(text, [&](std::string_view word) {
       const auto& compared = compare(word, of_text);
-      for (std::size_t n = 0; n < compared.size(); ++n)
-        if (const auto& one = query_.readings[n]; one.words.size() == 1 && compared[n].front())
-          give(one.covered, search::points_of(one.from, *compared[n].front(), where));
+      for (std::size_t n = 0; n < compared.size(); ++n) {
+        const auto& one = query_.readings[n];
+        const auto how = compared[n].front();
+        if (one.words.size() > 1 || !how) continue;
+        give(one.covered,
+             where ? search::points_of(one.from, *how, *where) : search::points_for_category(*how));
+      }
     });
   }
 
@@ -122,10 +126,10 @@ class word_scan {
     }
   }
 
-  void read_names(const market::translated_line& names) {
+  void read_names(const market::translated_line& names, std::optional<search::text_place> where) {
     for (const auto& one : settings_->document().languages)
       read_text(settings_->translate(names, one.code.value),
-                search::listing_language_of(one.code.value));
+                search::listing_language_of(one.code.value), where);
   }
 
   /// A listing whose category was deleted still has the names and fields of the parents.
@@ -133,7 +137,7 @@ class word_scan {
     const auto& values = search::fields_of(listing.card);
     for (const auto& [id, category] : settings_->categories()) {
       if (!market::is_within_category(listing.card.category, id)) continue;
-      read_names(category.own->names);
+      if (search::is_tolerant(mode_)) read_names(category.own->names, std::nullopt);
       for (const auto& field : category.own->fields) {
         const auto stored = values.find(field.id.value);
         if (stored == values.end()) continue;
@@ -142,7 +146,7 @@ class word_scan {
         const auto chosen = search::facet_values_of(stored->second);
         for (const auto& option : field.options)
           if (std::ranges::count(chosen, search::facet_value{option.id.value}) > 0)
-            read_names(option.names);
+            read_names(option.names, search::text_place::description);
       }
     }
   }

@@ -32,14 +32,13 @@ def test_words_facets_distance_suggestions_and_similar_listings(seller):
     seller.sell(title="Zwei Velos", category="bikes.road", condition="new", location=BERLIN)
     seller.sell(title="Pump", category="bikes.parts")
     seller.sell(title="Poster", category="art", description="Shows a <b>vélo</b>.")
-    wait_until(lambda: search(api, q="VELO")["total"] == 4, "the listings are found")
+    wait_until(lambda: search(api, q="VELO")["total"] == 3, "the listings are found")
     page = search(api, q="VELO")
     # The pump has the word in the French name of its category.
     assert titles(page) == ["Vélo de ville", "Zwei Velos", "Poster", "Pump"]
-    assert not page["approximate"]
-    assert page["facets"] == {
-        "category": {"art": 1, "bikes": 3, "bikes.city": 1, "bikes.parts": 1, "bikes.road": 1},
-        "condition": {"good": 3, "new": 1}, "fields": {}}
+    assert not page["approximate"] and page["hits"][3]["match"] == "approximate"
+    assert page["facets"] == {"category": {"art": 1, "bikes": 2, "bikes.city": 1, "bikes.road": 1},
+                              "condition": {"good": 2, "new": 1}, "fields": {}}
     assert page["hits"][0]["seller"] == city["seller"]
     assert page["hits"][2]["snippet"][1] == {"text": "vélo", "highlighted": True}
     assert search(api, q="velo", facets="false")["total"] is None
