@@ -36,6 +36,16 @@ struct catalog {
   }
 };
 
+/// An earlier program refuses the members that it does not know, even if they are null.
+std::string without_nulls(std::string json) {
+  constexpr std::string_view end = "\":null";
+  for (auto at = json.find(end); at != std::string::npos; at = json.find(end)) {
+    const auto comma = json.rfind(',', at);  // no object of a listing begins with a null
+    json.erase(comma, at + end.size() - comma);
+  }
+  return json;
+}
+
 catalog publish_samples(const server& node, std::size_t count,
                         const std::function<void(std::string_view json)>& on_published) {
   testing::search_samples samples{1, vocabulary};
@@ -45,7 +55,7 @@ catalog publish_samples(const server& node, std::size_t count,
     return request{.method = "POST",
                    .path = "/v1/listings",
                    .token = made.token_of(which),
-                   .body = to_json(listing::create_body{samples.next_details(), 1}),
+                   .body = without_nulls(to_json(listing::create_body{samples.next_details(), 1})),
                    .keyed = true};
   };
   send_all(node.http(),

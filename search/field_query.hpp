@@ -20,7 +20,11 @@ class field_query {
 
   /// Returns false if the search neither filters nor counts fields.
   bool is_needed() const { return !filters_.empty() || !counted_fields_.empty(); }
-  bool accepts(std::uint32_t entry) { return filters_.empty() || failed_filters(entry) == 0; }
+  bool accepts(std::uint32_t entry) {
+    if (filters_.empty()) return true;
+    const auto passed = passed_filters(index_.short_row_of(entry));
+    return (passed & needs_full_row) != 0 ? failed_filters(entry) == 0 : passed == all_filters_;
+  }
   void prefetch(std::uint32_t entry) const { __builtin_prefetch(&index_.short_row_of(entry)); }
   /// Like `accepts`. It also counts each value of the entry for which the filters of all other
   /// fields accept the entry.
@@ -32,9 +36,7 @@ class field_query {
       for (const auto code : codes) ++states[code].count;
       return true;
     }
-    filter_set passed = 0;
-#pragma GCC unroll 8
-    for (const auto code : codes) passed |= states[code].accepting_filters;
+    const auto passed = passed_filters(index_.short_row_of(entry));
     if ((passed & needs_full_row) != 0) return count_full_row(entry);
     const auto failed = all_filters_ & ~passed;
 #pragma GCC unroll 8
@@ -60,6 +62,13 @@ class field_query {
     }
   };
 
+  [[gnu::always_inline]] filter_set passed_filters(const short_row& row) const {
+    const auto* states = states_.data();
+    filter_set passed = 0;
+#pragma GCC unroll 8
+    for (const auto code : row.codes) passed |= states[code].accepting_filters;
+    return passed;
+  }
   filter_set failed_filters(std::uint32_t entry);
   bool count_full_row(std::uint32_t entry);
   void compare_with_filters(value_number number);

@@ -51,6 +51,10 @@ class matcher {
     if (request_.sort != sort_order::relevance) return std::nullopt;
     return ~((static_cast<std::uint64_t>(score) << 48) + time);
   }
+  /// Returns 0 unless the order is by relevance.
+  int score_of_rank(std::uint64_t rank) const {
+    return request_.sort == sort_order::relevance ? static_cast<int>(~rank >> 48) : 0;
+  }
   hit_view make_view(document listing, std::vector<snippet_part> snippet) const;
 
  private:

@@ -170,9 +170,7 @@ class listing_index::query_run {
     for (const auto word : std::span{order}.subspan(starts_with_word ? 1 : 0))
       words_.add_word(word, needs_words, candidates);
     if (wanted_.words == word_mode::approximate)
-      std::erase_if(candidates, [](const candidate& one) {
-        return (one.words & candidate::has_approximate_word) == 0;
-      });
+      std::erase_if(candidates, [](const candidate& one) { return !one.has_approximate_word(); });
     return candidates;
   }
 
@@ -195,12 +193,11 @@ class listing_index::query_run {
           if (const auto& best = words_.postings_of(later); !best.empty())
             points_max += scores.share_of(later) * best.front().points;
         // A skipped entry may return with a later word. Its score is then too low, as it is now.
-        if (!can_reach_page(points_max, left)) break;
+        if (!can_reach_page(points_max, 1 + static_cast<int>(later_words.size()))) break;
         auto candidates = words_.take_candidates(group, *word);
         for (const auto later : later_words) words_.add_word(later, false, candidates);
         std::erase_if(candidates, [&](const candidate& one) {
-          const word_set words = one.words & query_.all_words();
-          return words == query_.all_words() || !scores.is_most_of_query(words);
+          return one.words() == query_.all_words() || !scores.is_most_of_query(one.words());
         });
         collect_matches(candidates);
       }
@@ -209,11 +206,14 @@ class listing_index::query_run {
   }
 
   /// Returns false if entries with these points and words affect neither the page nor the counts.
-  bool can_reach_page(int word_points, word_set words) const {
-    if (wanted_.with_counts || wanted_.sort != sort_order::relevance) return true;
-    const auto score_max = word_points + scorer::points_for_brevity(word_points, 0) +
-                           words_.scores().points_for_order_max(words);
-    return *matcher_.rank_by_publication({}, score_max + 1) < page_rank_max_;
+  bool can_reach_page(int word_points, int word_count) const {
+    return wanted_.with_counts || score_max(word_points, word_count) >= page_score_min_;
+  }
+
+  /// Needs nothing of the entry, which would have to be fetched from memory.
+  [[gnu::always_inline]] int score_max(int word_points, int title_count) const {
+    return word_points + scorer::points_for_brevity(word_points, 0) +
+           words_.scores().points_for_order_max(title_count);
   }
 
   void collect_from_all_entries() {
@@ -228,7 +228,7 @@ class listing_index::query_run {
   }
 
   /// Returns true if no entry of the block can get onto the page with this score.
-  bool is_after_page(std::size_t block, int score) const {
+  [[gnu::always_inline]] bool is_after_page(std::size_t block, int score) const {
     return matcher_.rank_by_publication(index_.latest_in_block_[block], score).value_or(0) >
            page_rank_max_;
   }
@@ -246,28 +246,43 @@ class listing_index::query_run {
   }
 
   void collect_matches(std::span<const candidate> candidates) {
+    if (wanted_.with_counts) return count_and_rank(candidates);
+    for (const auto& found : candidates)
+      if (may_be_on_page(found) && passes_filters(found.number)) rank(found);
+  }
+
+  void count_and_rank(std::span<const candidate> candidates) {
     constexpr std::size_t prefetch_distance = 32;
     const bool has_fields = fields_.is_needed();
-    const auto all_words = query_.all_words();
-    for (std::size_t i = 0; i < candidates.size(); ++i) {
-      if (i + prefetch_distance < candidates.size()) {
-        const auto ahead = candidates[i + prefetch_distance].number;
-        __builtin_prefetch(&index_.entries_[ahead]);
+    const auto* entries = index_.entries_.data();
+    auto* counts = counts_.data();
+    const auto* end = std::to_address(candidates.end());
+    for (const auto* found = candidates.data(); found != end; ++found) {
+      if (end - found > std::ptrdiff_t{prefetch_distance}) {
+        const auto ahead = found[prefetch_distance].number;
+        __builtin_prefetch(entries + ahead);
         if (has_fields) fields_.prefetch(ahead);
       }
-      const auto& found = candidates[i];
-      if (!passes_fixed_filters(found.number)) continue;
-      if (has_fields && !fields_.count(found.number)) continue;
-      const auto& one = index_.entries_[found.number];
-      ++counts_[one.category][one.condition];
-      const auto score =
-          found.word_points + scorer::points_for_brevity(found.word_points, one.title_words);
-      const auto order_max = words_.scores().points_for_order_max(found.words & all_words);
-      if (is_after_page(found.number / block_entries, score + order_max)) continue;
-      const bool needs_order = order_max > 0 && wanted_.sort == sort_order::relevance;
-      offer_for_page(found.number,
-                     needs_order ? score + words_.points_for_order(found.number) : score);
+      if (!passes_fixed_filters(found->number)) continue;
+      if (has_fields && !fields_.count(found->number)) continue;
+      const auto& one = entries[found->number];
+      ++counts[one.category][one.condition];
+      if (may_be_on_page(*found)) rank(*found);
     }
+  }
+
+  [[gnu::always_inline]] bool may_be_on_page(const candidate& found) const {
+    return score_max(found.word_points, found.title_count()) >= page_score_min_;
+  }
+
+  [[gnu::always_inline]] void rank(const candidate& found) {
+    const auto score =
+        found.word_points +
+        scorer::points_for_brevity(found.word_points, index_.entries_[found.number].title_words);
+    const auto order_max = words_.scores().points_for_order_max(found.title_count());
+    if (is_after_page(found.number / block_entries, score + order_max)) return;
+    const bool needs_order = order_max > 0 && wanted_.sort == sort_order::relevance;
+    offer_for_page(found.number, needs_order ? score + words_.points_for_order(found) : score);
   }
 
   void offer_for_page(std::uint32_t number, int score) {
@@ -278,7 +293,9 @@ class listing_index::query_run {
     if ((after_ && at <= *after_) || (is_page_full() && at > best_.top())) return;
     if (is_page_full()) best_.pop();
     best_.push(at);
-    if (is_page_full()) page_rank_max_ = best_.top().first;
+    if (!is_page_full()) return;
+    page_rank_max_ = best_.top().first;
+    page_score_min_ = matcher_.score_of_rank(page_rank_max_);
   }
 
   /// Returns the best bids for matching listings.
@@ -359,6 +376,7 @@ class listing_index::query_run {
   std::optional<position> after_;
   std::priority_queue<position> best_;        ///< the worst one is on top
   std::uint64_t page_rank_max_ = UINT64_MAX;  ///< the rank of that one, once the page is full
+  int page_score_min_ = 0;                    ///< its score, if that decides the order
   std::vector<counts_by_condition> counts_;   ///< by category
 };
 

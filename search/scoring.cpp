@@ -1,5 +1,6 @@
 #include "search/scoring.hpp"
 
+#include <bit>
 #include <cmath>
 #include <numeric>
 
@@ -38,13 +39,13 @@ scorer::scorer(std::size_t word_count, std::span<const std::uint8_t> weights)
   }
 }
 
-int scorer::points_for_order(std::span<const word_set> covered) const {
+int scorer::points_for_order(std::span<const word_set> covered, int title_count) const {
   unsigned pairs = 0;  // bit n: word n is followed by word n + 1
   for (std::size_t at = 0; at < covered.size(); ++at) {
     const unsigned next = at + 1 < covered.size() ? covered[at + 1] : 0U;
     pairs |= covered[at] & ((covered[at] | next) >> 1);
   }
-  return pair_points_ * std::popcount(pairs);
+  return std::min(pair_points_ * std::popcount(pairs), points_for_order_max(title_count));
 }
 
 }  // namespace resalehub::search

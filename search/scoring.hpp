@@ -10,7 +10,6 @@
 
 #include <algorithm>
 #include <array>
-#include <bit>
 #include <cstdint>
 #include <span>
 #include <vector>
@@ -38,6 +37,10 @@ constexpr int points_of(reading::origin from, closeness how, text_place where) {
   return where == text_place::title ? in_title : in_title * description_points_max / 100;
 }
 
+constexpr bool may_be_from_title(int points) {
+  return points > description_points_max || points == approximate_points_max;
+}
+
 /// The name of a category is only an approximate match: a sofa in "Home and garden" has nothing to
 /// do with a garden.
 constexpr int points_for_category(closeness how) {
@@ -63,10 +66,10 @@ class scorer {
   bool is_most_of_query(word_set words) const { return is_most_[words]; }
 
   /// `covered` tells for each word of the title which words of the query it stands for.
-  int points_for_order(std::span<const word_set> covered) const;
-  int points_for_order_max(word_set words) const {
-    const auto pairs = static_cast<unsigned>(words & (words >> 1));
-    return pairs == 0 ? 0 : pair_points_ * std::popcount(pairs);
+  /// `title_count` is the number of the query's words whose points `may_be_from_title`.
+  int points_for_order(std::span<const word_set> covered, int title_count) const;
+  int points_for_order_max(int title_count) const {
+    return pair_points_ * std::max(title_count - 1, 0);
   }
   /// The length of the title does not matter if the points may all come from the description.
   static int points_for_brevity(int word_points, std::size_t title_words) {

@@ -12,12 +12,7 @@ constexpr std::ptrdiff_t snippet_lead_bytes = 40;
 constexpr std::size_t snippet_bytes = 160;
 
 std::vector<snippet_part> snippet_of_text(std::string_view text, const highlighted_words& wanted) {
-  const auto is_listed = [&](std::string_view word) {
-    return wanted.contains(to_lower_case(word));
-  };
-  const auto is_wanted = [&](std::string_view word) {
-    return is_listed(word) || std::ranges::any_of(split_at_digits(word), is_listed);
-  };
+  const auto is_wanted = [&](std::string_view word) { return wanted.contains(word); };
   const auto words = split_words(text);
   const auto found = std::find_if(words.begin(), words.end(), is_wanted);
   if (found == words.end()) return {};
@@ -47,6 +42,24 @@ std::vector<snippet_part> snippet_of_text(std::string_view text, const highlight
 }
 
 }  // namespace
+
+void highlighted_words::insert(std::string_view word) {
+  words_.insert(word);
+  first_bytes_.set(static_cast<unsigned char>(word.front()));
+}
+
+bool highlighted_words::contains(std::string_view word) const {
+  return contains_whole(word) || std::ranges::any_of(split_at_digits(word), [&](auto part) {
+           return contains_whole(part);
+         });
+}
+
+bool highlighted_words::contains_whole(std::string_view word) const {
+  constexpr unsigned lower_case_bit = 0x20;  // digits have it too
+  const auto first = static_cast<unsigned char>(word.front());
+  return (first >= 0x80 || first_bytes_[first | lower_case_bit]) &&
+         words_.contains(to_lower_case(word));
+}
 
 std::vector<snippet_part> make_snippet(const document& listing, const highlighted_words& words) {
   if (words.empty()) return {};

@@ -1,6 +1,7 @@
 #pragma once
 /// Cuts the text around the first match out of a hit. Pure, any thread.
 
+#include <bitset>
 #include <boost/unordered/unordered_flat_set.hpp>
 #include <string_view>
 #include <vector>
@@ -9,8 +10,20 @@
 
 namespace resalehub::search {
 
-/// Words in lower case.
-using highlighted_words = boost::unordered_flat_set<std::string_view, std::hash<std::string_view>>;
+class highlighted_words {
+ public:
+  /// The word must be in lower case, and outlive this object.
+  void insert(std::string_view word);
+  bool empty() const { return words_.empty(); }
+  /// Ignores case. Also true if a part of the word beside a digit was inserted.
+  bool contains(std::string_view word) const;
+
+ private:
+  bool contains_whole(std::string_view word) const;
+
+  boost::unordered_flat_set<std::string_view, std::hash<std::string_view>> words_;
+  std::bitset<256> first_bytes_;  ///< rules out most words of a text at once
+};
 
 /// Uses the description, or else the title. Returns nothing if neither has one of the words.
 std::vector<snippet_part> make_snippet(const document& listing, const highlighted_words& words);

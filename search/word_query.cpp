@@ -22,11 +22,13 @@ void set_points(const scored_postings& list, std::span<const candidate> candidat
   }
 }
 
-/// Returns what an occurrence with these points adds to `candidate::words`.
-word_set marks_of(std::size_t word, int points) {
-  const unsigned approximate =
-      points <= approximate_points_max ? candidate::has_approximate_word : 0U;
-  return static_cast<word_set>(points > 0 ? (1U << word) | approximate : 0U);
+/// Returns `candidate::marks` with a further word that has these points.
+[[gnu::always_inline]] inline std::uint16_t add_marks(unsigned marks, std::size_t word,
+                                                      int points) {
+  marks += may_be_from_title(points) ? candidate::one_in_title : 0U;
+  marks |= points > 0 ? 1U << word : 0U;
+  marks |= points > 0 && points <= approximate_points_max ? candidate::approximate_mark : 0U;
+  return static_cast<std::uint16_t>(marks);
 }
 
 std::size_t count_titles(const std::vector<dictionary::match>& matches) {
@@ -136,12 +138,12 @@ std::vector<candidate> word_query::take_candidates(std::span<const scored_postin
     const auto first = end;
     const auto points =
         static_cast<std::uint16_t>(word ? scorer_.share_of(*word) * list.points : 0);
-    const word_set marks = word ? marks_of(*word, list.points) : 0;
+    const auto marks = add_marks(0, word.value_or(0), word ? list.points : 0);
     // Write every entry and advance only for a new one, which avoids an unpredictable branch.
     // The extra element of `taken` takes the last write.
     list.entries->for_each(
         [&end, is_taken = is_taken_.data(), points, marks](std::uint32_t number) {
-          *end = {.number = number, .word_points = points, .words = marks};
+          *end = {.number = number, .word_points = points, .marks = marks};
           end += 1 - std::exchange(is_taken[number], 1);
         });
     std::reverse(first, end);
@@ -164,21 +166,21 @@ void word_query::add_word(std::size_t word, bool is_required, std::vector<candid
     const int found = points[one.number];
     candidates[kept] = {.number = one.number,
                         .word_points = static_cast<std::uint16_t>(one.word_points + share * found),
-                        .words = static_cast<word_set>(one.words | marks_of(word, found))};
+                        .marks = add_marks(one.marks, word, found)};
     kept += static_cast<std::size_t>(found > 0 || !is_required);
   }
   candidates.resize(kept);
 }
 
-int word_query::points_for_order(std::uint32_t entry) const {
-  const auto title = titles_.words_of(entry);
+int word_query::points_for_order(const candidate& found) const {
+  const auto title = titles_.words_of(found.number);
   std::array<word_set, title_words_max> covered{};
   for (const auto& one : readings_)
     for (std::size_t position = 0; position < title.size(); ++position) {
       if (!one.is_at(title, position)) continue;
       for (std::size_t n = 0; n < one.words.size(); ++n) covered[position + n] |= one.covered;
     }
-  return scorer_.points_for_order(std::span{covered}.first(title.size()));
+  return scorer_.points_for_order(std::span{covered}.first(title.size()), found.title_count());
 }
 
 }  // namespace resalehub::search

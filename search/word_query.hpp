@@ -23,12 +23,17 @@ using alternatives = std::vector<scored_postings>;
 std::size_t count_postings(std::span<const scored_postings> lists);
 
 struct candidate {
-  /// In `words`: one of them matches only approximately.
-  static constexpr word_set has_approximate_word = 1U << query_words_max;
-
   std::uint32_t number;
   std::uint16_t word_points;  ///< the first part of its score
-  word_set words;             ///< those that it has
+  /// A `word_set`, then four bits for `title_count`, and at the top `has_approximate_word`.
+  std::uint16_t marks;
+
+  static constexpr unsigned one_in_title = 1U << query_words_max;
+  static constexpr unsigned approximate_mark = 1U << 15;
+
+  word_set words() const { return marks % one_in_title; }
+  int title_count() const { return static_cast<int>(marks % approximate_mark / one_in_title); }
+  bool has_approximate_word() const { return marks >= approximate_mark; }
 };
 
 class word_query {
@@ -57,7 +62,7 @@ class word_query {
                                          std::optional<std::size_t> word);
   /// Adds the points for a word. If it is required, removes the candidates without it.
   void add_word(std::size_t word, bool is_required, std::vector<candidate>& candidates);
-  int points_for_order(std::uint32_t entry) const;
+  int points_for_order(const candidate& found) const;
 
  private:
   /// A reading, each of whose words stands for these words of the dictionary.

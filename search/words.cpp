@@ -43,14 +43,14 @@ bool has_category(char32_t point, std::uint32_t categories) {
   return (U_GET_GC_MASK(static_cast<UChar32>(point)) & categories) != 0;
 }
 
-bool begins_word(char32_t point) {
+[[gnu::always_inline]] inline bool begins_word(char32_t point) {
   if (point >= 0x80) return has_category(point, U_GC_L_MASK | U_GC_N_MASK);
-  return ((point | 0x20) >= 'a' && (point | 0x20) <= 'z') || (point >= '0' && point <= '9');
+  return (point | 0x20) - 'a' < 26 || point - '0' < 10;
 }
 
-bool continues_word(char32_t point) {
-  return begins_word(point) ||
-         (point >= 0x80 && (point == soft_hyphen || has_category(point, U_GC_M_MASK)));
+[[gnu::always_inline]] inline bool continues_word(char32_t point) {
+  if (point < 0x80) return begins_word(point);
+  return point == soft_hyphen || has_category(point, U_GC_L_MASK | U_GC_N_MASK | U_GC_M_MASK);
 }
 
 UScriptCode script_of(UChar32 point) {
@@ -103,7 +103,7 @@ std::vector<std::string_view> split_words(std::string_view text, std::size_t wor
     for (auto next = at; next < text.size(); at = next) {
       const auto point = take_code_point(text, next);
       if (!continues_word(point)) break;
-      needs_dictionary = needs_dictionary || is_written_without_spaces(point);
+      needs_dictionary = needs_dictionary || (point >= 0x80 && is_written_without_spaces(point));
     }
     const auto run = text.substr(begin, at - begin);
     if (needs_dictionary) break_run(run, words);
@@ -119,7 +119,8 @@ std::vector<std::string_view> split_at_digits(std::string_view word) {
   bool was_digit = false;
   for (std::size_t at = 0; at < word.size();) {
     const auto end = at;
-    const bool is_now_digit = is_digit(take_code_point(word, at));
+    const auto point = take_code_point(word, at);
+    const bool is_now_digit = point < 0x80 ? point - '0' < 10 : is_digit(point);
     if (end > 0 && is_now_digit != was_digit) {
       parts.push_back(word.substr(begin, end - begin));
       begin = end;
@@ -142,6 +143,11 @@ std::vector<std::string_view> split_title(std::string_view title) {
 }
 
 std::string to_lower_case(std::string_view word) {
+  if (is_ascii(word)) {
+    std::string lower{word};
+    std::ranges::transform(lower, lower.begin(), [](char one) { return ascii_lower_case(one); });
+    return lower;
+  }
   std::string lower;
   for (std::size_t at = 0; at < word.size();) {
     const auto point = take_code_point(word, at);

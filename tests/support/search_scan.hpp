@@ -43,7 +43,8 @@ class word_scan {
     for (std::size_t word = 0; word < points_.size(); ++word)
       sum += scorer_.share_of(word) * points_[word];
     return sum + search::scorer::points_for_brevity(sum, title.size()) +
-           scorer_.points_for_order(covered);
+           scorer_.points_for_order(covered, static_cast<int>(std::ranges::count_if(
+                                                 points_, search::may_be_from_title)));
   }
 
  private:
