@@ -85,6 +85,7 @@ class listing_index::query_run {
   }
 
  private:
+  static constexpr std::ptrdiff_t prefetch_distance = 32;
   using position = std::pair<std::uint64_t, listing_id>;  ///< rank and id
   using counts_by_condition = std::array<std::uint32_t, enum_names<listing::condition>.size()>;
 
@@ -234,7 +235,7 @@ class listing_index::query_run {
   }
 
   bool passes_filters(std::uint32_t number) {
-    return passes_fixed_filters(number) && fields_.accepts(number);
+    return fields_.accepts(number) && passes_fixed_filters(number);
   }
 
   /// Checks all filters but those of the fields.
@@ -247,18 +248,22 @@ class listing_index::query_run {
 
   void collect_matches(std::span<const candidate> candidates) {
     if (wanted_.with_counts) return count_and_rank(candidates);
-    for (const auto& found : candidates)
-      if (may_be_on_page(found) && passes_filters(found.number)) rank(found);
+    const bool has_fields = fields_.is_needed();
+    const auto* end = std::to_address(candidates.end());
+    for (const auto* found = candidates.data(); found != end; ++found) {
+      if (has_fields && end - found > prefetch_distance)
+        fields_.prefetch(found[prefetch_distance].number);
+      if (may_be_on_page(*found) && passes_filters(found->number)) rank(*found);
+    }
   }
 
   void count_and_rank(std::span<const candidate> candidates) {
-    constexpr std::size_t prefetch_distance = 32;
     const bool has_fields = fields_.is_needed();
     const auto* entries = index_.entries_.data();
     auto* counts = counts_.data();
     const auto* end = std::to_address(candidates.end());
     for (const auto* found = candidates.data(); found != end; ++found) {
-      if (end - found > std::ptrdiff_t{prefetch_distance}) {
+      if (end - found > prefetch_distance) {
         const auto ahead = found[prefetch_distance].number;
         __builtin_prefetch(entries + ahead);
         if (has_fields) fields_.prefetch(ahead);

@@ -1,7 +1,6 @@
 #include "search/resemblance.hpp"
 
 #include <algorithm>
-#include <bit>
 
 #include "search/words.hpp"
 
@@ -27,18 +26,24 @@ bool is_within_typos(std::u32string_view a, std::u32string_view b, std::size_t t
 
 term_signature signature_of(std::string_view term) {
   const auto points = code_points_of(term);
-  term_signature made{
-      .length = static_cast<std::uint8_t>(std::min<std::size_t>(points.size(), 255)),
-      .first_byte = term.front()};
+  term_signature made{.length = static_cast<std::uint32_t>(points.size())};
   for (const auto point : points) made.letters |= std::uint32_t{1} << (point % 32);
   return made;
 }
 
+byte_pairs byte_pairs_of(std::string_view term) {
+  constexpr std::uint32_t golden_ratio = 0x9E3779B1;  // Fibonacci hashing
+  byte_pairs pairs = 0;
+  for (std::size_t at = 1; at < term.size(); ++at) {
+    const std::uint32_t pair =
+        static_cast<unsigned char>(term[at - 1]) << 8 | static_cast<unsigned char>(term[at]);
+    pairs |= byte_pairs{1} << (pair * golden_ratio >> 26);
+  }
+  return pairs;
+}
+
 resemblance::resemblance(const term_list& typed)
-    : folded_(typed.front()),
-      letters_(code_points_of(folded_)),
-      signature_(signature_of(folded_)),
-      letters_of_parts_(signature_.letters) {
+    : folded_(typed.front()), letters_(code_points_of(folded_)), signature_(signature_of(folded_)) {
   const bool is_dense = is_written_without_spaces(letters_.front());
   may_be_beginning_ = is_dense || letters_.size() >= 3;
   // Another digit is another size or model, not a typo.
@@ -51,14 +56,8 @@ resemblance::resemblance(const term_list& typed)
     parts_.push_back({.text = term,
                       .rest_bytes_min = is_dense || part.length > 3 ? 3U : 4U,
                       .may_be_inside = part.length >= 5});
-    letters_of_parts_ &= part.letters;
+    pairs_of_compounds_ = pairs_of_compounds_.value_or(~byte_pairs{}) & byte_pairs_of(term);
   }
-}
-
-bool resemblance::may_have_typos(const term_signature& term) const {
-  const auto typos = static_cast<int>(typos_max_);
-  return std::abs(term.length - signature_.length) <= typos &&
-         std::popcount(signature_.letters & ~term.letters) <= typos;
 }
 
 bool resemblance::matches(std::string_view term) const {

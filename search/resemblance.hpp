@@ -2,6 +2,7 @@
 /// Defines which terms a word of a query matches approximately. Pure, any thread.
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -10,15 +11,17 @@
 
 namespace resalehub::search {
 
-/// Enough about a term to rule out most of them without reading their text.
-struct term_signature {
-  std::uint32_t letters = 0;  ///< one bit for each letter; different letters may share it
-  std::uint8_t length = 0;    ///< in code points
-  char first_byte = 0;
+// These two summaries rule out most terms without reading their text. Different letters, and
+// different pairs, may share a bit.
 
-  bool has_letters(std::uint32_t wanted) const { return (wanted & ~letters) == 0; }
+struct term_signature {
+  std::uint32_t letters = 0;
+  std::uint32_t length = 0;  ///< in code points
 };
 term_signature signature_of(std::string_view term);
+/// Has one bit for each two bytes that follow each other.
+using byte_pairs = std::uint64_t;
+byte_pairs byte_pairs_of(std::string_view term);
 
 /// A word resembles a term in three ways:
 /// - It is the beginning of the term, from three letters.
@@ -29,11 +32,19 @@ class resemblance {
  public:
   explicit resemblance(const term_list& typed);
 
-  /// Returns true for each term that `matches`, and for a few others.
-  bool may_match(const term_signature& term) const {
-    if (term.has_letters(letters_of_parts_)) return true;
-    return term.first_byte == signature_.first_byte && may_have_typos(term);
+  /// For a term with the same first byte: returns false if the word cannot be its beginning
+  /// or a typo of it.
+  bool may_match_from_start(const term_signature& term) const {
+    auto missing = signature_.letters & ~term.letters;
+    if (missing == 0) return true;
+    if (term.length + typos_max_ < signature_.length ||
+        term.length > signature_.length + typos_max_)
+      return false;
+    for (auto typos = typos_max_; typos > 0; --typos) missing &= missing - 1;
+    return missing == 0;
   }
+  /// Returns pairs that each compound with this word has, or nothing if it is no part of any.
+  std::optional<byte_pairs> pairs_of_compounds() const { return pairs_of_compounds_; }
   bool matches(std::string_view term) const;
 
  private:
@@ -42,7 +53,6 @@ class resemblance {
     std::size_t rest_bytes_min;  ///< a shorter rest is a prefix, not a word: "bi" + "cycle"
     bool may_be_inside;
   };
-  bool may_have_typos(const term_signature& term) const;
 
   std::string folded_;
   std::u32string letters_;
@@ -50,7 +60,7 @@ class resemblance {
   bool may_be_beginning_ = false;
   std::size_t typos_max_ = 0;
   std::vector<compound_part> parts_;
-  std::uint32_t letters_of_parts_;  ///< those that the word and all `parts_` have in common
+  std::optional<byte_pairs> pairs_of_compounds_;
 };
 
 }  // namespace resalehub::search
