@@ -1,5 +1,6 @@
 // The benchmark `pages`: visitors read the HTML of listings on 64 connections, without and with
-// gzip. The ceiling is the JSON of the same listings, asked for in the same way.
+// gzip. The ceiling is the JSON of the same listings, asked for in the same way. For `gzip_first`,
+// each request names one of many hosts, so that the node has not compressed that page before.
 
 #include "bench/benchmarks.hpp"
 #include "bench/readers.hpp"
@@ -9,19 +10,26 @@ namespace {
 
 constexpr double floor_ratio = 0.25;
 
+struct visit_kind {
+  std::string name;
+  std::string encoding;
+  int hosts = 1;
+};
+
 std::vector<std::string> prepare_visits(const std::vector<std::string>& listings,
-                                        const std::string& folder, const std::string& encoding) {
+                                        const std::string& folder, const visit_kind& kind) {
   std::vector<std::string> prepared;
-  for (const auto& id : listings)
-    prepared.push_back("GET " + folder + id +
-                       " HTTP/1.1\r\nHost: localhost\r\nAccept-Encoding: " + encoding + "\r\n\r\n");
+  for (int host = 0; host < kind.hosts; ++host)
+    for (const auto& id : listings)
+      prepared.push_back("GET " + folder + id + " HTTP/1.1\r\nHost: shop" + std::to_string(host) +
+                         ".test\r\nAccept-Encoding: " + kind.encoding + "\r\n\r\n");
   return prepared;
 }
 
 figure compare_with_json(const settings& all, const server& node,
-                         const std::vector<std::string>& listings, const std::string& encoding) {
-  const auto for_json = prepare_visits(listings, "/v1/listings/", encoding);
-  const auto for_html = prepare_visits(listings, "/listings/", encoding);
+                         const std::vector<std::string>& listings, const visit_kind& kind) {
+  const auto for_json = prepare_visits(listings, "/v1/listings/", kind);
+  const auto for_html = prepare_visits(listings, "/listings/", kind);
   std::vector<double> json_per_s, html_per_s;
   latency_histogram latency;
   usage before, after;
@@ -35,7 +43,7 @@ figure compare_with_json(const settings& all, const server& node,
     latency.add(run.latency);
     answers += run.all_answers;
   }
-  figure found{.name = "pages." + encoding,
+  figure found{.name = "pages." + kind.name,
                .value = median(html_per_s),
                .unit = "pages/s",
                .ceiling = median(json_per_s),
@@ -52,8 +60,9 @@ void measure_pages(const settings& all, report& into) {
   const server node(all, place.path());
   const auto listings =
       publish_listings(node.http(), sign_up_seller(node.http()), {.listings = shop_listings});
-  for (const auto* encoding : {"identity", "gzip"})
-    into.add(compare_with_json(all, node, listings, encoding));
+  for (const auto& kind :
+       {visit_kind{"identity", "identity"}, {"gzip", "gzip"}, {"gzip_first", "gzip", 20}})
+    into.add(compare_with_json(all, node, listings, kind));
 }
 
 }  // namespace resalehub::bench

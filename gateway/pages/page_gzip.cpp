@@ -56,14 +56,27 @@ page_compressor::page_compressor() : stream_(std::make_unique<z_stream>()) {
 
 page_compressor::~page_compressor() { deflateEnd(stream_.get()); }
 
-std::string page_compressor::compress(std::string_view start, const page_ending& ending) {
-  std::string out{gzip_header};
+const page_compressor::compressed_start& page_compressor::compress_start(const std::string& start) {
+  constexpr std::size_t recent_bytes_max = std::size_t{16} << 20;
+  if (const auto found = recent_.find(start); found != recent_.end()) return found->second;
+  compressed_start made{.deflated = {}, .checksum = crc32_z(0, as_zlib_bytes(start), start.size())};
   deflateReset(stream_.get());
-  append_deflated(out, *stream_, start, Z_SYNC_FLUSH);
-  out += ending.deflated;
+  append_deflated(made.deflated, *stream_, start, Z_SYNC_FLUSH);
+  made.deflated.shrink_to_fit();
+  if (recent_bytes_ > recent_bytes_max) {
+    recent_.clear();
+    recent_bytes_ = 0;
+  }
+  recent_bytes_ += start.size() + made.deflated.size();
+  return recent_.emplace(start, std::move(made)).first->second;
+}
+
+std::string page_compressor::compress(const std::string& start, const page_ending& ending) {
+  const auto& [deflated, checksum] = compress_start(start);
+  std::string out{gzip_header};
+  (out += deflated) += ending.deflated;
   append_little_endian_32(
-      out, crc32_combine(crc32_z(0, as_zlib_bytes(start), start.size()), ending.checksum,
-                         static_cast<z_off_t>(ending.text.size())));
+      out, crc32_combine(checksum, ending.checksum, static_cast<z_off_t>(ending.text.size())));
   append_little_endian_32(out, start.size() + ending.text.size());
   return out;
 }

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <map>
+#include <unordered_map>
 #include <vector>
 
 #include "gateway/api/shared/message_icu.hpp"
@@ -69,6 +70,15 @@ struct page_texts::formatters {
   std::unique_ptr<icu::DateFormat> month_and_year;
   std::map<std::string, message_choices, std::less<>> messages;
   std::map<std::string, std::string, std::less<>> plain_texts;
+  std::unordered_map<std::string, std::string> recent;
+
+  /// ICU takes microseconds for each text, and most pages have the same sums, days and counts.
+  std::string remember(const std::string& input, const auto& format) {
+    constexpr std::size_t recent_max = 4096;
+    if (const auto found = recent.find(input); found != recent.end()) return found->second;
+    if (recent.size() == recent_max) recent.clear();
+    return recent.emplace(input, format()).first->second;
+  }
 };
 
 page_texts::page_texts(const market::active_settings& settings,
@@ -97,6 +107,16 @@ const std::string& page_texts::text(std::string_view key) {
 }
 
 std::string page_texts::text(std::string_view key, const message_arguments& arguments) {
+  std::string input{key};
+  for (const auto& [name, value] : arguments) {
+    const auto* words = std::get_if<std::string>(&value);
+    ((input += '\0') += name) +=
+        words != nullptr ? '"' + *words : '=' + std::to_string(std::get<std::int64_t>(value));
+  }
+  return icu_->remember(input, [&] { return format_text(key, arguments); });
+}
+
+std::string page_texts::format_text(std::string_view key, const message_arguments& arguments) {
   auto found = icu_->messages.find(key);
   if (found == icu_->messages.end())
     found = icu_->messages.emplace(key, compile_messages(language_, std::string{key})).first;
@@ -117,6 +137,11 @@ std::string page_texts::text(std::string_view key, const message_arguments& argu
   return std::string{key};
 }
 
+std::string page_texts::sum_with(const money& amount, int decimals) {
+  return icu_->remember(to_text(amount) + std::to_string(decimals),
+                        [&] { return format_sum(amount, decimals); });
+}
+
 std::string page_texts::format_sum(const money& amount, int decimals) {
   auto status = U_ZERO_ERROR;
   const auto [format, is_new] = icu_->sums.try_emplace({amount.currency, decimals});
@@ -129,13 +154,13 @@ std::string page_texts::format_sum(const money& amount, int decimals) {
 }
 
 std::string page_texts::sum(const money& amount) {
-  return format_sum(amount, amount.currency.decimal_places());
+  return sum_with(amount, amount.currency.decimal_places());
 }
 
 std::string page_texts::short_sum(const money& amount) {
   std::int64_t unit = 1;
   for (int place = 0; place < amount.currency.decimal_places(); ++place) unit *= 10;
-  return amount.amount % unit == 0 ? format_sum(amount, 0) : sum(amount);
+  return amount.amount % unit == 0 ? sum_with(amount, 0) : sum(amount);
 }
 
 std::string page_texts::number(double value) const { return format_decimal(icu_->number, value); }
@@ -144,7 +169,11 @@ std::string page_texts::one_decimal(double value) const {
   return format_decimal(icu_->one_decimal, value);
 }
 
-std::string page_texts::date(instant at) const { return format_day(icu_->date.get(), at); }
+std::string page_texts::date(instant at) const {
+  constexpr std::int64_t quarter_hour_ms = 900'000;  // in every time zone, days begin with one
+  return icu_->remember(std::to_string(at.unix_ms / quarter_hour_ms),
+                        [&] { return format_day(icu_->date.get(), at); });
+}
 
 std::string page_texts::month_and_year(instant at) const {
   return format_day(icu_->month_and_year.get(), at);

@@ -53,6 +53,8 @@ class page_texts {
 
  private:
   struct formatters;
+  std::string format_text(std::string_view key, const message_arguments& arguments);
+  std::string sum_with(const money& amount, int decimals);
   std::string format_sum(const money& amount, int decimals);
 
   const market::active_settings& settings_;
