@@ -55,7 +55,8 @@ def test_a_moved_account_is_exported_restored_and_erased(start_node, tmp_path):
     heads = market.operator().post("/admin/audit-log/verify", {}).expect(200)["heads"]
     ctl(node, "split", 0)
     ctl(node, "merge", 1)
-    assert leaving.canary.found_in(export(leaving).values()) == set(leaving.canary)
+    # The export has each picture once, not its WebP copy.
+    assert leaving.canary.found_in(export(leaving).values()) == set(leaving.canary) - {"webp"}
 
     backups = Backups(tmp_path)
     backups.create(node)
