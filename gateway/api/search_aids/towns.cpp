@@ -75,11 +75,14 @@ std::vector<town> find_towns(const std::vector<line>& lines) {
   std::vector<town> towns;
   for (const auto& [name, named] : by_name) {
     auto namesakes = separate_namesakes(named);
-    for (auto& own : namesakes)
+    for (auto& own : namesakes) {
+      auto region = region_of(*own.front(), namesakes.size() > 1);
+      const auto centre = centre_of(own);
       towns.push_back({.name = std::string{name},
-                       .region = region_of(*own.front(), namesakes.size() > 1),
-                       .centre = centre_of(own),
+                       .region = std::move(region),
+                       .centre = centre,
                        .lines = std::move(own)});
+    }
   }
   return towns;
 }

@@ -261,7 +261,7 @@ def test_a_language_is_added_by_a_file_from_a_windows_editor(browse, market, pag
     save(page)
     languages = settings_of(market)["languages"]
     assert [one["code"] for one in languages] == ["en", "de", "pl", "fr"]
-    assert languages[2] == {"code": "pl", "name": "Polski", "texts": good}
+    assert languages[2] == {"code": "pl", "name": "Polski", "texts": good, "synonyms": None}
 
     visitor = browse(locale="pl-PL")
     visitor.goto("/")

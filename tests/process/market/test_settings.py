@@ -156,9 +156,9 @@ def test_the_first_page_has_the_settings_and_the_owners_texts_stay_text(node):
     inline = dict(re.findall(r'<script type="application/json" id="(.*?)">(.*?)</script>', page))
     assert json.loads(inline["market"]) == visitor.get("/v1/market/storefront").json
     assert json.loads(inline["market-texts"])["texts"] == {"nav.sell": "</script>Vendre"}
-    assert '<html lang="fr">' in page and "<b " not in page and "Resale Hub" not in page
+    assert '<html lang="fr" ' in page and "<b " not in page and "Resale Hub" not in page
     chosen = file_at("/", **{"Accept-Language": "fr", "Cookie": "a=b; language=de"})
-    assert '<html lang="de">' in chosen
+    assert '<html lang="de" ' in chosen
     assert json.loads(file_at("/manifest.webmanifest"))["name"] == hostile
     assert ">&lt;</text>" in file_at("/icon.svg")
 
