@@ -145,7 +145,8 @@ bool client::parse(reply& answer) {
     head_size_ = end + 4;
     body_size_ = 0;
     constexpr std::string_view name = "\r\nContent-Length: ";
-    const auto at = bytes.substr(0, end).find(name);
+    auto at = bytes.substr(0, end).find(name);
+    if (at == bytes.npos) at = bytes.substr(0, end).find("\r\ncontent-length: ");  // Meilisearch
     if (at != bytes.npos)
       std::from_chars(bytes.data() + at + name.size(), bytes.data() + end, body_size_);
   }
