@@ -1,5 +1,5 @@
 #pragma once
-/// What a market's settings tell about words: the languages in which they are stemmed, and their
+/// The rules for words in a market's settings: the languages in which they are stemmed, and their
 /// synonyms. Immutable.
 
 #include <cstdint>

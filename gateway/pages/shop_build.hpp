@@ -1,5 +1,5 @@
 #pragma once
-/// What the server takes from the build of the shop, so that nothing is declared twice: routes,
+/// The parts that the server reads from the build of the shop, which declares them once: routes,
 /// texts, icons, drawings, and the frame of index.html. web/server_manifest.ts writes them into a
 /// file, which is read at the first use. Any thread.
 

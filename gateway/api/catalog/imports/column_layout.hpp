@@ -9,7 +9,7 @@ namespace resalehub::listing_files {
 
 inline constexpr std::size_t header_row_max = 20;
 
-/// What the seller has said about a table. It goes before what its header says.
+/// The meanings that the seller has chosen for a table. They override its header.
 struct layout_choices {
   std::optional<std::uint32_t> header_row = {};  ///< 0: the table has no header
   /// Our names of columns, by their position from 0. An empty name ignores the column.
