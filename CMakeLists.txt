@@ -15,6 +15,7 @@ find_program(MOLD mold)
 # The options of all targets. Targets that link resalehub_test_main are tests. They are not
 # optimised, because compiling them takes much longer than running them. A target with the property
 # IS_COLD spends little time in its own code, and is optimised less, so that it compiles faster.
+# One with IS_HOT computes in tight loops, and gets all passes of -O2.
 add_library(resalehub_flags INTERFACE)
 target_include_directories(resalehub_flags INTERFACE ${CMAKE_SOURCE_DIR})
 set(is_test $<OR:$<STREQUAL:$<TARGET_PROPERTY:NAME>,resalehub_test_main>,$<IN_LIST:resalehub_test_main,$<TARGET_PROPERTY:LINK_LIBRARIES>>>)
@@ -22,9 +23,11 @@ set(is_cold $<BOOL:$<TARGET_PROPERTY:IS_COLD>>)
 set(optimisation -O$<IF:${is_test},0,$<IF:${is_cold},1,2>>)
 # These passes of g++ are slow, and do little for code that mostly moves strings and messages.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  list(APPEND optimisation -fno-tree-pta -fno-tree-dominator-opts -fno-tree-pre -fno-tree-vrp
+  set(without_slow_passes -fno-tree-pta -fno-tree-dominator-opts -fno-tree-pre -fno-tree-vrp
     -fno-tree-vectorize -fno-gcse -fno-thread-jumps -fno-ipa-icf -fno-schedule-insns2
     -fno-expensive-optimizations -fno-inline-functions)
+  list(TRANSFORM without_slow_passes REPLACE ".+" "$<$<NOT:$<BOOL:$<TARGET_PROPERTY:IS_HOT>>>:\\0>")
+  list(APPEND optimisation ${without_slow_passes})
   # g++ collects its own garbage later: about 5 % faster for 250 MB more memory, with the same output.
   target_compile_options(resalehub_flags INTERFACE --param=ggc-min-heapsize=524288)
 endif()
@@ -74,8 +77,8 @@ add_subdirectory(gateway)
 add_subdirectory(app)
 
 # Precompiles a header for the library `owner` and for the other targets given, whose units would
-# each spend seconds on it. The targets must agree in IS_COLD, because a precompiled header must
-# have the optimisation options of its users.
+# each spend seconds on it. The targets must agree in IS_COLD and IS_HOT, because a precompiled
+# header must have the optimisation options of its users.
 function(share_header header owner)
   target_precompile_headers(${owner} PRIVATE <${header}>)
   foreach(target IN LISTS ARGN)
@@ -83,8 +86,7 @@ function(share_header header owner)
   endforeach()
 endfunction()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  share_header(actors/entity/typed_entity.hpp
-    resalehub_entity resalehub_runtime resalehub_search resalehub_cluster)
+  share_header(actors/entity/typed_entity.hpp resalehub_entity resalehub_runtime resalehub_cluster)
   share_header(actors/entity/typed_entity.hpp resalehub_actors resalehub_placement)
   share_header(gateway/routing/route_templates.hpp
     resalehub_gateway resalehub_drivers resalehub_commands resalehub)

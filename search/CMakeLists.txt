@@ -5,6 +5,7 @@ add_library(resalehub_search STATIC
   field_index.cpp
   field_query.cpp
   field_vocabulary.cpp
+  fragment_index.cpp
   index_service.cpp
   lexicon.cpp
   listing_index.cpp
@@ -21,5 +22,6 @@ add_library(resalehub_search STATIC
   word_query.cpp
   words.cpp
 )
+set_target_properties(resalehub_search PROPERTIES IS_HOT ON)
 target_link_libraries(resalehub_search PUBLIC resalehub_actors resalehub_runtime
   PRIVATE icui18n icuuc stemmer)

@@ -105,28 +105,37 @@ indexed_word& dictionary::renumbered(indexed_word& word) {
 
 std::vector<dictionary::match> dictionary::find(const term_list& terms, closeness least) {
   std::vector<match> found;
+  const auto add = [&](indexed_word* word, closeness how) {
+    // A word spans two cache lines. Loading all words at once hides most of the wait.
+    __builtin_prefetch(&word->key);
+    __builtin_prefetch(&word->numbering);
+    found.push_back({.word = word, .number = 0, .how = how});
+  };
   for (const auto& term : terms)
     for (const auto& source : terms_.find(term)) {
       const bool is_same = source.is_folded_word && &term == &terms.front();
-      found.push_back({.word = &renumbered(*source.word),
-                       .how = is_same ? closeness::same_word : closeness::same_stem});
+      add(source.word, is_same ? closeness::same_word : closeness::same_stem);
     }
   if (least == closeness::approximate)
-    terms_.visit_resembling(terms, [&](const term_table::source& source) {
-      found.push_back({.word = &renumbered(*source.word), .how = closeness::approximate});
-    });
-  std::ranges::sort(found, [](const match& a, const match& b) {
-    return std::pair{a.word->number, b.how} < std::pair{b.word->number, a.how};
+    for (const auto& source : terms_.find_resembling(terms))
+      add(source.word, closeness::approximate);
+  for (auto& one : found) {
+    one.number = renumbered(*one.word).number;
+    __builtin_prefetch(one.word->key);
+    one.word->titles.prefetch();
+    one.word->descriptions.prefetch();
+  }
+  std::ranges::sort(found, {}, [](const match& one) {
+    return std::uint64_t{one.number} << 8 | static_cast<std::uint8_t>(~static_cast<int>(one.how));
   });
-  found.erase(std::ranges::unique(found, {}, &match::word).begin(), found.end());
+  found.erase(std::ranges::unique(found, {}, &match::number).begin(), found.end());
   return found;
 }
 
 std::vector<const indexed_word*> dictionary::complete(const std::string& folded_prefix) {
   std::vector<const indexed_word*> found;
-  terms_.visit_with_prefix(folded_prefix, [&](const term_table::source& source) {
+  for (const auto& source : terms_.find_with_prefix(folded_prefix))
     if (source.is_folded_word) found.push_back(&renumbered(*source.word));
-  });
   return found;
 }
 

@@ -34,7 +34,8 @@ struct indexed_word {
 class dictionary {
  public:
   struct match {
-    const indexed_word* word;
+    indexed_word* word;
+    word_number number;  ///< that of the word
     closeness how;
   };
 

@@ -37,7 +37,7 @@ std::vector<field_vocabulary::occurrences> field_vocabulary::find(const term_lis
   for (const auto& defined : text_fields_)
     if (auto* field = index.find_field(defined.id)) {
       field->words.use_languages(lexicon_.languages());
-      for (const auto& [word, how] : field->words.find(terms, least))
+      for (const auto& [word, number, how] : field->words.find(terms, least))
         found.push_back({.category = defined.category, .entries = &word->descriptions, .how = how});
     }
   auto matches = names_.find(terms, least);

@@ -112,24 +112,24 @@ std::optional<document> index_service::read_document(const std::string& key) con
 }
 
 /// Searches often return the same listings, and the store takes longer for a hit than the index.
-std::optional<document> index_service::read_hit(const std::string& key) {
-  if (const auto cached = rows_of_hits_.find(key); cached != rows_of_hits_.end())
-    return decode_document(cached->second);
-  const auto row = ports_.store.get(family::rows, key);
+std::optional<document> index_service::read_hit(const listing_key& key) {
+  if (const auto cached = recent_hits_.find(key); cached != recent_hits_.end())
+    return cached->second;
+  const auto row = ports_.store.get(family::rows, document_key(key.first, key.second));
   if (!row) return std::nullopt;
   if (hit_bytes_ > cached_hit_bytes_max) {
-    rows_of_hits_.clear();
+    recent_hits_.clear();
     hit_bytes_ = 0;
   }
-  hit_bytes_ += key.size() + row->size();
-  rows_of_hits_.emplace(key, *row);
-  return decode_document(*row);
+  hit_bytes_ += sizeof(document) + row->size();
+  return recent_hits_.emplace(key, decode_document(*row)).first->second;
 }
 
 void index_service::take_changes() {
   for (auto& key : ports_.store.take_changed_keys()) {
     const auto partition = keys::partition_of_key(key);
-    rows_of_hits_.erase(key);
+    if (keys::is_in_index(key, documents_index))
+      recent_hits_.erase({partition, *row_key::id_at_end<listing_id>(key)});
     if (keys::is_in_index(key, slot_ownership_index)) owned_slots_.erase(partition);
     else changed_[partition].insert(std::move(key));
   }
@@ -246,7 +246,7 @@ result<results> index_service::try_search(const local_search& part) {
   auto found = index_.search(
       part.wanted, part.partitions,
       [this](auto partition, const listing_id& id) {
-        return read_hit(document_key(partition, id));
+        return read_hit({partition, id});
       },
       part.slots);
   if (!is_readable()) return not_leading;  // a snapshot may have replaced some of the rows

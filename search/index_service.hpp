@@ -69,7 +69,7 @@ class index_service {
   void use_current_settings();
   std::string read_page(const std::string& from, const row_visitor& visit) const;
   std::optional<document> read_document(const std::string& key) const;
-  std::optional<document> read_hit(const std::string& key);
+  std::optional<document> read_hit(const listing_key& key);
   void take_changes();
   bool owns_slots_of(const local_search& part);
   keys::partition_number group_count() const;
@@ -98,8 +98,8 @@ class index_service {
   std::map<keys::partition_number, std::set<std::string>> changed_;
   // Two caches, from which `take_changes` removes outdated elements.
   std::map<keys::partition_number, slot_range> owned_slots_;
-  boost::unordered_flat_map<std::string, std::string> rows_of_hits_;
-  std::size_t hit_bytes_ = 0;  ///< added to `rows_of_hits_` since it was last cleared
+  boost::unordered_flat_map<listing_key, document, listing_key_hash> recent_hits_;
+  std::size_t hit_bytes_ = 0;  ///< added to `recent_hits_` since it was last cleared
   std::vector<waiting_search> waiting_;
 };
 

@@ -22,6 +22,12 @@
 namespace resalehub::search {
 
 using partition_list = std::vector<keys::partition_number>;
+using listing_key = std::pair<keys::partition_number, listing_id>;
+struct listing_key_hash {
+  std::size_t operator()(const listing_key& key) const {
+    return std::hash<listing_id>{}(key.second);
+  }
+};
 using document_reader =
     std::function<std::optional<document>(keys::partition_number, const listing_id&)>;
 
@@ -53,12 +59,6 @@ class listing_index {
   std::size_t dead_entries() const { return entries_.size() - size(); }
 
  private:
-  using listing_key = std::pair<keys::partition_number, listing_id>;
-  struct listing_key_hash {
-    std::size_t operator()(const listing_key& key) const {
-      return std::hash<listing_id>{}(key.second);
-    }
-  };
   /// The data needed to count a match. It is apart from the attributes, so that it fits into
   /// the processor's cache.
   struct entry {

@@ -3,8 +3,9 @@
 /// index. Each number is stored as the difference to the previous one, with seven bits in a byte.
 /// Every block of 64 bytes starts again with a whole number, so `contains` decodes only one block.
 
-#include <algorithm>
+#include <array>
 #include <cstdint>
+#include <span>
 #include <vector>
 
 namespace resalehub::search {
@@ -23,25 +24,23 @@ class postings {
   bool empty() const { return size_ == 0; }
   /// Calls `visit` with each number, in ascending order.
   void for_each(auto visit) const {
-    for (std::size_t block = 0; block < block_count(); ++block) visit_block(block, visit);
+    block_numbers numbers;  // NOLINT(*-member-init): `decode` fills it
+    for (std::size_t block = 0; block < block_count(); ++block)
+      for (const auto number : decode(block, numbers)) visit(number);
   }
+  /// Starts to load the first numbers into the processor's cache.
+  void prefetch() const { __builtin_prefetch(bytes_.data()); }
 
  private:
   static constexpr std::size_t block_bytes = 64;
   /// Unsigned numbers wrap around, so this counts as -1. No difference is 0, which pads a block.
   static constexpr std::uint32_t before_block = UINT32_MAX;
+  using block_numbers = std::array<std::uint32_t, block_bytes>;
 
-  static std::uint32_t take_difference(const std::uint8_t*& at) {
-    std::uint32_t difference = *at & 0x7fU;
-    for (int shift = 7; *at++ >= 0x80; shift += 7) difference |= (*at & 0x7fU) << shift;
-    return difference;
-  }
   std::size_t block_count() const { return (bytes_.size() + block_bytes - 1) / block_bytes; }
-  void visit_block(std::size_t block, auto visit) const {
-    const auto* at = bytes_.data() + block * block_bytes;
-    const auto* end = bytes_.data() + std::min((block + 1) * block_bytes, bytes_.size());
-    for (auto number = before_block; at < end && *at != 0;) visit(number += take_difference(at));
-  }
+  std::uint32_t first_of(std::size_t block) const;
+  /// Returns the part of `into` that it has filled.
+  std::span<const std::uint32_t> decode(std::size_t block, block_numbers& into) const;
 
   std::vector<std::uint8_t> bytes_;
   std::uint32_t size_ = 0;

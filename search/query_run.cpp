@@ -1,6 +1,7 @@
 // Answers the searches of a listing_index.
 
 #include <algorithm>
+#include <boost/container/static_vector.hpp>
 #include <numeric>
 #include <queue>
 #include <span>
@@ -168,11 +169,26 @@ class listing_index::query_run {
     auto candidates = starts_with_word
                           ? words_.take_candidates(words_.postings_of(order.front()), order.front())
                           : words_.take_candidates(*filter, std::nullopt);
+    if (order.size() > 1) keep_accepted_by_fields(candidates);
     for (const auto word : std::span{order}.subspan(starts_with_word ? 1 : 0))
       words_.add_word(word, needs_words, candidates);
     if (wanted_.words == word_mode::approximate)
       std::erase_if(candidates, [](const candidate& one) { return !one.has_approximate_word(); });
     return candidates;
+  }
+
+  /// Saves looking for further words in entries that the field filters reject. The counts of a
+  /// field need those entries.
+  void keep_accepted_by_fields(std::vector<candidate>& candidates) {
+    if (wanted_.with_counts || !fields_.is_needed()) return;
+    auto* kept = candidates.data();
+    const auto* end = std::to_address(candidates.end());
+    for (const auto* found = kept; found != end; ++found) {
+      if (end - found > prefetch_distance) fields_.prefetch(found[prefetch_distance].number);
+      *kept = *found;
+      kept += static_cast<std::size_t>(fields_.accepts(found->number));
+    }
+    candidates.resize(kept - candidates.data());
   }
 
   /// Takes the entries of one word after the other, beginning with the heaviest, and the titles
@@ -196,6 +212,7 @@ class listing_index::query_run {
         // A skipped entry may return with a later word. Its score is then too low, as it is now.
         if (!can_reach_page(points_max, 1 + static_cast<int>(later_words.size()))) break;
         auto candidates = words_.take_candidates(group, *word);
+        keep_accepted_by_fields(candidates);
         for (const auto later : later_words) words_.add_word(later, false, candidates);
         std::erase_if(candidates, [&](const candidate& one) {
           return one.words() == query_.all_words() || !scores.is_most_of_query(one.words());
@@ -253,8 +270,9 @@ class listing_index::query_run {
     for (const auto* found = candidates.data(); found != end; ++found) {
       if (has_fields && end - found > prefetch_distance)
         fields_.prefetch(found[prefetch_distance].number);
-      if (may_be_on_page(*found) && passes_filters(found->number)) rank(*found);
+      if (may_be_on_page(*found) && passes_filters(found->number)) rank_soon(*found);
     }
+    rank_batch();
   }
 
   void count_and_rank(std::span<const candidate> candidates) {
@@ -269,25 +287,50 @@ class listing_index::query_run {
         if (has_fields) fields_.prefetch(ahead);
       }
       if (!passes_fixed_filters(found->number)) continue;
-      if (has_fields && !fields_.count(found->number)) continue;
+      // A branch on the field filters alone would be unpredictable.
+      const bool is_match = !has_fields || fields_.count(found->number);
       const auto& one = entries[found->number];
-      ++counts[one.category][one.condition];
-      if (may_be_on_page(*found)) rank(*found);
+      counts[one.category][one.condition] += static_cast<std::uint32_t>(is_match);
+      if (may_be_on_page(*found) && is_match) rank_soon(*found);
     }
+    rank_batch();
   }
 
   [[gnu::always_inline]] bool may_be_on_page(const candidate& found) const {
     return score_max(found.word_points, found.title_count()) >= page_score_min_;
   }
 
-  [[gnu::always_inline]] void rank(const candidate& found) {
-    const auto score =
-        found.word_points +
-        scorer::points_for_brevity(found.word_points, index_.entries_[found.number].title_words);
-    const auto order_max = words_.scores().points_for_order_max(found.title_count());
-    if (is_after_page(found.number / block_entries, score + order_max)) return;
-    const bool needs_order = order_max > 0 && wanted_.sort == sort_order::relevance;
-    offer_for_page(found.number, needs_order ? score + words_.points_for_order(found) : score);
+  /// Ranking reads attributes and titles from all over the memory. So the candidates that may get
+  /// onto the page wait in a batch while those are loaded.
+  [[gnu::always_inline]] void rank_soon(const candidate& found) {
+    if (is_after_page(found.number / block_entries, short_score(found) + order_max(found))) return;
+    __builtin_prefetch(&index_.attributes_[found.number]);
+    if (needs_order(found)) index_.titles_.prefetch_start(found.number);
+    batch_.push_back(found);
+    if (batch_.size() == batch_.capacity()) rank_batch();
+  }
+
+  void rank_batch() {
+    for (const auto& found : batch_)
+      if (needs_order(found)) __builtin_prefetch(index_.titles_.words_of(found.number).data());
+    for (const auto& found : batch_)
+      offer_for_page(found.number, short_score(found) +
+                                       (needs_order(found) ? words_.points_for_order(found) : 0));
+    batch_.clear();
+  }
+
+  /// Returns the score without the points for the order of the words.
+  [[gnu::always_inline]] int short_score(const candidate& found) const {
+    return found.word_points +
+           scorer::points_for_brevity(found.word_points, index_.entries_[found.number].title_words);
+  }
+
+  [[gnu::always_inline]] int order_max(const candidate& found) const {
+    return words_.scores().points_for_order_max(found.title_count());
+  }
+
+  bool needs_order(const candidate& found) const {
+    return order_max(found) > 0 && wanted_.sort == sort_order::relevance;
   }
 
   void offer_for_page(std::uint32_t number, int score) {
@@ -379,6 +422,7 @@ class listing_index::query_run {
   /// For a category that defines a field: which of the index's categories inherit the field.
   std::map<std::string_view, std::vector<bool>> categories_within_;
   std::optional<position> after_;
+  boost::container::static_vector<candidate, 16> batch_;
   std::priority_queue<position> best_;        ///< the worst one is on top
   std::uint64_t page_rank_max_ = UINT64_MAX;  ///< the rank of that one, once the page is full
   int page_score_min_ = 0;                    ///< its score, if that decides the order

@@ -8,7 +8,8 @@ namespace resalehub::search {
 namespace {
 
 /// A typo is a wrong, missing or additional letter, or two swapped letters.
-bool is_within_typos(std::u32string_view a, std::u32string_view b, std::size_t typos) {
+template <class Text>
+bool is_within_typos(Text a, Text b, std::size_t typos) {
   if (a.size() > b.size() + typos || b.size() > a.size() + typos) return false;
   const auto same = std::mismatch(a.begin(), a.end(), b.begin(), b.end()).first - a.begin();
   a.remove_prefix(same);
@@ -24,40 +25,37 @@ bool is_within_typos(std::u32string_view a, std::u32string_view b, std::size_t t
 
 }  // namespace
 
-term_signature signature_of(std::string_view term) {
-  const auto points = code_points_of(term);
-  term_signature made{.length = static_cast<std::uint32_t>(points.size())};
-  for (const auto point : points) made.letters |= std::uint32_t{1} << (point % 32);
-  return made;
-}
-
-byte_pairs byte_pairs_of(std::string_view term) {
-  constexpr std::uint32_t golden_ratio = 0x9E3779B1;  // Fibonacci hashing
-  byte_pairs pairs = 0;
-  for (std::size_t at = 1; at < term.size(); ++at) {
-    const std::uint32_t pair =
-        static_cast<unsigned char>(term[at - 1]) << 8 | static_cast<unsigned char>(term[at]);
-    pairs |= byte_pairs{1} << (pair * golden_ratio >> 26);
-  }
-  return pairs;
+letter_set letter_set_of(std::u32string_view letters) {
+  letter_set all = 0;
+  for (const auto letter : letters) all |= letter_set{1} << (letter % 32);
+  return all;
 }
 
 resemblance::resemblance(const term_list& typed)
-    : folded_(typed.front()), letters_(code_points_of(folded_)), signature_(signature_of(folded_)) {
+    : folded_(typed.front()),
+      letters_(code_points_of(folded_)),
+      letter_set_(letter_set_of(letters_)) {
   const bool is_dense = is_written_without_spaces(letters_.front());
   may_be_beginning_ = is_dense || letters_.size() >= 3;
   // Another digit is another size or model, not a typo.
   if (std::ranges::any_of(letters_, is_digit)) return;
   typos_max_ = std::min<std::size_t>(letters_.size() / 4, 2);
   for (const auto& term : typed) {
-    const auto part = signature_of(term);
+    const auto length = code_points_of(term).size();
     // A short stem is the end of too many unrelated words.
-    if (!is_dense && part.length < (term == folded_ ? 3 : 4)) continue;
+    if (!is_dense && length < (term == folded_ ? 3 : 4)) continue;
     parts_.push_back({.text = term,
-                      .rest_bytes_min = is_dense || part.length > 3 ? 3U : 4U,
-                      .may_be_inside = part.length >= 5});
-    pairs_of_compounds_ = pairs_of_compounds_.value_or(~byte_pairs{}) & byte_pairs_of(term);
+                      .rest_bytes_min = is_dense || length > 3 ? 3U : 4U,
+                      .may_be_inside = length >= 5});
   }
+}
+
+std::vector<std::string> resemblance::fragments() const {
+  std::vector<std::string> all;
+  if (may_be_beginning_) all.push_back(term_begin + folded_);
+  for (const auto& part : parts_)
+    all.push_back(part.may_be_inside ? part.text : part.text + term_end);
+  return all;
 }
 
 bool resemblance::matches(std::string_view term) const {
@@ -67,8 +65,11 @@ bool resemblance::matches(std::string_view term) const {
         (part.may_be_inside ? term.find(part.text) != term.npos : term.ends_with(part.text)))
       return true;
   if (typos_max_ == 0 || term.front() != folded_.front()) return false;
+  if (is_ascii(term) && letters_.size() == folded_.size())
+    return is_within_typos<std::string_view>(folded_, term, typos_max_);
   const auto points = code_points_of(term);
-  return points.front() == letters_.front() && is_within_typos(letters_, points, typos_max_);
+  return points.front() == letters_.front() &&
+         is_within_typos<std::u32string_view>(letters_, points, typos_max_);
 }
 
 }  // namespace resalehub::search

@@ -2,7 +2,6 @@
 /// Defines which terms a word of a query matches approximately. Pure, any thread.
 
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -11,17 +10,13 @@
 
 namespace resalehub::search {
 
-// These two summaries rule out most terms without reading their text. Different letters, and
-// different pairs, may share a bit.
+/// Rules out most terms as typos without reading their text. Different letters may share a bit.
+using letter_set = std::uint32_t;
+letter_set letter_set_of(std::u32string_view letters);
 
-struct term_signature {
-  std::uint32_t letters = 0;
-  std::uint32_t length = 0;  ///< in code points
-};
-term_signature signature_of(std::string_view term);
-/// Has one bit for each two bytes that follow each other.
-using byte_pairs = std::uint64_t;
-byte_pairs byte_pairs_of(std::string_view term);
+/// In a fragment, these stand for the two ends of a term.
+inline constexpr char term_begin = '^';
+inline constexpr char term_end = '$';
 
 /// A word resembles a term in three ways:
 /// - It is the beginning of the term, from three letters.
@@ -32,19 +27,18 @@ class resemblance {
  public:
   explicit resemblance(const term_list& typed);
 
-  /// For a term with the same first byte: returns false if the word cannot be its beginning
-  /// or a typo of it.
-  bool may_match_from_start(const term_signature& term) const {
-    auto missing = signature_.letters & ~term.letters;
-    if (missing == 0) return true;
-    if (term.length + typos_max_ < signature_.length ||
-        term.length > signature_.length + typos_max_)
-      return false;
-    for (auto typos = typos_max_; typos > 0; --typos) missing &= missing - 1;
-    return missing == 0;
+  /// Each term that matches without a typo contains one of these.
+  std::vector<std::string> fragments() const;
+  const std::u32string& letters() const { return letters_; }
+  std::size_t typos_max() const { return typos_max_; }
+  /// A typo removes at most one letter, and adds at most one.
+  bool may_be_typo_of(letter_set term) const {
+    const auto beyond_typos = [&](letter_set differing) {
+      differing &= differing - 1;
+      return typos_max_ > 1 ? differing & (differing - 1) : differing;
+    };
+    return (beyond_typos(letter_set_ & ~term) | beyond_typos(term & ~letter_set_)) == 0;
   }
-  /// Returns pairs that each compound with this word has, or nothing if it is no part of any.
-  std::optional<byte_pairs> pairs_of_compounds() const { return pairs_of_compounds_; }
   bool matches(std::string_view term) const;
 
  private:
@@ -56,11 +50,10 @@ class resemblance {
 
   std::string folded_;
   std::u32string letters_;
-  term_signature signature_;
+  letter_set letter_set_;
   bool may_be_beginning_ = false;
   std::size_t typos_max_ = 0;
   std::vector<compound_part> parts_;
-  std::optional<byte_pairs> pairs_of_compounds_;
 };
 
 }  // namespace resalehub::search

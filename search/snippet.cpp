@@ -10,6 +10,10 @@ namespace {
 
 constexpr std::ptrdiff_t snippet_lead_bytes = 40;
 constexpr std::size_t snippet_bytes = 160;
+constexpr std::size_t usual_snippet_parts = 8;
+
+/// Both cases of an ASCII letter have the same class.
+unsigned class_of(unsigned char byte) { return byte % 32U; }
 
 std::vector<snippet_part> snippet_of_text(std::string_view text, const highlighted_words& wanted) {
   const auto is_wanted = [&](std::string_view word) { return wanted.contains(word); };
@@ -22,6 +26,7 @@ std::vector<snippet_part> snippet_of_text(std::string_view text, const highlight
   std::size_t at = text.size() <= snippet_bytes ? 0 : first->data() - text.data();
   const auto end = utf8_prefix(text, at + snippet_bytes).size();
   std::vector<snippet_part> parts;
+  parts.reserve(usual_snippet_parts);
   const auto add_until = [&](std::size_t until, bool highlighted) {
     if (until > at)
       parts.push_back(
@@ -45,7 +50,7 @@ std::vector<snippet_part> snippet_of_text(std::string_view text, const highlight
 
 void highlighted_words::insert(std::string_view word) {
   words_.insert(word);
-  first_bytes_.set(static_cast<unsigned char>(word.front()));
+  last_bytes_[class_of(word.front())] |= 1U << class_of(word.back());
 }
 
 bool highlighted_words::contains(std::string_view word) const {
@@ -55,10 +60,13 @@ bool highlighted_words::contains(std::string_view word) const {
 }
 
 bool highlighted_words::contains_whole(std::string_view word) const {
-  constexpr unsigned lower_case_bit = 0x20;  // digits have it too
-  const auto first = static_cast<unsigned char>(word.front());
-  return (first >= 0x80 || first_bytes_[first | lower_case_bit]) &&
-         words_.contains(to_lower_case(word));
+  const auto is_wide = [](unsigned char byte) { return byte >= 0x80; };
+  if (!is_wide(word.front())) {
+    const auto possible = last_bytes_[class_of(word.front())];
+    if ((is_wide(word.back()) ? possible : possible >> class_of(word.back()) & 1) == 0)
+      return false;
+  }
+  return words_.contains(to_lower_case(word));
 }
 
 std::vector<snippet_part> make_snippet(const document& listing, const highlighted_words& words) {

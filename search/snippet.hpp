@@ -1,8 +1,9 @@
 #pragma once
 /// Cuts the text around the first match out of a hit. Pure, any thread.
 
-#include <bitset>
+#include <array>
 #include <boost/unordered/unordered_flat_set.hpp>
+#include <cstdint>
 #include <string_view>
 #include <vector>
 
@@ -22,7 +23,8 @@ class highlighted_words {
   bool contains_whole(std::string_view word) const;
 
   boost::unordered_flat_set<std::string_view, std::hash<std::string_view>> words_;
-  std::bitset<256> first_bytes_;  ///< rules out most words of a text at once
+  /// By the first byte: a bit for each last byte. This rules out most words of a text at once.
+  std::array<std::uint32_t, 32> last_bytes_{};
 };
 
 /// Uses the description, or else the title. Returns nothing if neither has one of the words.

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "search/words.hpp"
+
 namespace resalehub::search {
 namespace {
 
@@ -13,38 +15,40 @@ constexpr std::size_t bytes_of_empty_scan = 100;
 
 void term_table::add(indexed_word& word, const term_list& terms) {
   for (const auto& term : terms) {
-    const auto [found, is_new] = terms_.try_emplace(term);
-    found->second.sources.push_back({.word = &word, .is_folded_word = term == terms.front()});
-    if (is_new) append(*found);
+    const auto found = positions_.find(term);
+    auto& known = found == positions_.end() ? append(std::make_unique<known_term>(term))
+                                            : *in_order_[found->second];
+    known.sources.push_back({.word = &word, .is_folded_word = term == terms.front()});
   }
 }
 
-void term_table::append(term_map::value_type& term) {
-  auto& [text, known] = term;
-  known.position = static_cast<std::uint32_t>(in_order_.size());
-  in_order_.push_back(&term);
-  pairs_.push_back(byte_pairs_of(text));
-  by_first_byte_[text.front()].push_back(
-      {.signature = signature_of(text), .position = known.position});
+term_table::known_term& term_table::append(std::unique_ptr<known_term> term) {
+  const auto position = static_cast<std::uint32_t>(in_order_.size());
+  positions_[term->text] = position;
+  fragments_.add(term->text, position);
+  const auto letters = code_points_of(term->text);
+  for_typos_[{letters.front(), letters.size()}].push_back(
+      {.letters = letter_set_of(letters), .position = position});
+  return *in_order_.emplace_back(std::move(term));
 }
 
 void term_table::remove(const indexed_word& word, const term_list& terms) {
   for (const auto& term : terms) {
-    const auto found = terms_.find(term);
-    auto& sources = found->second.sources;
-    sources.erase(std::ranges::find(sources, &word, &source::word));
-    if (!sources.empty()) continue;
-    in_order_[found->second.position] = nullptr;
-    terms_.erase(found);
+    const auto found = positions_.find(term);
+    auto& known = in_order_[found->second];
+    known->sources.erase(std::ranges::find(known->sources, &word, &source::word));
+    if (!known->sources.empty()) continue;
+    positions_.erase(found);
+    known.reset();
   }
-  if (in_order_.size() > 2 * terms_.size()) close_gaps();
+  if (in_order_.size() > 2 * positions_.size()) close_gaps();
 }
 
 void term_table::close_gaps() {
-  pairs_.clear();
-  by_first_byte_.clear();
-  for (auto* term : std::exchange(in_order_, {}))
-    if (term != nullptr) append(*term);
+  fragments_ = {};
+  for_typos_.clear();
+  for (auto& term : std::exchange(in_order_, {}))
+    if (term != nullptr) append(std::move(term));
   forget_scans();
 }
 
@@ -54,40 +58,45 @@ void term_table::forget_scans() {
 }
 
 std::span<const term_table::source> term_table::find(const std::string& term) const {
-  const auto found = terms_.find(term);
-  if (found == terms_.end()) return {};
-  return {found->second.sources.data(), found->second.sources.size()};
+  const auto found = positions_.find(term);
+  if (found == positions_.end()) return {};
+  const auto& sources = in_order_[found->second]->sources;
+  return {sources.data(), sources.size()};
 }
 
-std::span<const term_table::signed_position> term_table::with_first_byte(char first) const {
-  const auto found = by_first_byte_.find(first);
-  if (found == by_first_byte_.end()) return {};
-  return found->second;
+void term_table::prefetch(std::span<const std::uint32_t> positions) const {
+  for (const auto at : positions) __builtin_prefetch(in_order_[at].get());
+}
+
+void term_table::add_possible_typos(const resemblance& wanted,
+                                    std::vector<std::uint32_t>& possible) const {
+  const auto& letters = wanted.letters();
+  const auto typos = wanted.typos_max();
+  if (typos == 0) return;
+  for (auto length = letters.size() - typos; length <= letters.size() + typos; ++length)
+    if (const auto alike = for_typos_.find({letters.front(), length}); alike != for_typos_.end())
+      for (const auto& one : alike->second)
+        if (wanted.may_be_typo_of(one.letters)) possible.push_back(one.position);
 }
 
 void term_table::scan(const term_list& typed, std::uint32_t begin,
                       std::vector<std::uint32_t>& found) const {
   const resemblance wanted{typed};
   std::vector<std::uint32_t> possible;
-  const auto alike = with_first_byte(typed.front().front());
-  for (const auto& one : std::span{
-           std::ranges::lower_bound(alike, begin, {}, &signed_position::position), alike.end()})
-    if (wanted.may_match_from_start(one.signature)) possible.push_back(one.position);
-  if (const auto needed = wanted.pairs_of_compounds()) {
-    const auto has_needed = [needed = *needed](byte_pairs pairs) {
-      return (pairs & needed) == needed;
-    };
-    for (auto at = pairs_.begin() + begin;
-         (at = std::find_if(at, pairs_.end(), has_needed)) != pairs_.end(); ++at)
-      possible.push_back(static_cast<std::uint32_t>(at - pairs_.begin()));
-  }
-  for (const auto at : possible) __builtin_prefetch(in_order_[at]);
-  for (const auto at : possible)
-    if (in_order_[at] != nullptr && wanted.matches(in_order_[at]->first)) found.push_back(at);
+  for (const auto& fragment : wanted.fragments())
+    std::ranges::copy(fragments_.find(fragment), std::back_inserter(possible));
+  add_possible_typos(wanted, possible);
+  std::erase_if(possible, [&](std::uint32_t at) { return at < begin; });
+  prefetch(possible);
+  std::erase_if(possible, [&](std::uint32_t at) {
+    return in_order_[at] == nullptr || !wanted.matches(in_order_[at]->text);
+  });
+  std::ranges::sort(possible);
+  std::ranges::unique_copy(possible, std::back_inserter(found));
 }
 
-void term_table::visit_resembling(const term_list& typed, const visitor& visit) {
-  if (terms_.empty()) return;
+std::vector<term_table::source> term_table::find_resembling(const term_list& typed) {
+  if (positions_.empty()) return {};
   if (remembered_bytes_ > remembered_bytes_max) forget_scans();
   std::string key;
   for (const auto& term : typed) (key += term) += '\0';
@@ -99,17 +108,21 @@ void term_table::visit_resembling(const term_list& typed, const visitor& visit) 
     scan(typed, std::exchange(end, count), found);
     remembered_bytes_ += (found.size() - known) * sizeof(std::uint32_t);
   }
+  prefetch(found);
+  std::vector<source> sources;
+  sources.reserve(2 * found.size());
   for (const auto at : found)
     if (in_order_[at] != nullptr)
-      std::ranges::for_each(in_order_[at]->second.sources, std::ref(visit));
+      std::ranges::copy(in_order_[at]->sources, std::back_inserter(sources));
+  return sources;
 }
 
-void term_table::visit_with_prefix(const std::string& prefix, const visitor& visit) const {
-  const auto letters = signature_of(prefix).letters;
-  for (const auto& [signature, at] : with_first_byte(prefix.front()))
-    if ((signature.letters & letters) == letters && in_order_[at] != nullptr &&
-        in_order_[at]->first.starts_with(prefix))
-      std::ranges::for_each(in_order_[at]->second.sources, std::ref(visit));
+std::vector<term_table::source> term_table::find_with_prefix(const std::string& prefix) const {
+  std::vector<source> sources;
+  for (const auto at : fragments_.find(term_begin + prefix))
+    if (in_order_[at] != nullptr && in_order_[at]->text.starts_with(prefix))
+      std::ranges::copy(in_order_[at]->sources, std::back_inserter(sources));
+  return sources;
 }
 
 }  // namespace resalehub::search

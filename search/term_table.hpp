@@ -1,17 +1,17 @@
 #pragma once
 /// Part of dictionary: leads from terms to the words that have them. Finding the terms that
-/// resemble a word means reading a summary of each term, so the table remembers the results.
+/// resemble a word means reading a summary of many terms, so the table remembers the results.
 /// New terms are appended, and a remembered result only has to catch up with them. One thread.
 
 #include <boost/container/small_vector.hpp>
+#include <boost/unordered/unordered_flat_map.hpp>
 #include <cstdint>
-#include <functional>
-#include <map>
+#include <memory>
 #include <span>
 #include <string>
-#include <unordered_map>
 #include <vector>
 
+#include "search/fragment_index.hpp"
 #include "search/resemblance.hpp"
 
 namespace resalehub::search {
@@ -24,7 +24,6 @@ class term_table {
     indexed_word* word;
     bool is_folded_word;  ///< false for a stem or another spelling
   };
-  using visitor = std::function<void(const source&)>;
 
   void add(indexed_word& word, const term_list& terms);
   /// `terms` must be those with which the word was added.
@@ -32,36 +31,41 @@ class term_table {
 
   /// The result is valid until the next change.
   std::span<const source> find(const std::string& term) const;
-  /// These two may visit a word once for each of its terms.
-  void visit_resembling(const term_list& typed, const visitor& visit);
-  void visit_with_prefix(const std::string& prefix, const visitor& visit) const;
+  /// These two may return a word once for each of its terms. A prefix needs two bytes.
+  std::vector<source> find_resembling(const term_list& typed);
+  std::vector<source> find_with_prefix(const std::string& prefix) const;
 
  private:
   struct known_term {
+    explicit known_term(std::string term) : text(std::move(term)) {}
+
+    std::string text;
     boost::container::small_vector<source, 1> sources;
-    std::uint32_t position = 0;  ///< in `in_order_`
   };
-  using term_map = std::unordered_map<std::string, known_term>;
   struct remembered_scan {
     std::uint32_t end = 0;
     std::vector<std::uint32_t> found;
   };
-  struct signed_position {
-    term_signature signature;
+  struct term_letters {
+    letter_set letters;
     std::uint32_t position;
   };
-  void append(term_map::value_type& term);
-  std::span<const signed_position> with_first_byte(char first) const;
-  /// Appends the positions from `begin` on whose terms resemble the word; some of them twice.
+  using first_letter_and_length = std::pair<char32_t, std::size_t>;
+
+  known_term& append(std::unique_ptr<known_term> term);
+  /// Appends the positions from `begin` on whose terms resemble the word.
   void scan(const term_list& typed, std::uint32_t begin, std::vector<std::uint32_t>& found) const;
+  void add_possible_typos(const resemblance& wanted, std::vector<std::uint32_t>& possible) const;
+  void prefetch(std::span<const std::uint32_t> positions) const;
   void close_gaps();
   void forget_scans();
 
-  term_map terms_;
-  std::vector<term_map::value_type*> in_order_;  ///< null for a removed term
-  std::vector<byte_pairs> pairs_;                ///< one for each of `in_order_`
-  std::map<char, std::vector<signed_position>> by_first_byte_;
-  std::unordered_map<std::string, remembered_scan> scans_;
+  std::vector<std::unique_ptr<known_term>> in_order_;  ///< null for a removed term
+  boost::unordered_flat_map<std::string_view, std::uint32_t, std::hash<std::string_view>>
+      positions_;
+  fragment_index fragments_;
+  boost::unordered_flat_map<first_letter_and_length, std::vector<term_letters>> for_typos_;
+  boost::unordered_flat_map<std::string, remembered_scan> scans_;
   std::size_t remembered_bytes_ = 0;
 };
 

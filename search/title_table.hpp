@@ -2,9 +2,7 @@
 /// Part of listing_index: the words of each entry's title in their order, as the numbers that the
 /// dictionary has given them. One thread.
 
-#include <boost/container/static_vector.hpp>
 #include <cstdint>
-#include <deque>
 #include <span>
 #include <vector>
 
@@ -12,12 +10,15 @@
 
 namespace resalehub::search {
 
-using title_words = boost::container::static_vector<word_number, title_words_max>;
+using title_words = std::span<const word_number>;
 
 class title_table {
  public:
   /// Adds the next entry.
   void append(std::span<const word_number> words) {
+    // Growing by a quarter leaves less memory unused than doubling.
+    if (words_.size() + words.size() > words_.capacity())
+      words_.reserve(words_.size() + words_.size() / 4 + words.size());
     words_.insert(words_.end(), words.begin(), words.end());
     starts_.push_back(static_cast<std::uint32_t>(words_.size()));
   }
@@ -35,12 +36,14 @@ class title_table {
     starts_ = std::move(starts);
   }
 
+  /// Starts to load what `words_of` reads first.
+  void prefetch_start(std::uint32_t entry) const { __builtin_prefetch(&starts_[entry]); }
   title_words words_of(std::uint32_t entry) const {
     return {words_.begin() + starts_[entry], words_.begin() + starts_[entry + 1]};
   }
 
  private:
-  std::deque<word_number> words_;         ///< a vector would need twice the memory while it grows
+  std::vector<word_number> words_;
   std::vector<std::uint32_t> starts_{0};  ///< positions in `words_`; the last one is its end
 };
 

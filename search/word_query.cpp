@@ -11,9 +11,8 @@ namespace {
 void set_points(const scored_postings& list, std::span<const candidate> candidates,
                 std::span<std::uint8_t> points) {
   constexpr std::size_t postings_per_binary_search = 64;  // about the same time
-  const auto set = [points, value = static_cast<std::uint8_t>(list.points)](std::uint32_t number) {
-    points[number] = value;
-  };
+  const auto set = [points = points.data(), value = static_cast<std::uint8_t>(list.points)](
+                       std::uint32_t number) { points[number] = value; };
   if (list.entries->size() < postings_per_binary_search * candidates.size()) {
     list.entries->for_each(set);
   } else {
@@ -72,7 +71,7 @@ void word_query::add_reading(const reading& one, dictionary& words) {
   if (found.words.size() > 1) {
     add_phrase(found, points_of(one.from, closeness::same_stem, text_place::title));
   } else {
-    for (const auto& [word, how] : found.words.front()) {
+    for (const auto& [word, number, how] : found.words.front()) {
       found_words_.insert(word->text());
       add_postings(one.covered, {&word->titles, points_of(one.from, how, text_place::title)});
       add_postings(one.covered,
@@ -98,7 +97,7 @@ bool word_query::found_reading::is_at(const title_words& title, std::size_t posi
   return position + words.size() <= title.size() &&
          std::ranges::all_of(words, [&](const auto& matches) {
            return std::ranges::binary_search(matches, title[position++], {},
-                                             [](const auto& one) { return one.word->number; });
+                                             &dictionary::match::number);
          });
 }
 
@@ -133,9 +132,9 @@ std::vector<candidate> word_query::take_candidates(std::span<const scored_postin
   if (lists.empty()) return {};
   is_taken_.resize(entry_count_);
   std::vector<candidate> taken(std::min(count_postings(lists), entry_count_) + 1);
-  auto end = taken.begin();
+  auto* end = taken.data();
   for (const auto& list : lists) {
-    const auto first = end;
+    auto* first = end;
     const auto points =
         static_cast<std::uint16_t>(word ? scorer_.share_of(*word) * list.points : 0);
     const auto marks = add_marks(0, word.value_or(0), word ? list.points : 0);
@@ -148,14 +147,14 @@ std::vector<candidate> word_query::take_candidates(std::span<const scored_postin
         });
     std::reverse(first, end);
   }
-  taken.erase(end, taken.end());
+  taken.resize(end - taken.data());
   return taken;
 }
 
 void word_query::add_word(std::size_t word, bool is_required, std::vector<candidate>& candidates) {
   if (candidates.empty()) return;
-  points_.resize(entry_count_);
-  const std::span points{points_};
+  if (!points_) points_ = std::make_unique_for_overwrite<std::uint8_t[]>(entry_count_);
+  const std::span points{points_.get(), entry_count_};
   for (const auto& one : candidates) points[one.number] = 0;
   const auto& lists = by_word_[word];
   for (auto list = lists.rbegin(); list != lists.rend(); ++list)

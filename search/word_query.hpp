@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <forward_list>
+#include <memory>
 #include <span>
 #include <vector>
 
@@ -84,7 +85,8 @@ class word_query {
   highlighted_words found_words_;
   const std::size_t entry_count_;
   std::vector<std::uint8_t> is_taken_;  ///< by entry
-  std::vector<std::uint8_t> points_;    ///< by entry; only `add_word` knows what is valid
+  /// By entry, and not initialised: only `add_word` knows what is valid.
+  std::unique_ptr<std::uint8_t[]> points_;
 };
 
 }  // namespace resalehub::search

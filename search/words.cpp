@@ -19,10 +19,6 @@ namespace {
 
 constexpr char32_t soft_hyphen = 0xAD;
 
-bool is_ascii(std::string_view text) {
-  return std::ranges::all_of(text, [](unsigned char byte) { return byte < 0x80; });
-}
-
 char ascii_lower_case(char letter) {
   return letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
 }
@@ -115,6 +111,11 @@ std::vector<std::string_view> split_words(std::string_view text, std::size_t wor
 
 std::vector<std::string_view> split_at_digits(std::string_view word) {
   std::vector<std::string_view> parts;
+  constexpr unsigned char first_byte_of_arabic_digits = 0xD9;  // the first ones beyond ASCII
+  if (std::ranges::none_of(word, [](unsigned char byte) {
+        return (byte >= '0' && byte <= '9') || byte >= first_byte_of_arabic_digits;
+      }))
+    return parts;
   std::size_t begin = 0;
   bool was_digit = false;
   for (std::size_t at = 0; at < word.size();) {
@@ -140,6 +141,10 @@ std::vector<std::string_view> split_title(std::string_view title) {
   }
   words.resize(std::min(title_words_max, words.size()));
   return words;
+}
+
+bool is_ascii(std::string_view text) {
+  return std::ranges::all_of(text, [](unsigned char byte) { return byte < 0x80; });
 }
 
 std::string to_lower_case(std::string_view word) {

@@ -31,6 +31,7 @@ void for_each_indexed_word(std::string_view text, const auto& visit) {
   }
 }
 
+bool is_ascii(std::string_view text);
 std::string to_lower_case(std::string_view word);
 /// Returns the text in lower case, without accents, ligatures and other variants of its letters:
 /// "Łóżko" gives "lozko". Scripts whose marks are vowels keep them.
