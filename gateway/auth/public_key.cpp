@@ -1,6 +1,7 @@
 #include "gateway/auth/public_key.hpp"
 
 #include <openssl/core_names.h>
+#include <openssl/ec.h>
 #include <openssl/err.h>
 #include <openssl/param_build.h>
 #include <openssl/x509.h>
@@ -8,6 +9,23 @@
 #include "base/check.hpp"
 
 namespace resalehub {
+namespace {
+
+openssl_pointer<BIGNUM> to_bignum(std::string_view bytes) {
+  return {BN_bin2bn(input_bytes(bytes), static_cast<int>(bytes.size()), nullptr), BN_free};
+}
+
+template <class Object>
+std::string encode_der(int (*encode)(const Object*, unsigned char**), const Object* object) {
+  const int size = encode(object, nullptr);
+  check(size > 0, "OpenSSL encodes a key or a signature");
+  std::string der(static_cast<std::size_t>(size), '\0');
+  auto* at = output_bytes(der);
+  encode(object, &at);
+  return der;
+}
+
+}  // namespace
 
 std::optional<public_key> public_key::if_supported(openssl_pointer<EVP_PKEY> key) {
   ERR_clear_error();  // the thread's TLS connections read the same queue
@@ -27,10 +45,7 @@ std::optional<public_key> public_key::from_der(std::string_view der) {
 
 std::optional<public_key> public_key::from_rsa(std::string_view modulus,
                                                std::string_view exponent) {
-  const auto to_number = [](std::string_view bytes) -> openssl_pointer<BIGNUM> {
-    return {BN_bin2bn(input_bytes(bytes), static_cast<int>(bytes.size()), nullptr), BN_free};
-  };
-  const auto n = to_number(modulus), e = to_number(exponent);
+  const auto n = to_bignum(modulus), e = to_bignum(exponent);
   const openssl_pointer<OSSL_PARAM_BLD> builder{OSSL_PARAM_BLD_new(), OSSL_PARAM_BLD_free};
   check(OSSL_PARAM_BLD_push_BN(builder.get(), OSSL_PKEY_PARAM_RSA_N, n.get()) == 1 &&
             OSSL_PARAM_BLD_push_BN(builder.get(), OSSL_PKEY_PARAM_RSA_E, e.get()) == 1,
@@ -45,6 +60,24 @@ std::optional<public_key> public_key::from_rsa(std::string_view modulus,
   return if_supported({key, EVP_PKEY_free});
 }
 
+std::optional<public_key> public_key::from_p256(std::string_view x, std::string_view y) {
+  using namespace std::string_literals;
+  if (x.size() != p256_number_bytes || y.size() != p256_number_bytes) return std::nullopt;
+  // A SubjectPublicKeyInfo (RFC 5480): the names of algorithm and curve, and an uncompressed point.
+  auto der =
+      "\x30\x59\x30\x13\x06\x07\x2a\x86\x48\xce\x3d\x02\x01"
+      "\x06\x08\x2a\x86\x48\xce\x3d\x03\x01\x07\x03\x42\x00\x04"s;
+  return from_der(der.append(x).append(y));
+}
+
+std::optional<public_key> public_key::from_ed25519(std::string_view bytes) {
+  return if_supported(
+      {EVP_PKEY_new_raw_public_key(EVP_PKEY_ED25519, nullptr, input_bytes(bytes), bytes.size()),
+       EVP_PKEY_free});
+}
+
+std::string public_key::to_der() const { return encode_der<EVP_PKEY>(i2d_PUBKEY, key_.get()); }
+
 bool public_key::has_signed(std::string_view message, std::string_view signature) const {
   const openssl_pointer<EVP_MD_CTX> verifier{EVP_MD_CTX_new(), EVP_MD_CTX_free};
   const auto* digest =
@@ -55,6 +88,15 @@ bool public_key::has_signed(std::string_view message, std::string_view signature
                        input_bytes(message), message.size()) == 1;
   ERR_clear_error();
   return is_valid;
+}
+
+bool public_key::has_signed_token(std::string_view message, std::string_view signature) const {
+  if (EVP_PKEY_get_base_id(key_.get()) != EVP_PKEY_EC) return has_signed(message, signature);
+  if (signature.size() != std::size_t{2} * p256_number_bytes) return false;
+  const openssl_pointer<ECDSA_SIG> numbers{ECDSA_SIG_new(), ECDSA_SIG_free};
+  ECDSA_SIG_set0(numbers.get(), to_bignum(signature.substr(0, p256_number_bytes)).release(),
+                 to_bignum(signature.substr(p256_number_bytes)).release());
+  return has_signed(message, encode_der<ECDSA_SIG>(i2d_ECDSA_SIG, numbers.get()));
 }
 
 }  // namespace resalehub

@@ -12,6 +12,8 @@
 
 namespace resalehub {
 
+inline constexpr int p256_number_bytes = 32;
+
 template <class T>
 using openssl_pointer = std::unique_ptr<T, void (*)(T*)>;
 
@@ -30,9 +32,17 @@ class public_key {
   static std::optional<public_key> from_der(std::string_view der);
   /// Takes big-endian numbers.
   static std::optional<public_key> from_rsa(std::string_view modulus, std::string_view exponent);
+  /// Takes the big-endian coordinates of a point on the curve.
+  static std::optional<public_key> from_p256(std::string_view x, std::string_view y);
+  static std::optional<public_key> from_ed25519(std::string_view bytes);
+
+  /// Returns the SubjectPublicKeyInfo.
+  std::string to_der() const;
 
   /// An ECDSA signature must be in DER.
   bool has_signed(std::string_view message, std::string_view signature) const;
+  /// Like `has_signed`, but an ECDSA signature is its two numbers, as in a JSON Web Token.
+  bool has_signed_token(std::string_view message, std::string_view signature) const;
 
  private:
   explicit public_key(openssl_pointer<EVP_PKEY> key) : key_(std::move(key)) {}

@@ -1,7 +1,6 @@
 #pragma once
 /// The checks that the registration and the use of a passkey have in common (Web Authentication
-/// Level 2, section 7). The shop asks for no attestation, so it takes the public key in the form
-/// that browsers offer and reads no CBOR. Pure functions, any thread.
+/// Level 2, section 7). Pure functions, any thread.
 
 #include <cstdint>
 #include <optional>

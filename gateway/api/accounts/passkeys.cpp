@@ -3,6 +3,7 @@
 
 #include "gateway/api/accounts/sign_in.hpp"
 #include "gateway/api/shared/message_renderer.hpp"
+#include "gateway/auth/attestation.hpp"
 #include "gateway/auth/base64url.hpp"
 #include "gateway/auth/public_key.hpp"
 #include "gateway/auth/webauthn.hpp"
@@ -28,16 +29,21 @@ RESALEHUB_DESCRIBE(passkey_challenge, nonce, account, expires_at)
 RESALEHUB_DESCRIBE(passkey_challenge_view, challenge, rp_id, exclude_credentials)
 
 using passkey_bytes = text<1, 1400, text_form::printable_ascii>;
+using authenticator_bytes = text<1, 4000, text_form::printable_ascii>;
 struct authenticator_response {
   passkey_bytes credential_id;
   passkey_bytes client_data;
-  text<1, 4000, text_form::printable_ascii> authenticator_data;
+  authenticator_bytes authenticator_data;
 };
 RESALEHUB_DESCRIBE_GROUP(authenticator_response, credential_id, client_data, authenticator_data)
+/// Has the attestation object, or else the two parts of it that most browsers extract.
 struct new_passkey_body {
   text<1, 80> name;
-  authenticator_response response;
-  passkey_bytes public_key;
+  passkey_bytes credential_id;
+  passkey_bytes client_data;
+  std::optional<text<1, 16'000, text_form::printable_ascii>> attestation_object;
+  std::optional<authenticator_bytes> authenticator_data;
+  std::optional<passkey_bytes> public_key;
 };
 struct passkey_login_body {
   authenticator_response response;
@@ -45,7 +51,8 @@ struct passkey_login_body {
   passkey_bytes user_handle;
   session_choices choices;
 };
-RESALEHUB_DESCRIBE(new_passkey_body, name, response, public_key)
+RESALEHUB_DESCRIBE(new_passkey_body, name, credential_id, client_data, attestation_object,
+                   authenticator_data, public_key)
 RESALEHUB_DESCRIBE(passkey_login_body, response, signature, user_handle, choices)
 
 struct answered_challenge {
@@ -91,23 +98,56 @@ handler_result issue_passkey_challenge(request_context& context) {
   co_return json_response(200, view);
 }
 
+/// Both parts are base64url.
+struct new_credential {
+  std::string authenticator_data;
+  std::string key_der;
+};
+
+std::optional<public_key> key_of_credential(const webauthn::attested_credential& c) {
+  using enum webauthn::key_algorithm;
+  if (c.algorithm == eddsa) return public_key::from_ed25519(c.x_or_modulus);
+  return c.algorithm == es256 ? public_key::from_p256(c.x_or_modulus, c.y_or_exponent)
+                              : public_key::from_rsa(c.x_or_modulus, c.y_or_exponent);
+}
+
+result<new_credential> read_new_credential(const new_passkey_body& body) {
+  const auto id = from_base64url(body.credential_id.value);
+  if (!id) return invalid_field("/credential_id", code::validation_failed, "must be base64url");
+  if (body.attestation_object) {
+    const auto attested =
+        webauthn::read_attestation(decode_passkey_bytes(body.attestation_object->value));
+    const auto key = attested && attested->id == *id ? key_of_credential(*attested) : std::nullopt;
+    if (!key)
+      return invalid_field("/attestation_object", code::validation_failed,
+                           "must have this credential, with a key for ES256, EdDSA or RS256");
+    return new_credential{to_base64url(attested->authenticator_data), to_base64url(key->to_der())};
+  }
+  if (!body.authenticator_data || !body.public_key)
+    return invalid_field(body.public_key ? "/authenticator_data" : "/public_key",
+                         code::validation_failed, "is required without attestation_object");
+  if (!public_key::from_der(decode_passkey_bytes(body.public_key->value)))
+    return invalid_field("/public_key", code::validation_failed,
+                         "must be a key for ES256, EdDSA or RS256");
+  return new_credential{body.authenticator_data->value, body.public_key->value};
+}
+
 handler_result register_passkey(request_context& context, const new_passkey_body& body) {
-  const auto answered = read_answered_challenge(context, "webauthn.create", body.response);
+  CO_TRY(parts, read_new_credential(body));
+  const authenticator_response response{.credential_id = body.credential_id,
+                                        .client_data = body.client_data,
+                                        .authenticator_data = parts.authenticator_data};
+  const auto answered = read_answered_challenge(context, "webauthn.create", response);
   if (!answered)
     co_return invalid_field("/client_data", code::validation_failed,
                             "must answer your challenge on this site, with user verification");
-  if (!public_key::from_der(decode_passkey_bytes(body.public_key.value)))
-    co_return invalid_field("/public_key", code::validation_failed,
-                            "must be a key for ES256, EdDSA or RS256");
-  const auto& credential = body.response.credential_id.value;
-  if (!from_base64url(credential))
-    co_return invalid_field("/credential_id", code::validation_failed, "must be base64url");
+  const auto& credential = body.credential_id.value;
   const user::passkey added{
       .shown = {.id = {context.user().slot, derive_ulid("passkey", credential)},
                 .name = body.name.value,
                 .created_at = context.services().now()},
       .credential_id = credential,
-      .public_key = body.public_key.value,
+      .public_key = parts.key_der,
       .sign_count = answered->ceremony.sign_count};
   auto request = context.request_to(
       context.user(), user::add_passkey{.session = context.caller->session, .passkey = added});
@@ -156,8 +196,9 @@ std::vector<route> passkey_routes() {
        .needs_fresh_proof = true},
       {.at = {post, "/v1/me/passkeys"},
        .summary = "Adds a passkey to your account.",
-       .description = "`public_key` is the result of the browser's `getPublicKey()`. You can have "
-                      "10 passkeys.",
+       .description = "Send the browser's `attestation_object`, or else the results of its "
+                      "`getAuthenticatorData()` and `getPublicKey()`, which some password managers "
+                      "lack. You can have 10 passkeys.",
        .handler = with_body<register_passkey>,
        .responses = {json_response_spec<user::passkey_view>(201)},
        .problems = {code::limit_exceeded, code::already_exists},
