@@ -1,7 +1,6 @@
 #include "gateway/auth/web_push_crypto.hpp"
 
 #include <openssl/core_names.h>
-#include <openssl/ec.h>
 #include <openssl/evp.h>
 
 #include <memory>
@@ -9,25 +8,12 @@
 #include "base/check.hpp"
 #include "gateway/auth/base64url.hpp"
 #include "gateway/auth/digest.hpp"
-#include "gateway/auth/public_key.hpp"
+#include "gateway/auth/p256_key.hpp"
 
 namespace resalehub {
 namespace {
 
-constexpr int p256_number_bytes = 32;
 constexpr std::size_t p256_point_bytes = 65;
-
-openssl_pointer<EVP_PKEY> load_p256_key(const secret_key& private_key) {
-  // An ECPrivateKey in DER (RFC 5915): version 1, the scalar, and the name of the curve. OpenSSL
-  // computes the public key when it reads this form.
-  const auto der = "\x30\x31\x02\x01\x01\x04\x20" +
-                   std::string(private_key.begin(), private_key.end()) +
-                   "\xa0\x0a\x06\x08\x2a\x86\x48\xce\x3d\x03\x01\x07";
-  const auto* at = input_bytes(der);
-  auto* key = d2i_PrivateKey(EVP_PKEY_EC, nullptr, &at, static_cast<long>(der.size()));
-  check(key != nullptr, "OpenSSL reads a P-256 key");
-  return {key, EVP_PKEY_free};
-}
 
 std::string public_point_of(const EVP_PKEY* key) {
   std::string point(p256_point_bytes, '\0');
@@ -36,25 +22,6 @@ std::string public_point_of(const EVP_PKEY* key) {
                                   point.size(), &size);
   check(size == point.size(), "a P-256 key has an uncompressed public point");
   return point;
-}
-
-/// Returns the signature as JWS wants it: the two numbers, not their DER encoding.
-std::string sign_es256(EVP_PKEY* key, std::string_view text) {
-  const openssl_pointer<EVP_MD_CTX> signer{EVP_MD_CTX_new(), EVP_MD_CTX_free};
-  auto size = static_cast<std::size_t>(EVP_PKEY_get_size(key));
-  std::string der(size, '\0');
-  check(EVP_DigestSignInit(signer.get(), nullptr, EVP_sha256(), nullptr, key) == 1 &&
-            EVP_DigestSign(signer.get(), output_bytes(der), &size, input_bytes(text),
-                           text.size()) == 1,
-        "OpenSSL signs with ECDSA");
-  const auto* at = input_bytes(der);
-  const openssl_pointer<ECDSA_SIG> numbers{d2i_ECDSA_SIG(nullptr, &at, static_cast<long>(size)),
-                                           ECDSA_SIG_free};
-  std::string out(2 * p256_number_bytes, '\0');
-  BN_bn2binpad(ECDSA_SIG_get0_r(numbers.get()), output_bytes(out), p256_number_bytes);
-  BN_bn2binpad(ECDSA_SIG_get0_s(numbers.get()), output_bytes(out) + p256_number_bytes,
-               p256_number_bytes);
-  return out;
 }
 
 std::optional<std::string> ecdh_secret(EVP_PKEY* own, std::string_view peer_point) {
@@ -101,11 +68,8 @@ std::string p256_public_key(const secret_key& private_key) {
 }
 
 std::string vapid_authorization(const secret_key& private_key, std::string_view claims_json) {
-  const auto key = load_p256_key(private_key);
-  const auto token =
-      to_base64url(R"({"typ":"JWT","alg":"ES256"})") + "." + to_base64url(claims_json);
-  return "vapid t=" + token + "." + to_base64url(sign_es256(key.get(), token)) +
-         ", k=" + to_base64url(public_point_of(key.get()));
+  const auto token = make_es256_token(private_key, R"({"typ":"JWT","alg":"ES256"})", claims_json);
+  return "vapid t=" + token + ", k=" + to_base64url(p256_public_key(private_key));
 }
 
 std::optional<std::string> encrypt_web_push(std::string_view text, const web_push_secrets& with) {

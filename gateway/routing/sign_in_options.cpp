@@ -1,9 +1,31 @@
 #include "gateway/routing/sign_in_options.hpp"
 
+#include <fstream>
+
 #include "actors/accounts/email_claim.hpp"
 #include "config/options.hpp"
+#include "gateway/auth/p256_key.hpp"
 
 namespace resalehub {
+namespace {
+
+result<std::optional<apple_key>> apple_key_of(const options& set) {
+  const auto &team = *set.oidc_apple_team_id, &id = *set.oidc_apple_key_id;
+  const auto& path = *set.oidc_apple_key_file;
+  if (team.empty() && id.empty() && path.empty()) return std::optional<apple_key>{};
+  if (team.empty() || id.empty() || path.empty())
+    return problem{code::validation_failed,
+                   "set oidc.apple_team_id, oidc.apple_key_id and oidc.apple_key_file together"};
+  std::string pem(4096, '\0');
+  std::ifstream{path}.read(pem.data(), static_cast<std::streamsize>(pem.size()));
+  const auto key = read_p256_key(pem.substr(0, pem.find('\0')));
+  if (!key)
+    return problem{code::validation_failed, "oidc.apple_key_file: " + path +
+                                                " cannot be read, or is not a .p8 key of Apple"};
+  return std::optional{apple_key{.team_id = team, .key_id = id, .private_key = *key}};
+}
+
+}  // namespace
 
 result<sign_in_options> sign_in_options_of(const options& set) {
   const auto invalid = [](const std::string& sentence) {
@@ -35,10 +57,12 @@ result<sign_in_options> sign_in_options_of(const options& set) {
   if (const auto& issuer = *set.oidc_issuer; !issuer.empty()) {
     if (!is_confidential_url(issuer)) return invalid("oidc.issuer must start with https://");
     if (set.oidc_client_id->empty()) return invalid("oidc.issuer needs oidc.client_id");
+    TRY(apple, apple_key_of(set));
     out.oidc = {.issuer = issuer,
                 .name = *set.oidc_name,
                 .client_id = *set.oidc_client_id,
-                .client_secret = *set.oidc_client_secret};
+                .client_secret = *set.oidc_client_secret,
+                .apple = apple};
   }
   return out;
 }

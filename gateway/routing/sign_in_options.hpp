@@ -7,6 +7,7 @@
 
 #include "actors/accounts/admission.hpp"
 #include "base/result.hpp"
+#include "gateway/auth/secrets.hpp"
 #include "gateway/auth/webhook_secret.hpp"
 
 namespace resalehub {
@@ -20,11 +21,19 @@ struct signup_hook_options {
   bool allows_on_failure;
 };
 
+/// The key with which the shop signs its client secret for Apple.
+struct apple_key {
+  std::string team_id;
+  std::string key_id;
+  secret_key private_key;
+};
+
 struct oidc_options {
   std::string issuer;
   std::string name;
   std::string client_id;
   std::string client_secret;
+  std::optional<apple_key> apple = {};
 };
 
 struct sign_in_options {

@@ -309,6 +309,8 @@ api_resource session_routes() {
         "name": "Laptop", "passkey_origin": "https://shop.example", "rp_id": "shop.example",
         "challenge": "krFwYXNza2V5", "exclude_credentials": [], "credential_id": "3q2-7w",
         "client_data": "eyJ0eXBlIjoi", "authenticator_data": "SZYN5YgO", "public_key": "MFkwEwYH",
+        "attestation_object": null, "signup_token": "kqtvaWRjX3NpZ251cA",
+        "error": "access_denied", "error_description": "The user is not assigned to the client.",
         "signature": "MEUCIQDx", "user_handle": "dXNyX1ZGNDE", "provider_name": "Example ID",
         "url": "https://id.example/authorize", "flow": "kqlvaWRjX2Zsb3c", "state": "Zm9yIHlvdQ",
         "id": "3",

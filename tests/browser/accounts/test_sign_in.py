@@ -4,7 +4,9 @@ import pytest
 from harness.codes import Mailbox, confirm
 from harness.identity_provider import node_with_provider
 from harness.node import Node
+from harness.provider_imitations import Apple, Microsoft
 from harness.story import PASSWORD, Market
+from harness.waiting import wait_until
 from playwright.sync_api import expect
 
 
@@ -27,6 +29,8 @@ def test_a_passkey_needs_a_code_and_works_until_a_password_reset(browse, market)
     person = Market(market.http.replace("127.0.0.1", "localhost"), market.admin).person()
     confirm(person, "verify_email")
     mailbox, page = Mailbox(market, person.email), browse(person)
+    page.add_init_script("""delete AuthenticatorAttestationResponse.prototype.getPublicKey;
+        delete AuthenticatorAttestationResponse.prototype.getAuthenticatorData;""")
     tools = page.context.new_cdp_session(page)
     tools.send("WebAuthn.enable")
     tools.send("WebAuthn.addVirtualAuthenticator", {"options": {
@@ -108,6 +112,31 @@ def test_the_provider_signs_in_and_leads_back(browse, market):
     page.goto("/account/security")
     press(page, "Continue with Example ID")
     expect(page.get_by_text("You can sign in with Example ID.")).to_be_visible()
+
+
+def test_apple_posts_its_response_and_gives_the_name(browse, tmp_path):
+    with Apple(tmp_path) as apple, Node(apple.options()) as node:
+        page = browse()
+        page.goto(f"http://{node.http}/account")
+        press(page, "Continue with Apple")
+        expect(page.get_by_label("Name", exact=True)).to_have_value("Ida Bergström")
+
+
+def test_a_person_from_microsoft_confirms_the_address_after_a_refusal(browse):
+    with Microsoft() as microsoft, Node(microsoft.options()) as node:
+        mailbox, page = Mailbox(Market(node.http, node.admin), microsoft.person), browse()
+        microsoft.denial = {"error": "access_denied", "error_description": "AADSTS65004"}
+        page.goto(f"http://{node.http}/account/security")
+        press(page, "Continue with Microsoft")
+        expect(page.get_by_text("did not confirm the sign-in")).to_be_visible()
+        wait_until(lambda: "AADSTS65004" in node.log_text(), "the cause is logged")
+        microsoft.denial = None
+        page.goto(f"http://{node.http}/account/security")
+        press(page, "Continue with Microsoft")
+        expect(page.get_by_label("Email")).to_have_value(microsoft.person)
+        press(page, "Send a code by email")
+        enter_code(page, mailbox.code())
+        expect(page.get_by_text("You can sign in with Microsoft.")).to_be_visible()
 
 
 def test_a_sign_up_with_an_invitation_and_a_code(browse):

@@ -74,12 +74,8 @@ export async function addPasskey(me: Schemas['user_view'], name: string) {
       },
     }),
   );
-  const body = {
-    ...fields,
-    name,
-    authenticator_data: toBase64Url(response.getAuthenticatorData()),
-    public_key: toBase64Url(response.getPublicKey()),
-  };
+  // Some password managers lack getPublicKey() and getAuthenticatorData().
+  const body = { ...fields, name, attestation_object: toBase64Url(response.attestationObject) };
   await bodyOf(api.POST('/v1/me/passkeys', { body }));
 }
 
@@ -109,9 +105,12 @@ export interface ProviderVisit {
 }
 const visitKey = 'session.provider_visit';
 
+/** The general text of this problem is about the payment provider. */
+export const blameProvider = renameProblem('provider_error', 'provider_failed');
+
 /** The flow stays in this tab, so a response of the provider is of no use in another browser. */
 export async function visitProvider(visit: ProviderVisit) {
-  const { url, flow } = await bodyOf(api.POST('/v1/auth/oidc', { body: {} }));
+  const { url, flow } = await bodyOf(api.POST('/v1/auth/oidc', { body: {} })).catch(blameProvider);
   sessionStorage.setItem(visitKey, JSON.stringify({ ...visit, flow }));
   location.assign(url);
 }
