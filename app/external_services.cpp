@@ -10,7 +10,6 @@
 #include "actors/runtime/ports/sandbox_ports.hpp"
 #include "app/backup/money_pause.hpp"
 #include "gateway/gateway.hpp"
-#include "gateway/providers/messaging_drivers.hpp"
 #include "gateway/providers/s3_bucket.hpp"
 #include "gateway/providers/webhook_sender.hpp"
 
@@ -33,16 +32,25 @@ constexpr std::string_view external_port_names[] = {
 
 void external_services::start(entity_router& entities, const cluster_admin& cluster,
                               const secret_key& cluster_secret) {
-  stripe_ = *stripe::load_settings(options_);
-  if (stripe_) stripe_->bank_key = derive_secrets(cluster_secret).bank;
-  attach(psp::port, pause_refunds_after_restore(
-                        stripe_ ? stripe::make_payment_port(*stripe_, add_client(), clock_)
-                                : make_sandbox_payment_port(entities),
-                        cluster));
-  attach(payout_port::name, pause_payouts_after_restore(
-                                stripe_ ? stripe::make_payout_port(*stripe_, add_client(), clock_)
-                                        : make_sandbox_payout_port(entities),
-                                cluster));
+  provider_ = *load_payment_provider(options_);
+  provider_ports money_ports;
+  if (provider_) {
+    const auto count_nodes = [&cluster] {
+      const auto view = cluster.local_view();
+      std::size_t count = 1;
+      for (const auto& other : view->connected) count += other.second ? 1 : 0;
+      return count;
+    };
+    money_ports = provider_->start({.client = add_client(),
+                                    .clock = clock_,
+                                    .bank_key = derive_secrets(cluster_secret).bank,
+                                    .count_nodes = count_nodes});
+  } else {
+    money_ports = {.payments = make_sandbox_payment_port(entities),
+                   .payouts = make_sandbox_payout_port(entities)};
+  }
+  attach(psp::port, pause_refunds_after_restore(std::move(money_ports.payments), cluster));
+  attach(payout_port::name, pause_payouts_after_restore(std::move(money_ports.payouts), cluster));
   if (!options_.s3_url->empty()) {
     bucket_ = make_s3_bucket(options_, add_client(), clock_, *options_.limits_request_deadline_ms);
     attach(bucket_port, make_bucket_port(*bucket_));
@@ -52,17 +60,14 @@ void external_services::start(entity_router& entities, const cluster_admin& clus
                                              .first_retry = *options_.webhooks_first_retry_ms},
                                             add_client_for_customers(), clock_));
   for (const auto channel : messaging::port_channels) {
-    if (uses_messaging_sandbox(options_, channel)) {
-      attach(name_of(channel), make_sandbox_messaging_port(entities));
-      continue;
-    }
-    auto& client = channel == messaging::channel::push ? add_client_for_customers() : add_client();
-    attach(name_of(channel), make_messaging_driver({.set = options_,
-                                                    .settings = settings_,
-                                                    .clock = clock_,
-                                                    .entropy = entropy_,
-                                                    .client = client,
-                                                    .keys = derive_secrets(cluster_secret)}));
+    const auto name = name_of(channel);
+    const auto keys = derive_secrets(cluster_secret);
+    if (uses_messaging_sandbox(options_, channel))
+      attach(name, make_sandbox_messaging_port(entities));
+    else if (channel == messaging::channel::email) attach(name, messaging_.make_mail_port(keys));
+    else if (channel == messaging::channel::sms)
+      attach(name, messaging_.make_http_port(add_client(), keys));
+    else attach(name, messaging_.make_http_port(add_client_for_customers(), keys));
   }
 }
 
@@ -71,9 +76,14 @@ void external_services::start_picture_downloads(gateway& receiver) {
                                      &async_client::send, &add_client_for_customers())));
 }
 
-std::optional<psp::webhook_reader> external_services::provider_webhooks() const {
-  if (!stripe_) return std::nullopt;
-  return stripe::make_webhook_reader(*stripe_);
+void external_services::add_provider_to(gateway_options& settings) const {
+  if (!provider_) return;
+  settings.psp_webhooks = provider_->webhook_reader();
+  settings.payment_form = provider_->form();
+}
+
+std::vector<money> external_services::charge_minimums() const {
+  return provider_ ? provider_->charge_minimums() : std::vector<money>{};
 }
 
 std::function<void(client_request, async_client::callback)>
@@ -106,7 +116,7 @@ class external_services::port_forwarder final : public external_port {
 
 external_services::external_services(const options& set, clock_port& clock, entropy_port& entropy,
                                      const settings_source& settings)
-    : options_(set), clock_(clock), entropy_(entropy), settings_(settings) {
+    : options_(set), clock_(clock), messaging_(set, clock, entropy, settings) {
   for (const auto name : external_port_names) ports_[name] = std::make_unique<port_forwarder>();
 }
 
@@ -119,6 +129,8 @@ std::map<std::string, external_port*> external_services::ports() const {
 }
 
 void external_services::stop() {
+  if (provider_) provider_->stop();
+  messaging_.stop();
   for (const auto& client : clients_) client->stop();
 }
 

@@ -17,7 +17,8 @@
 #include "config/options.hpp"
 #include "gateway/auth/secrets.hpp"
 #include "gateway/providers/async_client.hpp"
-#include "gateway/providers/stripe.hpp"
+#include "gateway/providers/messaging_drivers.hpp"
+#include "gateway/providers/payment_provider.hpp"
 
 namespace resalehub {
 
@@ -36,12 +37,15 @@ class external_services {
              const secret_key& cluster_secret);
   /// Creates the driver that downloads the pictures of imports. The gateway stores them.
   void start_picture_downloads(gateway& receiver);
-  /// Returns the reader of the payment provider's webhooks; nothing for the sandbox.
-  std::optional<psp::webhook_reader> provider_webhooks() const;
+  /// Sets the payment provider's webhook reader and payment form, after `start`.
+  void add_provider_to(gateway_options& settings) const;
+  /// Returns the payment provider's smallest charges after `start`; none for the sandbox.
+  std::vector<money> charge_minimums() const;
   /// Returns the function for `gateway_ports::fetch`.
   std::function<void(client_request, async_client::callback)> make_sign_in_client();
   /// Returns the bucket at s3.url after `start`, or null if there is none.
   object_bucket* bucket() const { return bucket_.get(); }
+  const metric_list& message_metrics() const { return messaging_.metrics(); }
   /// Ends the running calls. Call this before the node stops, because they report to its actors.
   void stop();
 
@@ -56,9 +60,8 @@ class external_services {
 
   const options& options_;
   clock_port& clock_;
-  entropy_port& entropy_;
-  const settings_source& settings_;
-  std::optional<stripe::account_settings> stripe_;
+  messaging_drivers messaging_;
+  std::shared_ptr<payment_provider> provider_;  ///< null for the sandbox
   std::vector<std::unique_ptr<async_client>> clients_;
   std::unique_ptr<object_bucket> bucket_;
   std::map<std::string_view, std::unique_ptr<port_forwarder>> ports_;

@@ -1,3 +1,4 @@
+#include "actors/money/payout_account.hpp"
 #include "actors/money/provider_event.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
@@ -11,6 +12,12 @@ handler_result receive_provider_event(request_context& context) {
     co_return problem{code::not_found, "This payment provider is not configured."};
   CO_TRY(event, reader.read(context.request.field(reader.signature_header).value_or(""),
                             context.request.body, context.services().now()));
+  if (!event.account_reference.empty()) {
+    const list_query accounts{.index = payout_account::provider_index(event.account_reference)};
+    auto first_row = make_scan_after_key(context, accounts, std::nullopt, 1);
+    CO_TRY(rows, co_await context.read_rows(std::move(first_row)));
+    if (!rows.empty()) event.entity = entity_id_from_text(rows.front().key);
+  }
   if (event.entity || !event.payment_reference.empty()) {
     const auto id = psp::inbox_id_of(reader.provider, event, context.parts());
     auto request = context.gateway_request_to<psp::webhook, provider_event::protocol>(id, event);
