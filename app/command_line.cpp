@@ -106,6 +106,12 @@ void add_serve_config_and_cluster_commands(CLI::App& app, const options& default
   auto* doctor =
       app.add_subcommand("doctor", "Check the configuration, the machine and the backups.");
   doctor->callback(make_setter(into.chosen, subcommand::doctor));
+  auto* providers = doctor->add_flag(
+      "--providers", into.tries_providers,
+      "Also try the mail server, the bucket and the payment provider. Moves no live money.");
+  doctor
+      ->add_option("--mail-to", into.test_mail_recipient, "Gets the test mail; default: mail.from.")
+      ->needs(providers);
 
   for (auto* command : {serve, explain, init, recover, go_live, doctor})
     add_node_flags(*command, defaults, into.node_flags);

@@ -33,6 +33,8 @@ struct command_line {
   flags node_flags;  ///< for `serve`, `config explain`, `doctor`, `backup` and `cluster init`
   bool runs_demo = false;
   bool explain_as_json = false;
+  bool tries_providers = false;  ///< for `doctor`, like the next
+  std::string test_mail_recipient;
   backup_options backup;
   up_options up;
   cert_options cert;

@@ -15,6 +15,7 @@
 #include "app/backup/backup_location.hpp"
 #include "app/backup/backup_schedule.hpp"
 #include "app/console.hpp"
+#include "app/doctor_providers.hpp"
 #include "app/start_checks.hpp"
 #include "cluster/network/reloadable_tls_context.hpp"
 #include "gateway/server/http_server_settings.hpp"
@@ -23,13 +24,13 @@
 namespace resalehub {
 namespace {
 
-class diagnosis {
+class diagnosis final : public check_report {
  public:
-  void require(bool holds, const std::string& fact, const std::string& advice) {
+  void require(bool holds, const std::string& fact, const std::string& advice) override {
     has_error_ |= !holds;
     print_line(holds, "error    ", fact, advice);
   }
-  void recommend(bool holds, const std::string& fact, const std::string& advice) {
+  void recommend(bool holds, const std::string& fact, const std::string& advice) override {
     print_line(holds, "warning  ", fact, advice);
   }
   bool has_error() const { return has_error_; }
@@ -179,7 +180,8 @@ void diagnose_backups(const options& set, const start_report& start, clock_port&
 }  // namespace
 
 /// A file or option that cannot be used is a fault of the start, so the later steps skip it.
-int run_doctor(const options& set, clock_port& clock, entropy_port& entropy) {
+int run_doctor(const command_line& line, const options& set, clock_port& clock,
+               entropy_port& entropy) {
   diagnosis out;
   const auto start = check_start(set, clock, entropy);
   for (const auto& fault : start.faults) out.require(false, fault, {});
@@ -196,6 +198,7 @@ int run_doctor(const options& set, clock_port& clock, entropy_port& entropy) {
   diagnose_certificate({*set.http_certificate, *set.http_key}, out);
   diagnose_certificate(admin_tls_files(set), out);
   diagnose_certificate({*set.links_certificate, *set.links_key, *set.links_authority}, out);
+  if (line.tries_providers) try_providers(set, line.test_mail_recipient, clock, entropy, out);
   return out.has_error() ? exit_refused : 0;
 }
 

@@ -1,6 +1,8 @@
 """`resalehub doctor`, and the settings that production refuses."""
 
+from harness.mail_server import MailServer
 from harness.node import run_program
+from harness.s3 import Bucket
 
 
 def test_doctor_accepts_the_defaults_and_writes_nothing(tmp_path):
@@ -30,3 +32,35 @@ def test_production_starts_only_if_each_unsafe_setting_is_named(tmp_path, start_
                                    f"--allow_unsafe={allowed}")
     assert status == 2 and "sandbox_payments" in error and "plain_http" not in error
     start_node({"stage": "production", "allow_unsafe": f"{allowed},sandbox_payments"})
+
+
+def try_providers(folder, options, *flags):
+    """The trials of Stripe are in tests/process/money/test_stripe.py."""
+    variables = {"RESALEHUB_" + name.upper().replace(".", "_"): str(value)
+                 for name, value in options.items()}
+    return run_program("doctor", "--providers", "--data-dir", folder / "data", *flags,
+                       environment=variables)[:2]
+
+
+def test_doctor_sends_a_test_mail(tmp_path):
+    with MailServer(tmp_path) as server:
+        options = server.options | {"mail.from": "shop@shop.example"}
+        status, printed = try_providers(tmp_path, options, "--mail-to", "olga@example.org")
+        assert status == 0 and b"Test mail" in server.take(), printed
+        assert server.recipients == ["olga@example.org"]
+        server.refusals = ["554 5.7.1 Relay access denied"]
+        status, printed = try_providers(tmp_path, options)
+        assert status == 1 and "access denied. Check the recipient" in printed, printed
+
+
+def test_doctor_tries_a_signed_upload_and_leaves_nothing(tmp_path):
+    bucket = Bucket("doctor")
+    status, printed = try_providers(tmp_path, bucket.options)
+    assert status == 0 and "ok       bucket: a download" in printed, printed
+    assert bucket.sizes() == {}
+    options = bucket.options | {"pictures.store": "s3_direct",
+                                "messaging.site_url": "https://shop.example"}
+    assert "allows PUT from https://shop.example with" in try_providers(tmp_path, options)[1]
+    status, printed = try_providers(tmp_path, bucket.options | {"s3.region": "us-west-2"})
+    assert status == 1 and "403. Check s3.region" in printed, printed
+    bucket.close()
