@@ -1,9 +1,10 @@
-"""A real node that pays through an imitation of Stripe. The commands of
-docs/market/go-live.md configure it."""
+"""A real node that pays through an imitation of Stripe without delays. The commands of
+docs/market/go-live.md configure it. After each test, the ledger must equal Stripe's balance."""
 
+import concurrent.futures
 import http.client
+import importlib
 import json
-import os
 import re
 import subprocess
 
@@ -11,49 +12,46 @@ import pytest
 from stripe import WebhookSignature
 
 from harness.books import verify
-from harness.fake_stripe import API_KEY, FakeStripe, error
-from harness.node import ROOT, Node, binary, clean_environment, free_port, run_program
+from harness.fake_stripe import API_KEY, TEST_KEY, WEBHOOK_SECRETS, FakeStripe, error
+from harness.fake_stripe.steps import attention, onboard, status_of
+from harness.node import ROOT, Node, free_port, run_program
 from harness.payouts import ACCOUNT, balance, earn, pay_out, payouts, wait_for
-from harness.story import CARD_WITH_SECOND_STEP, DECLINED_CARD, euros
+from harness.story import CARD, CARD_WITH_SECOND_STEP, DECLINED_CARD, Market, euros
 from harness.tools import find_tool
 from harness.waiting import TIMEOUT_FACTOR, wait_until
 
-
-def run_documented_commands(section, folder, **variables):
-    page = (ROOT / "docs" / "market" / "go-live.md").read_text()
-    blocks = re.findall(r"```sh\n(.*?)```", page.split(f"## {section}")[1].split("## ")[0], re.S)
-    variables |= {"PATH": f"{os.path.dirname(binary())}:{os.environ['PATH']}", "no_proxy": "*"}
-    return subprocess.check_output(["bash", "-euo", "pipefail", "-c", "".join(blocks)], text=True,
-                                   cwd=folder, env=clean_environment(variables))
+other_requests = []  # of the tests that have an imitation of their own, for stripe-mock
 
 
 @pytest.fixture(scope="module")
 def stripe():
-    with FakeStripe() as running:
+    with FakeStripe(has_delays=False) as running:
+        running.top_up(1_000_000)
         yield running
 
 
 @pytest.fixture(scope="module")
 def node(stripe, tmp_path_factory):
     folder = tmp_path_factory.mktemp("stripe")
-    run_documented_commands("Steps", folder, STRIPE=stripe.url, STRIPE_KEY=API_KEY,
-                            PUBLISHABLE_KEY="pk_live_shop", SHOP="https://shop.example")
+    stripe.run_documented_commands("Steps", folder)
     with Node({"config": folder / "stripe.toml", "stripe.url": stripe.url, "cluster.partitions": 2,
-               "stripe.timeout_ms": 400 * TIMEOUT_FACTOR, "log.level": "debug",
-               "payouts.interval_ms": 7_776_000_000}) as running:
+               "stripe.timeout_ms": 400 * TIMEOUT_FACTOR, "stripe.requests_per_s": 8000,
+               "stripe.payment_methods": "card,ideal,bancontact,sepa_debit,paypal",
+               "payments.currencies": "EUR,ISK", "payments.comparison_grace_ms": 0,
+               "log.level": "debug", "payouts.interval_ms": 7_776_000_000}) as running:
+        stripe.deliver_to(running.http)
         yield running
 
 
-def onboard(stripe, seller):
-    """Returns the seller's connected account."""
-    started = seller.api.post(ACCOUNT, {"country": "FI"}).expect(200)
-    assert (started["status"], started["requirements"]) == ("pending", ["external_account"])
-    account = stripe.objects[started["onboarding"]["url"].split("/")[-1]]
-    account |= {"payouts_enabled": True, "capabilities": {"transfers": "active"},
-                "requirements": {"currently_due": []}}
-    assert stripe.send_webhook(seller.market.http, account).status == 204
-    wait_for(lambda: seller.api.get(ACCOUNT).json["status"], "active")
-    return account
+@pytest.fixture(autouse=True)
+def restore_imitation(stripe):
+    yield
+    stripe.faults, stripe.loses_webhooks = {}, False
+    stripe.account_apis, stripe.accepts_losses = {"v2"}, True
+
+
+def last_intent(stripe):
+    return stripe.find("payment_intent")[-1]
 
 
 def payment_of(buyer, stripe):
@@ -74,21 +72,19 @@ def trade(stripe, seller, buyer):
     refund(seller, earn(seller, buyer), 2000)
     wait_for(lambda: sum(balance(seller)), 7200)
     pay_out(seller)
-    made = list(stripe.objects.values())[before:]
+    made = [one for one in list(stripe.objects.values())[before:]
+            if one["object"] in ("account", "payment_intent", "refund", "transfer", "payout")]
     assert [(one["object"], one.get("amount_received", one.get("amount"))) for one in made] == [
         ("account", None), ("payment_intent", 10_000), ("refund", 2000), ("transfer", 7200),
         ("payout", 7200)]
-    assert made[3]["destination"] == stripe.accounts[made[4]["id"]] == account["id"]
+    assert made[3]["destination"] == stripe.owners[made[4]["id"]] == account["id"]
 
 
 def return_payout(stripe, seller):
     """Also restricts the account, so that no later test pays the amount out again."""
-    payout = stripe.find("payout")[-1]
-    payout |= {"status": "failed", "failure_code": "account_closed"}
-    stripe.objects[stripe.accounts[payout["id"]]]["payouts_enabled"] = False
-    stripe.send_webhook(seller.market.http, payout)
+    stripe.fail_payout(stripe.find("payout")[-1])
     wait_for(lambda: (payouts(seller)[0]["status"], balance(seller)[2]), ("returned", 7200))
-    wait_for(lambda: seller.api.get(ACCOUNT).json["status"], "restricted")
+    wait_for(lambda: status_of(seller), "restricted")
 
 
 def start_second_step(seller, buyer):
@@ -103,7 +99,9 @@ def start_second_step(seller, buyer):
 def test_the_documented_alarms_are_quiet_after_a_sale(node, stripe, seller, buyer, tmp_path):
     trade(stripe, seller, buyer)
     verify(node.admin)
-    assert run_documented_commands("Alarms", tmp_path, ADMIN=node.admin).count('"data":[]') == 3
+    stripe.check_books()
+    printed = stripe.run_documented_commands("Alarms", tmp_path, ADMIN=node.admin)
+    assert printed.count('"data":[]') == 3 and '"is_balanced":true' in printed
 
 
 def test_no_key_is_printed_or_logged(node, stripe, seller, buyer, tmp_path):
@@ -117,15 +115,128 @@ def test_no_key_is_printed_or_logged(node, stripe, seller, buyer, tmp_path):
     wait_until(lambda: "401 api_key_expired" in node.log_text(), "the failure is logged")
     assert API_KEY not in complaint + explained + node.log_text()
 
+
+def doctor(stripe, folder, **options):
+    """Returns the exit status and the lines about Stripe."""
+    node = Node(stripe.node_options() | options)
+    flags = [one for one in node.command() if one.startswith("--") and "=" in one]
+    status, printed, _ = run_program("doctor", "--providers", "--data-dir", folder, *flags,
+                                     environment=node.secret_variables())
+    node.discard()
+    other_requests.extend(stripe.requests)
+    return status, printed[printed.rfind("\n", 0, printed.index("Stripe: ")):]
+
+
+def test_doctor_tries_a_sale_with_a_test_key_and_takes_the_money_back(tmp_path):
+    with FakeStripe(TEST_KEY) as stripe:
+        stripe.subscribe_as_documented()
+        stripe.top_up(1000)
+        status, printed = doctor(stripe, tmp_path)
+        assert status == 0 and "warning  Stripe: no transfer was tried" in printed, printed
+        stripe.fill_in_form(re.search(r"https://connect\S+", printed)[0])
+        status, printed = doctor(stripe, tmp_path)
+        assert status == 0 and "warning" not in printed, printed
+        assert "ok       Stripe: a transfer" in printed and len(stripe.find("account")) == 1
+        assert stripe.funds() == 1000 - sum(one["fee"] for one in stripe.transactions())
+
+
+def test_doctor_says_what_to_change_at_stripe(tmp_path):
+    with FakeStripe(TEST_KEY) as stripe:
+        stripe.subscribe_as_documented()
+        stripe.find("webhook_endpoint")[0]["enabled_events"].remove("refund.failed")
+        stripe.platform["settings"]["payouts"]["schedule"]["interval"] = "daily"
+        stripe.accepts_losses = False
+        status, printed = doctor(stripe, tmp_path, **{
+            "stripe.payment_methods": "ideal,sepa_debit", "payments.currencies": "EUR,PLN",
+            "stripe.accounts_webhook_secret": None})
+        assert status == 1
+        for text in ("error    Stripe: your own payouts are daily", "these events: refund.failed\n",
+                     "Set stripe.accounts_webhook_secret", "warning  Stripe: a balance in PLN",
+                     "ok       Stripe: the payment method ideal", "responsible for losses",
+                     "warning  Stripe: the payment method sepa_debit", "managing losses"):
+            assert text in printed, printed
+        status, printed = doctor(stripe, tmp_path, **{"stripe.api_secret": "sk_test_other"})
+        assert status == 1 and "401" in printed and "Check stripe.api_secret" in printed
+
+
+def test_doctor_only_reads_with_a_live_key(tmp_path):
+    with FakeStripe() as stripe:
+        stripe.subscribe_as_documented()
+        stripe.requests.clear()
+        status, printed = doctor(stripe, tmp_path)
+        assert status == 0 and "the key is live" in printed, printed
+        assert {one.method for one in stripe.requests} == {"GET"}
+
+# -- sellers' accounts -----------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("api", ["v2", "v1"])
+def test_a_platform_onboards_with_the_api_that_it_has(stripe, seller, api):
+    stripe.account_apis = {api}
+    account = onboard(stripe, seller, "SE")
+    assert account["country"] == "SE" and (account["id"] in stripe.v2_accounts) == (api == "v2")
+    assert account["settings"]["payouts"]["schedule"]["interval"] == "manual"
+    stripe.set_standing(account, "rejected.other")
+    wait_for(lambda: status_of(seller), "rejected")
+    stripe.set_standing(account)
+    wait_for(lambda: status_of(seller), "active")
+    stripe.close_account(account)
+    wait_for(lambda: status_of(seller), "closed")
+    assert onboard(stripe, seller)["id"] != account["id"]
+
+
+def test_a_refused_account_is_reported_and_logged_with_its_reason(node, stripe, seller):
+    stripe.accepts_losses = False
+    refusal = seller.api.post(ACCOUNT, {"country": "DE"}).json
+    assert refusal["meta"]["failure_code"] == "account_creation_liability_unacknowledged"
+    wait_until(lambda: re.search(r"stripe_refused.*unacknowledged.*req_", node.log_text()),
+               "the refusal is logged with the id of the request")
+
+
+def test_a_repeated_500_does_not_block_onboarding(stripe, seller):
+    def fail_with_this_key(carry_out):
+        request = stripe.requests[-1]
+        if request.path.startswith("/v2"):
+            stripe.faults["accounts"] = fail_with_this_key
+        else:
+            stripe.responses[request.headers["Idempotency-Key"]] = (
+                request.body, error(500, None, "api_error"))
+        return carry_out()
+
+    stripe.account_apis, stripe.faults["accounts"] = {"v1"}, fail_with_this_key
+    assert seller.api.post(ACCOUNT, {"country": "FI"}).status != 200
+    onboard(stripe, seller)
+
+
+def test_a_link_leads_to_the_form_only_while_details_are_missing(stripe, seller):
+    def new_link():
+        return seller.api.post(ACCOUNT).expect(200)["onboarding"]["url"]
+
+    link = new_link()
+    assert stripe.account_of_link(link)["country"] == "DE"
+    assert stripe.fill_in_form(link) == "https://shop.example/sell/payouts?onboarding=returned"
+    assert stripe.fill_in_form(link) == "https://shop.example/sell/payouts?onboarding=expired"
+    assert "/express/" in new_link()
+    stripe.set_standing(stripe.account_of_link(link), "requirements.past_due", ["individual.dob"])
+    assert "/setup/" in new_link()
+
+
+def test_a_payout_to_a_closed_account_goes_to_the_next_one(stripe, seller, buyer):
+    account = onboard(stripe, seller)
+    earn(seller, buyer)
+    stripe.loses_webhooks = True
+    stripe.close_account(account)
+    pay_out(seller, "cancelled")
+    wait_for(lambda: status_of(seller), "closed")
+    stripe.loses_webhooks = False
+    onboard(stripe, seller)
+    assert pay_out(seller)["amount"] == euros(9000)
+
 # -- bans ------------------------------------------------------------------------------------------
 
 
 def test_the_bank_account_of_a_banned_seller_gets_no_payout_through_a_new_account(
         node, market, stripe, seller, buyer):
-    def enter_bank(person, account, fingerprint):
-        account["external_accounts"] = {"data": [{"fingerprint": fingerprint}]}
-        assert stripe.send_webhook(person.market.http, account).status == 204
-
     def verdict():
         shown = newcomer.api.get(ACCOUNT).expect(200)
         return shown["status"], shown["requirements"]
@@ -134,7 +245,7 @@ def test_the_bank_account_of_a_banned_seller_gets_no_payout_through_a_new_accoun
         found = market.operator().get(f"/admin/entities/{entity}?history=1").json
         return [one["fields"] for one in found.get("events", []) if one["type"] == name]
 
-    enter_bank(seller, onboard(stripe, seller), "fingerprint-of-the-banned")
+    stripe.enter_bank(onboard(stripe, seller), "fingerprint-of-the-banned")
     payout_account = seller.id.replace("usr", "pacc", 1)
     [added] = wait_until(lambda: events(payout_account, "bank_added"), "the bank is added")
     bank = f"bnk_{added['bank']}"
@@ -144,17 +255,17 @@ def test_the_bank_account_of_a_banned_seller_gets_no_payout_through_a_new_accoun
 
     newcomer = market.seller()
     account = onboard(stripe, newcomer)
-    enter_bank(newcomer, account, "fingerprint-of-the-banned")
+    stripe.enter_bank(account, "fingerprint-of-the-banned")
     wait_for(verdict, ("restricted", ["other_bank_account"]))
     earn(newcomer, buyer)
     wait_for(lambda: balance(newcomer)[2], 9000)
     market.operator().post_with_key("/admin/payouts/run").expect(202)
     assert payouts(newcomer) == [] and balance(newcomer)[2] == 9000
 
-    enter_bank(newcomer, account, "fingerprint-of-another")
+    stripe.enter_bank(account, "fingerprint-of-another")
     wait_for(verdict, ("active", []))
     pay_out(newcomer)
-    enter_bank(newcomer, account, "fingerprint-of-the-banned")
+    stripe.enter_bank(account, "fingerprint-of-the-banned")
     wait_for(verdict, ("restricted", ["other_bank_account"]))
     moderator.api.post(f"/v1/admin/users/{seller.id}/reinstate").expect(200)
     wait_for(lambda: len(events(bank, "standing_notice")), 2)
@@ -202,16 +313,52 @@ def test_429_with_retry_after_delays_the_next_request(stripe, seller, buyer):
     times = [one.at for one in stripe.requests[before:] if one.path.endswith("/capture")]
     assert times[1] - times[0] > 0.99
 
+
+def test_a_rush_stays_below_the_rate_limit():
+    with FakeStripe(requests_per_s=40) as stripe, Node(
+            stripe.node_options() | {"cluster.partitions": 2}) as node:
+        stripe.deliver_to(node.http)
+        market = Market(node.http, node.admin)
+        listing, buyers = market.seller().sell(quantity=8), [market.person() for _ in range(8)]
+        with concurrent.futures.ThreadPoolExecutor(8) as pool:
+            list(pool.map(lambda one: one.buy(listing), buyers))
+        wait_until(lambda: len(stripe.requests) > 45, "more requests than a second allows")
+        stripe.check_books()
+        assert 429 not in [one.status for one in stripe.requests]
+
 # -- refusals --------------------------------------------------------------------------------------
 
 
 @pytest.mark.parametrize("method, currency, code", [
-    (DECLINED_CARD, "EUR", "insufficient_funds"), ("pm_unknown", "EUR", "resource_missing"),
-    ("pm_card_visa", "ISK", "currency_not_supported")])
-def test_402_and_other_refusals_decline_the_payment(seller, buyer, method, currency, code):
+    (DECLINED_CARD, "EUR", "insufficient_funds"), (CARD, "ISK", "currency_not_supported")])
+def test_a_decline_has_its_reason(seller, buyer, method, currency, code):
     checkout = buyer.check_out(seller.sell(price={"amount": 5000, "currency": currency}))
     declined = buyer.try_to_pay(checkout, method).expect_problem(402, "payment_declined")
     assert declined["meta"]["decline_code"] == code
+
+
+def test_a_wrong_request_is_logged_and_is_no_decline(node, seller, buyer):
+    buyer.try_to_pay(buyer.check_out(seller.sell()), "pm_of_another_account").expect_problem(
+        402, "payment_refused")
+    wait_until(lambda: re.search(r"stripe_refused.*400 resource_missing.*req_", node.log_text()),
+               "the refusal is logged with the id of the request")
+
+
+def test_a_total_below_the_smallest_charge_is_refused_before_stripe(stripe, seller, buyer):
+    before = len(stripe.requests)
+    response = buyer.try_to_pay(buyer.check_out(seller.sell(price=euros(40))))
+    assert response.expect_problem(422, "amount_too_small")["meta"]["min"] == euros(50)
+    assert "/v1/payment_intents" not in [one.path for one in stripe.requests[before:]]
+
+
+def test_a_refund_that_the_bank_returns_can_be_paid_by_hand(stripe, market, seller, buyer):
+    made = refund(seller, earn(seller, buyer), 500)
+    wait_for(lambda: payment_of(buyer, stripe)["refunded"], euros(500))
+    stripe.fail_refund(stripe.find("refund")[-1])
+    wait_for(lambda: attention(market, last_intent(stripe)), ["refund_failed"])
+    market.operator().post_with_key(f"/admin/refunds/{made['id']}/mark-paid").expect(200)
+    wait_for(lambda: attention(market, last_intent(stripe)), [])
+    assert market.operator().post_with_key(f"/admin/refunds/{made['id']}/retry").status == 409
 
 
 def test_a_refused_refund_can_be_retried(stripe, market, seller, buyer):
@@ -225,6 +372,8 @@ def test_a_refused_refund_can_be_retried(stripe, market, seller, buyer):
 def test_an_account_that_lost_its_capabilities_is_not_paid(stripe, market, seller, buyer):
     account = onboard(stripe, seller)
     earn(seller, buyer)
+    stripe.wait_for_webhooks()
+    verify(market.admin)  # the node has read the account for the last time
     account["capabilities"]["transfers"] = "inactive"  # and the webhook is lost
     payout = pay_out(seller, "failed")
     assert payout["failure"] == "insufficient_capabilities_for_transfer"
@@ -238,12 +387,20 @@ def test_an_account_that_lost_its_capabilities_is_not_paid(stripe, market, selle
 
 
 def test_a_payment_is_captured_only_after_its_second_step(stripe, seller, buyer):
+    stripe.loses_webhooks = True
     path = start_second_step(seller, buyer)
     early = buyer.api.post_with_key(f"{path}/confirm").expect(200)
     assert early["next_action"] == {"type": "redirect", "url": "https://bank.example/3ds"}
-    stripe.find("payment_intent")[-1]["status"] = "requires_capture"
+    stripe.finish_action(last_intent(stripe))
     buyer.api.post_with_key(f"{path}/confirm").expect(200)
     wait_for(lambda: len(buyer.orders()), 1)
+
+
+def test_a_failed_second_step_is_shown_in_the_checkout(stripe, seller, buyer):
+    checkout = buyer.check_out(seller.sell())
+    buyer.try_to_pay(checkout, CARD_WITH_SECOND_STEP).expect_problem(402, "payment_action_required")
+    stripe.finish_action(last_intent(stripe), succeeds=False)
+    wait_for(lambda: buyer.get_checkout(checkout).get("decline_code"), "authentication_failed")
 
 
 def cancel_payment(stripe, seller, buyer):
@@ -259,7 +416,7 @@ def test_a_cancelled_payment_is_cancelled_at_stripe(stripe, seller, buyer):
 def test_a_webhook_before_the_answer_completes_the_purchase(node, stripe, seller, buyer):
     def send_only_webhook(carry_out):
         stripe.faults["payment_intents"] = send_only_webhook
-        stripe.send_webhook(node.http, carry_out()[1])
+        carry_out()
 
     stripe.faults["payment_intents"] = send_only_webhook
     buyer.buy(seller.sell())
@@ -268,27 +425,111 @@ def test_a_webhook_before_the_answer_completes_the_purchase(node, stripe, seller
     assert (payment_of(buyer, stripe)["status"], len(buyer.orders())) == ("captured", 1)
 
 
-def test_webhooks_reveal_refunds_and_chargebacks(node, stripe, seller, buyer):
+def test_webhooks_reveal_refunds_and_chargebacks(stripe, seller, buyer):
     earn(seller, buyer)
-    intent = payment_of(buyer, stripe)["provider_ref"]
     for amount in (100, 200, 400):  # more than one page
-        made = stripe.add("refund", payment_intent=intent, amount=amount, status="succeeded")
-    stripe.send_webhook(node.http, made)
+        stripe.refund_in_dashboard(last_intent(stripe), amount)
     wait_for(lambda: payment_of(buyer, stripe)["refunded"], euros(700))
-    dispute = stripe.add("dispute", payment_intent=intent, amount=9300, status="lost")
-    stripe.send_webhook(node.http, dispute)
+    stripe.open_dispute(last_intent(stripe), "lost", 9300)
     wait_for(lambda: payment_of(buyer, stripe)["charged_back"], euros(9300))
 
 
 def test_a_webhook_of_a_test_key_in_live_mode_has_no_effect(node, stripe, seller, buyer):
     earn(seller, buyer)
-    dispute = stripe.add("dispute", payment_intent=payment_of(buyer, stripe)["provider_ref"],
-                         amount=100, status="lost")
-    for forged in ({"secret": "whsec_of_test_mode"}, {"age_s": 400}):
-        stripe.send_webhook(node.http, dispute, **forged).expect_problem(400, "invalid_signature")
-    assert stripe.send_webhook(node.http, dispute, livemode=False).status == 204
+    stripe.wait_for_webhooks()
+    verify(node.admin)
+    stripe.loses_webhooks = True
+    dispute = stripe.open_dispute(last_intent(stripe), "warning_needs_response")
+    _, event = stripe.event("charge.dispute.created", dispute)
+    secret = WEBHOOK_SECRETS["false"]
+    for status, body in (stripe.post_webhook(json.dumps(event), "whsec_of_test_mode"),
+                         stripe.post_webhook(json.dumps(event), secret, age_s=400)):
+        assert (status, json.loads(body)["code"]) == (400, "invalid_signature")
+    assert stripe.post_webhook(json.dumps(event | {"livemode": False}), secret)[0] == 204
     verify(node.admin)
     assert payment_of(buyer, stripe)["chargebacks"] == []
+
+# -- methods of the Payment Element ----------------------------------------------------------------
+
+
+def test_a_card_of_the_payment_element_is_captured_in_a_second_step(stripe, seller, buyer):
+    buyer.pay(buyer.check_out(seller.sell()), stripe.confirmation_token())
+    assert (last_intent(stripe)["capture_method"], last_intent(stripe)["status"]) == (
+        "manual", "succeeded")
+
+
+@pytest.mark.parametrize("method, code", [
+    ("ideal", "payment_action_required"), ("bancontact", "payment_action_required"),
+    ("paypal", "payment_action_required"), ("sepa_debit", "payment_pending")])
+def test_a_method_that_captures_at_once_completes_the_purchase(stripe, seller, buyer, method, code):
+    response = buyer.try_to_pay(buyer.check_out(seller.sell()), stripe.confirmation_token(method))
+    assert response.json["code"] == code and buyer.orders() == []
+    stripe.finish_action(last_intent(stripe))
+    wait_for(lambda: len(buyer.orders()), 1)
+
+
+def test_a_failed_debit_sells_nothing(stripe, seller, buyer):
+    buyer.try_to_pay(buyer.check_out(seller.sell()), stripe.confirmation_token("sepa_debit"))
+    stripe.finish_action(last_intent(stripe), succeeds=False)
+    wait_for(lambda: payment_of(buyer, stripe)["status"], "failed")
+    assert buyer.orders() == []
+
+
+def test_a_buyer_who_returns_from_the_bank_too_late_is_refunded_once(market, stripe, seller, buyer):
+    def pay_just_before(carry_out):
+        stripe.finish_action(intent)
+        return carry_out()
+
+    listing = seller.sell()
+    checkout = buyer.check_out(listing)
+    buyer.try_to_pay(checkout, stripe.confirmation_token("ideal"))
+    intent, stripe.faults["cancel"] = last_intent(stripe), pay_just_before
+    buyer.cancel_checkout(checkout)
+    wait_for(lambda: intent["status"], "succeeded")
+    verify(market.admin)
+    market.person().buy(listing)
+    stripe.check_books()
+    assert [one["amount"] for one in stripe.find("refund", payment_intent=intent["id"])] == [4500]
+    assert buyer.orders() == []
+
+# -- disputes and fraud warnings -------------------------------------------------------------------
+
+
+def test_an_inquiry_freezes_the_earning_and_reaches_staff(market, stripe, seller, buyer):
+    earn(seller, buyer)
+    inquiry = stripe.open_dispute(last_intent(stripe), "warning_needs_response")
+    wait_for(lambda: balance(seller), (0, 9000, 0))
+    wait_for(lambda: attention(market, last_intent(stripe)), ["inquiry"])
+    assert payment_of(buyer, stripe)["chargebacks"][0]["respond_by"]
+    stripe.change_dispute(inquiry, "warning_closed")
+    wait_for(lambda: balance(seller), (0, 0, 9000))
+
+
+def test_a_fraud_warning_freezes_the_earning_and_allows_a_refund(market, stripe, seller, buyer):
+    order = earn(seller, buyer)
+    stripe.warn_of_fraud(last_intent(stripe))
+    wait_for(lambda: balance(seller), (0, 9000, 0))
+    wait_for(lambda: attention(market, last_intent(stripe)), ["fraud_warning"])
+    refund(seller, order, 10_000)
+    wait_for(lambda: payment_of(buyer, stripe)["refunded"], euros(10_000))
+
+
+def test_a_lost_dispute_can_still_be_won(stripe, seller, buyer):
+    earn(seller, buyer)
+    dispute = stripe.open_dispute(last_intent(stripe))
+    for status, earning in ("under_review", (0, 9000, 0)), ("lost", (0, 0, 0)):
+        stripe.change_dispute(dispute, status)
+        wait_for(lambda: balance(seller), earning)
+        stripe.check_books()
+    stripe.change_dispute(dispute, "won")
+    wait_for(lambda: sum(balance(seller)), 9000)
+
+
+def test_a_prevented_dispute_that_took_the_money_ends_the_earning(stripe, seller, buyer):
+    earn(seller, buyer)
+    stripe.open_dispute(last_intent(stripe), "prevented")
+    wait_for(lambda: (payment_of(buyer, stripe)["charged_back"], sum(balance(seller))),
+             (euros(10_000), 0))
 
 # -- Stripe's own software -------------------------------------------------------------------------
 
@@ -321,15 +562,37 @@ def ask_stripe_mock():
         mock.kill()
 
 
+def check_v2_parameters(module, name, value):
+    """stripe-mock has no API v2, so the names are looked up in the types of Stripe's package."""
+    for key, member in value.items():
+        # The package is for the next version of the API, which has dropped this parameter.
+        assert key in getattr(module, name).__annotations__ or key == "configurations", (name, key)
+        if isinstance(member, dict) and key != "metadata":
+            check_v2_parameters(module, name + key.title().replace("_", ""), member)
+
+
 def test_stripe_mock_accepts_every_request(ask_stripe_mock, stripe, seller, buyer):
+    """Of the requests of this file, it repeats one of each form."""
     trade(stripe, seller, buyer)
     return_payout(stripe, seller)
     cancel_payment(stripe, seller, buyer)
-    for request in stripe.requests:
+    stripe.check_books()
+    forms = {(one.method, re.sub(r"_\w{32}", "", one.path), *one.form, one.status): one
+             for one in other_requests + stripe.requests}
+    for request in sorted(forms.values(), key=lambda one: one.path, reverse=True):
+        assert "Stripe-Version" in request.headers
+        if request.json:
+            kind = request.path.split("/")[-1][:-1]
+            module = importlib.import_module(f"stripe.params.v2.core._{kind}_create_params")
+            name = kind.title().replace("_", "") + "CreateParams"
+            check_v2_parameters(module, name, request.json)
+        if request.path.startswith("/v2/"):
+            continue
         status, body = ask_stripe_mock(request)
         assert status == 200, (request, body)
         if "object" in (request.response or {}):
-            assert set(request.response) <= set(body), "the imitation has invented a field"
-            assert "Stripe-Version" in request.headers
+            # The samples of stripe-mock lack these two optional fields.
+            invented = set(request.response) - set(body) - {"pending_reason", "secret"}
+            assert not invented, f"the imitation has invented a field of {request.path}"
     request.target += "?misspelt=1"
     assert ask_stripe_mock(request)[0] == 400

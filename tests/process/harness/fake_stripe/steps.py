@@ -1,0 +1,22 @@
+"""Steps of people in a market that uses the imitation."""
+
+from harness.payouts import ACCOUNT, wait_for
+
+
+def status_of(seller):
+    return seller.api.get(ACCOUNT).expect(200)["status"]
+
+
+def onboard(stripe, seller, country="FI"):
+    """Returns the seller's connected account."""
+    started = seller.api.post(ACCOUNT, {"country": country}).expect(200)
+    assert (started["status"], started["requirements"]) == ("pending", ["external_account"])
+    stripe.fill_in_form(started["onboarding"]["url"])
+    wait_for(lambda: status_of(seller), "active")
+    return stripe.account_of_link(started["onboarding"]["url"])
+
+
+def attention(market, intent):
+    """Returns why an operator should look at the payment."""
+    return [reason for one in market.operator().get_all("/admin/payments")
+            if one["provider_ref"] == intent["id"] for reason in one["attention"]]
