@@ -29,6 +29,7 @@ add_executable(resalehub
   backup/stopped_market.cpp
   backup/trial_data.cpp
   doctor_command.cpp
+  doctor_providers.cpp
   external_services.cpp
   main.cpp
   owner_invitation.cpp

@@ -87,7 +87,7 @@ int run(int count, char** words) {
   if (line.chosen == subcommand::config_explain)
     return print(line.explain_as_json ? options_as_json(set) : options_as_table(set));
   if (line.chosen == subcommand::cluster_init) return init_cluster(set, entropy);
-  if (line.chosen == subcommand::doctor) return run_doctor(set, clock, entropy);
+  if (line.chosen == subcommand::doctor) return run_doctor(line, set, clock, entropy);
   const backup_ports ports{.clock = clock, .entropy = entropy, .signals = signals};
   if (line.chosen == subcommand::backup) return run_backup(line.backup, set, ports);
   if (line.chosen == subcommand::cluster_recover)

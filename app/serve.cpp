@@ -100,6 +100,7 @@ class server {
  private:
   result<done> start_node();
   result<secret_key> load_cluster_secret();
+  void limit_charges();
   void start_gateway(const secret_key& key);
   void claim_picture_bucket(const std::string& market);
   result<done> open_public_listener();
@@ -138,6 +139,7 @@ class server {
 
 result<done> server::start() {
   monitor_.add_metrics(backups_.metrics());
+  monitor_.add_metrics(services_.message_metrics());
   if (!options_.otlp_url->empty()) {
     exporter_ = std::make_unique<otlp_exporter>(options_, clock_, entropy_);
     monitor_.add_metrics(exporter_->metrics());
@@ -150,6 +152,7 @@ result<done> server::start() {
             {{"market", market}, {"payments", payment_mode_of(options_).text()}});
   if (node_->admin().local_view()->is_money_paused())
     log_event(log_level::warning, "money_paused", {{"detail", paused_money_advice}});
+  limit_charges();
   claim_picture_bucket(market);
   start_gateway(secret);
   if (auto opened = open_public_listener(); !opened) return opened;
@@ -217,6 +220,21 @@ result<secret_key> server::load_cluster_secret() {
   return key;
 }
 
+void server::limit_charges() {
+  const auto& provider = *options_.payments_provider;
+  if (provider == "none") return;
+  const bool lacks_currencies = provider != "sandbox" && options_.payments_currencies->empty();
+  const bool is_new = node_->admin().local_view()->market.has_safe_defaults();
+  settings_.set_charge_limits({.currencies = *provider_currencies_of(options_),
+                               .is_main_currency_only = lacks_currencies && is_new,
+                               .minimums = services_.charge_minimums()});
+  if (lacks_currencies && !is_new)
+    log_event(log_level::warning, "unsafe_setting",
+              {{"detail",
+                "payments.currencies is empty, so the market may sell in currencies "
+                "that the provider cannot pay out"}});
+}
+
 void server::claim_picture_bucket(const std::string& market) {
   if (*options_.pictures_store == "cluster") return;
   const bool is_refused = node_->admin().local_view()->market.has_safe_defaults();
@@ -247,10 +265,12 @@ void server::start_gateway(const secret_key& key) {
                             .start_node = [this] { return ask_up_for_node(*options_.node_up_pid); },
                             .tracer = exporter_.get(),
                             .has_backup = [this] { return has_backup(); }};
-  auto settings = gateway_options_of(options_);
-  if (auto reader = services_.provider_webhooks()) settings.psp_webhooks = *std::move(reader);
+  auto settings =
+      gateway_options_of(options_, node_->admin().local_view()->market.has_safe_defaults());
+  services_.add_provider_to(settings);
   gateway_ = std::make_unique<gateway>(std::move(settings), ports, key, executors);
   pushes_.target = &gateway_->pushes();
+  monitor_.add_metrics(gateway_->metrics());
   gateway_->start();
   services_.start_picture_downloads(*gateway_);
 }

@@ -15,7 +15,7 @@
 #include "gateway/gateway_settings.hpp"
 #include "gateway/providers/messaging_drivers.hpp"
 #include "gateway/providers/otlp_exporter.hpp"
-#include "gateway/providers/stripe.hpp"
+#include "gateway/providers/payment_provider.hpp"
 #include "gateway/server/http_server_settings.hpp"
 #include "gateway/server/tls_server_context.hpp"
 
@@ -132,7 +132,7 @@ class start_checker {
     require(default_settings_of(options_));
     require(sign_in_options_of(options_));
     require(check_messaging_options(options_));
-    has_valid_provider_ = require(stripe::load_settings(options_));
+    has_valid_provider_ = require(load_payment_provider(options_));
     has_valid_bucket_ = require(check_s3_options(options_));
   }
 

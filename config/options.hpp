@@ -478,7 +478,7 @@ struct options {
                                            "auth.payout_hold_ms",
                                            86'400'000,
                                            {0, 2'592'000'000},
-                                           "How long payouts wait after a password reset or a "
+                                           "How long payouts wait after a new password or a "
                                            "change of the e-mail address or the phone."};
   option<std::int64_t> otp_client_per_h{
       all,
@@ -537,6 +537,13 @@ struct options {
   option<std::string> oidc_client_secret{
       all, "oidc.client_secret", "",
       "The shop's client secret at that provider. Empty: the shop is a public client."};
+  option<std::string> oidc_apple_team_id{all, "oidc.apple_team_id", "",
+                                         "Your team id, if that provider is Apple."};
+  option<std::string> oidc_apple_key_id{all, "oidc.apple_key_id", "",
+                                        "The id of the key in oidc.apple_key_file."};
+  option<std::string> oidc_apple_key_file{
+      all, "oidc.apple_key_file", "",
+      "The .p8 file from Apple, with which the shop signs its client secret for each sign-in."};
 
   // -- cluster and entities -----------------------------------------------------------------------
   option<std::int64_t> cluster_partitions{
@@ -650,7 +657,7 @@ struct options {
       1024,
       {1, 1'000'000},
       "Messages to each kind of entity that a partition sends at the same time, and as many calls "
-      "of each external service. Further ones wait."};
+      "of each external service from each kind. Further ones wait."};
   option<std::int64_t> outbox_chain_steps{
       all,
       "outbox.chain_steps",
@@ -671,6 +678,31 @@ struct options {
       {"sandbox", "stripe", "none"},
       "Provider of payments and payouts. Use the same on all nodes, from the first purchase on. "
       "With none, all listings are classified ads."};
+  option<std::vector<std::string>> payments_currencies{
+      all,
+      "payments.currencies",
+      {},
+      "Currencies in which your provider keeps a balance; nothing is sold in others. Empty: with a "
+      "real provider in a new market the main currency, otherwise all."};
+  option<std::int64_t> payments_declines_per_day{
+      all,
+      "payments.declines_per_day",
+      20,
+      {0, 1000},
+      "Declined payments of one buyer in 24 hours after which the buyer has to wait. 0: no limit. "
+      "The default does not apply to the sandbox."};
+  option<milliseconds> payments_comparison_interval_ms{
+      all,
+      "payments.comparison_interval_ms",
+      86'400'000,
+      {100, 86'400'000},
+      "Time between two comparisons of the ledger with the provider's statement and balance."};
+  option<milliseconds> payments_comparison_grace_ms{
+      all,
+      "payments.comparison_grace_ms",
+      3'600'000,
+      {0, 604'800'000},
+      "A difference in that comparison is an alarm once its latest transaction is this old."};
   option<std::string> stripe_api_secret{all, "stripe.api_secret", "",
                                         "Secret or restricted API key of Stripe."};
   option<std::string> stripe_publishable_key{
@@ -682,6 +714,22 @@ struct options {
   option<std::string> stripe_connect_webhook_secret{
       all, "stripe.connect_webhook_secret", "",
       "Like stripe.webhook_secret, of the endpoint for events of connected accounts."};
+  option<std::string> stripe_accounts_webhook_secret{
+      all, "stripe.accounts_webhook_secret", "",
+      "Like stripe.webhook_secret, of the endpoint for events of the API Accounts v2."};
+  option<std::vector<std::string>> stripe_payment_methods{
+      all,
+      "stripe.payment_methods",
+      {"card"},
+      "Methods that buyers can pay with: card (with Apple Pay and Google Pay), ideal, bancontact, "
+      "sepa_debit, paypal. Turn each of them on in Stripe's Dashboard."};
+  option<std::int64_t> stripe_requests_per_s{
+      all,
+      "stripe.requests_per_s",
+      80,
+      {1, 10'000},
+      "Requests to Stripe that all nodes together send in a second; at most 20 with test keys. "
+      "Further ones wait, those of buyers first."};
   option<std::string> stripe_url{all, "stripe.url", "https://api.stripe.com",
                                  "Address of Stripe's API."};
   option<milliseconds> stripe_timeout_ms{
@@ -747,7 +795,15 @@ struct options {
       "orders.hold_ms",
       0,
       {0, 31'536'000'000},
-      "How long after the receipt of an order the seller's earning becomes available."};
+      "How long after the receipt of an order, or after its completion, the seller's earning "
+      "becomes available."};
+  option<std::string> orders_hold_until_completed{
+      all,
+      "orders.hold_until_completed",
+      "auto",
+      {"auto", "true", "false"},
+      "Holds an earning until the return period has ended or the buyer has given it up. auto: in a "
+      "market that was created with data format 7 or later."};
   option<milliseconds> disputes_response_ms{
       all,
       "disputes.response_ms",
@@ -785,6 +841,31 @@ struct options {
       100,
       {1, 1'000'000'000},
       "Smallest payout in minor units. A seller keeps the value of their latest onboarding."};
+  option<std::vector<std::string>> payouts_countries{
+      all,
+      "payouts.countries",
+      {},
+      "ISO 3166 codes of the countries in which your provider pays sellers. Empty: the shop offers "
+      "the market's countries, and the API takes any."};
+  option<std::int64_t> payouts_first_sales{
+      all,
+      "payouts.first_sales",
+      3,
+      {1, 50},
+      "Number of a new seller's sales to which payouts.first_sales_hold_ms applies."};
+  option<milliseconds> payouts_first_sales_hold_ms{
+      all,
+      "payouts.first_sales_hold_ms",
+      0,
+      {0, 31'536'000'000},
+      "How much longer the earnings of those sales are held. Later sales do not overtake them."};
+  option<std::string> payouts_needs_verified_email{
+      all,
+      "payouts.needs_verified_email",
+      "auto",
+      {"auto", "true", "false"},
+      "Sellers must verify their e-mail address before they set up payouts. auto: in the stage "
+      "production of a market that was created with data format 7 or later."};
   option<std::int64_t> ads_bid_min{
       all,
       "ads.bid_min",
@@ -909,8 +990,8 @@ struct options {
       "providers.connections",
       256,
       {1, 10'000},
-      "Most connections of this node to one kind of external service, such as mail or webhooks. "
-      "Further calls wait."};
+      "Most connections of this node to one kind of external service, such as webhooks. "
+      "Further calls wait. E-mail has mail.connections."};
   option<std::int64_t> providers_queue{
       all,
       "providers.queue",
@@ -939,8 +1020,8 @@ struct options {
   // -- e-mail, SMS and web push -------------------------------------------------------------------
   option<std::string> messaging_site_url{
       all, "messaging.site_url", "",
-      "Address of the shop for the links in messages, such as https://shop.example. Empty: the "
-      "address of the public listener."};
+      "Address of the shop for the links in messages, pages and sitemaps, such as "
+      "https://shop.example. Empty: the address of the public listener."};
   option<std::string> messaging_texts{
       all, "messaging.texts", "",
       "Folder with files that replace or add texts and languages of messages "
@@ -963,15 +1044,27 @@ struct options {
       "PEM file with the certificate authority of the mail server. Empty: those of the system."};
   option<std::string> mail_user{all, "mail.user", "", "User name at the mail server."};
   option<std::string> mail_password{all, "mail.password", "", "Password of mail.user."};
+  option<std::vector<std::string>> mail_login{
+      all,
+      "mail.login",
+      {"PLAIN", "LOGIN", "CRAM-MD5", "DIGEST-MD5", "NTLM"},
+      "Mechanisms with which mail.user may log in. Add GSSAPI for Kerberos."};
+  option<std::int64_t> mail_connections{
+      all,
+      "mail.connections",
+      2,
+      {1, 64},
+      "Most connections of this node to the mail server. Each sends one e-mail at a time."};
   option<std::string> mail_from{
       all, "mail.from", "shop@resalehub.example",
       "E-mail address of the sender. Push services get it as the operator's contact, too."};
   option<std::string> sms_url{all, "sms.url", "",
                               "URL to which each SMS is posted. Empty: SMS go to the sandbox."};
   option<std::string> sms_body{
-      all, "sms.body", "To={to}&From={from}&Body={text}",
-      "Body of the request for an SMS, with the placeholders {to}, {from}, {text} and {id}. It is "
-      "sent as JSON if it starts with a brace, otherwise as a form."};
+      all, "sms.body", "To={to}&From={from}&Body={text}&ValidityPeriod={validity}",
+      "Body of the request for an SMS, with the placeholders {to}, {from}, {text}, {id} and "
+      "{validity} (in seconds). It is sent as JSON if it starts with a brace, otherwise as a "
+      "form."};
   option<std::string> sms_from{all, "sms.from", "ResaleHub", "Number or name of the SMS sender."};
   option<std::string> sms_user{all, "sms.user", "",
                                "User name at the SMS provider, for Basic authentication."};

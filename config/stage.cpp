@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "config/payment_keys.hpp"
+
 namespace resalehub {
 
 namespace {
@@ -20,12 +22,11 @@ auto make_reporter(const options& set, std::vector<std::string>& found) {
 std::vector<std::string> find_unsafe_settings(const options& set) {
   std::vector<std::string> found;
   const auto report_if = make_reporter(set, found);
-  const auto is_test_key = [](const std::string& key) { return key.find("k_test_") == 1; };
 
   report_if(*set.payments_provider == "sandbox", "sandbox_payments",
             "buyers pay nothing; set payments.provider");
-  report_if(is_test_key(*set.stripe_api_secret) || is_test_key(*set.stripe_publishable_key),
-            "test_keys", "buyers pay nothing; use Stripe's live keys");
+  report_if(payment_keys_of(set).has_test_key, "test_keys",
+            "buyers pay nothing; use Stripe's live keys");
   report_if(set.mail_url->empty(), "sandbox_mail", "no e-mail is sent; set mail.url");
   report_if(set.http_certificate->empty() && *set.node_role != "data", "plain_http",
             "set http.certificate, unless TLS ends at a proxy");
@@ -39,8 +40,9 @@ std::vector<std::string> find_unsafe_settings(const options& set) {
 std::vector<std::string> find_unfinished_settings(const options& set) {
   std::vector<std::string> found;
   const auto report_if = make_reporter(set, found);
-  report_if(*set.payments_provider == "stripe" && set.stripe_publishable_key->empty(),
-            "no_card_form", "buyers cannot enter a card; set stripe.publishable_key");
+  const auto keys = payment_keys_of(set);
+  report_if(keys.is_provider && !keys.has_form_key, "no_card_form",
+            "buyers cannot enter a card; set stripe.publishable_key");
   report_if(!set.mail_url->empty() && set.mail_from->ends_with(".example"), "example_sender",
             "mail servers refuse this sender; set mail.from");
   return found;

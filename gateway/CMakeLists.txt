@@ -51,11 +51,13 @@ extern const std::string_view built_in_mail_layout = R"file(@mail_layout@)file";
 add_library(resalehub_routing STATIC
   auth/access_token.cpp
   auth/ad_token.cpp
+  auth/attestation.cpp
   auth/backup_cipher.cpp
   auth/base64url.cpp
   auth/digest.cpp
   auth/guest_token.cpp
   auth/id_token.cpp
+  auth/p256_key.cpp
   auth/password_hasher.cpp
   auth/psp_signature.cpp
   auth/public_key.cpp
@@ -100,6 +102,7 @@ add_library(resalehub_gateway STATIC
   api/accounts/api_keys.cpp
   api/accounts/export_archive.cpp
   api/accounts/one_time_codes.cpp
+  api/accounts/openid_client.cpp
   api/accounts/openid_connect.cpp
   api/accounts/passkeys.cpp
   api/accounts/privacy.cpp
@@ -143,6 +146,7 @@ add_library(resalehub_gateway STATIC
   api/catalog/vacations.cpp
   api/catalog/wishlists.cpp
   api/community/blocks.cpp
+  api/community/mail_status.cpp
   api/community/message_search.cpp
   api/community/notifications.cpp
   api/community/reviews.cpp
@@ -162,8 +166,10 @@ add_library(resalehub_gateway STATIC
   api/market/settings_revisions.cpp
   api/market/storefront.cpp
   api/money/books.cpp
+  api/money/books_watch.cpp
   api/money/payments.cpp
   api/money/payouts.cpp
+  api/money/provider_books.cpp
   api/money/provider_events.cpp
   api/money/sandbox_payments.cpp
   api/operations/backups.cpp
@@ -191,6 +197,7 @@ add_library(resalehub_gateway STATIC
   api/shared/message_values.cpp
   api/shared/picture_files.cpp
   api/shared/screening.cpp
+  api/shared/sms_text.cpp
   api/staff/approvals.cpp
   api/staff/audit_log.cpp
   api/staff/moderation_cases.cpp
@@ -247,20 +254,33 @@ add_library(resalehub_providers STATIC
   providers/curl_exchange.cpp
   providers/http_client.cpp
   providers/public_address.cpp
+  providers/request_budget.cpp
+  providers/response_reading.cpp
+  providers/smtp_connection.cpp
 )
 target_link_libraries(resalehub_providers PUBLIC resalehub_base PRIVATE curl)
 
 # The drivers of external ports. Unlike the clients, they use the types and keys of the marketplace.
 add_library(resalehub_drivers STATIC
+  providers/mail_client.cpp
   providers/mail_format.cpp
+  providers/message_attempt.cpp
   providers/messaging_drivers.cpp
   providers/otlp_encoding.cpp
   providers/otlp_exporter.cpp
   providers/s3_bucket.cpp
-  providers/stripe.cpp
-  providers/stripe_api.cpp
-  providers/stripe_payments.cpp
-  providers/stripe_payouts.cpp
+  providers/payment_provider.cpp
+  providers/stripe/accounts.cpp
+  providers/stripe/api.cpp
+  providers/stripe/limits.cpp
+  providers/stripe/payments.cpp
+  providers/stripe/payouts.cpp
+  providers/stripe/provider.cpp
+  providers/stripe/statement.cpp
+  providers/stripe/trial.cpp
+  providers/stripe/webhooks.cpp
+  providers/test_mail.cpp
+  providers/web_push.cpp
   providers/webhook_sender.cpp
 )
 target_link_libraries(resalehub_drivers PUBLIC resalehub_providers resalehub_gateway PRIVATE curl)

@@ -51,9 +51,37 @@ psp::webhook_reader make_sandbox_webhook_reader(const std::string& secret) {
           .read = read};
 }
 
+bool is_switched_on(const std::string& choice, bool automatically) {
+  return choice == "auto" ? automatically : choice == "true";
+}
+
+std::optional<balance::first_sales_hold> first_sales_hold_of(const options& set) {
+  if (set.payouts_first_sales_hold_ms->count() == 0) return std::nullopt;
+  return balance::first_sales_hold{.count = static_cast<std::uint32_t>(*set.payouts_first_sales),
+                                   .hold_ms = *set.payouts_first_sales_hold_ms};
+}
+
 }  // namespace
 
+result<std::vector<currency>> provider_currencies_of(const options& set) {
+  std::vector<currency> all;
+  for (const auto& name : *set.payments_currencies) {
+    const auto unit = currency::from_text(name);
+    if (!unit)
+      return problem{code::validation_failed,
+                     "payments.currencies: " + name + " is not a currency of ISO 4217"};
+    all.push_back(*unit);
+  }
+  return all;
+}
+
 result<market::market_settings> default_settings_of(const options& set) {
+  TRY_VOID(provider_currencies_of(set));
+  for (const auto& country : *set.payouts_countries)
+    if (country.size() != 2 ||
+        country.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ") != std::string::npos)
+      return problem{code::validation_failed,
+                     "payouts.countries: " + country + " is not a code of two capital letters"};
   auto settings = market::default_settings();
   if (!set.catalog_categories->empty()) {
     TRY(categories, load_categories(*set.catalog_categories));
@@ -68,7 +96,7 @@ result<market::market_settings> default_settings_of(const options& set) {
   return settings;
 }
 
-gateway_options gateway_options_of(const options& set) {
+gateway_options gateway_options_of(const options& set, bool is_new_market) {
   return {
       .set = &set,
       .tokens = {.issuer = *set.auth_issuer,
@@ -86,11 +114,16 @@ gateway_options gateway_options_of(const options& set) {
                       .ship_ms = *set.orders_ship_ms,
                       .receive_ms = *set.orders_receive_ms,
                       .return_ms = *set.orders_return_ms,
-                      .hold_ms = *set.orders_hold_ms},
+                      .hold_ms = *set.orders_hold_ms,
+                      .holds_until_completed =
+                          is_switched_on(*set.orders_hold_until_completed, is_new_market),
+                      .first_sales = first_sales_hold_of(set)},
       .dispute_terms = {.response_ms = *set.disputes_response_ms,
                         .review_ms = *set.disputes_review_ms,
                         .appeal_ms = *set.disputes_appeal_ms,
                         .limit_ms = *set.disputes_limit_ms},
+      .needs_verified_sellers = is_switched_on(*set.payouts_needs_verified_email,
+                                               is_new_market && *set.stage == "production"),
       .messages = std::make_shared<const message_renderer>(*message_renderer::from_options(set)),
       .rates = rate_rules_from_options(set),
       .psp_webhooks = make_sandbox_webhook_reader(*set.payments_sandbox_webhook_secret),

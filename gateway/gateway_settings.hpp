@@ -12,8 +12,12 @@ namespace resalehub {
 /// operator if the file with the categories is missing or invalid, or if the currency is unknown.
 result<market::market_settings> default_settings_of(const options& set);
 
+/// Returns the currencies of payments.currencies. Fails like `default_settings_of`, which calls it.
+result<std::vector<currency>> provider_currencies_of(const options& set);
+
 /// Returns the gateway's options, which refer to `set`.
-gateway_options gateway_options_of(const options& set);
-gateway_options gateway_options_of(const options&&) = delete;
+/// `is_new_market` decides the options whose value is "auto".
+gateway_options gateway_options_of(const options& set, bool is_new_market = false);
+gateway_options gateway_options_of(const options&&, bool = false) = delete;
 
 }  // namespace resalehub

@@ -28,7 +28,8 @@ FOLDERS = [
     "gateway/pages", "gateway/api/operations", "gateway", "gateway/providers",
     "app",
 ]
-ONE_COMPONENT = r"(actors/runtime|app)/"  # their subfolders have no order among themselves
+# Their subfolders have no order among themselves.
+ONE_COMPONENT = r"(actors/runtime|gateway/providers|app)/"
 FILES_MAX = 50  # in one folder
 OUTSIDE = r"tests/|bench/"  # may include anything
 RULES_OF_ENTITIES = r"actors/(?!runtime/)|cluster/placement/"

@@ -6,7 +6,7 @@
 #include "app/console.hpp"
 #include "app/stop_signals.hpp"
 #include "cluster/node/node_settings.hpp"
-#include "gateway/providers/stripe.hpp"
+#include "gateway/providers/payment_provider.hpp"
 
 namespace resalehub {
 namespace {
@@ -93,7 +93,7 @@ int run_recover(const options& set, const std::vector<std::string>& others,
 
 int run_go_live(const options& set, const std::vector<std::string>& others,
                 const backup_ports& ports) {
-  if (const auto keys = stripe::load_settings(set); !keys)
+  if (const auto keys = load_payment_provider(set); !keys)
     return print_error(keys.problem().detail);
   const auto market = stopped_market::open(set, others, ports.clock, ports.entropy);
   if (!market) return print_error(market.problem().detail, exit_refused);

@@ -1,6 +1,7 @@
 #include "cluster/node/node_settings.hpp"
 
 #include "cluster/network/link_settings.hpp"
+#include "config/payment_keys.hpp"
 
 namespace resalehub {
 namespace {
@@ -62,10 +63,10 @@ market_parts new_cluster_parts(const options& set) {
 }
 
 payment_mode payment_mode_of(const options& set) {
-  if (*set.payments_provider != "stripe")
+  const auto keys = payment_keys_of(set);
+  if (!keys.is_provider)
     return {.provider = *set.payments_provider, .mode = *set.payments_provider};
-  const bool is_live = set.stripe_api_secret->find("k_live_") == 1;
-  return {.provider = *set.payments_provider, .mode = is_live ? "live" : "test"};
+  return {.provider = *set.payments_provider, .mode = keys.is_live ? "live" : "test"};
 }
 
 node_options node_options_of(const options& set) {

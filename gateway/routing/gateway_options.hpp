@@ -3,6 +3,7 @@
 /// by gateway_options_of(), or are values that tests replace.
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -20,6 +21,15 @@ namespace resalehub {
 
 struct message_renderer;
 
+/// What the shop's pages need to show the payment provider's form. Empty if there is none.
+struct payment_form {
+  std::map<std::string, std::string> meta_elements = {};  ///< the content by the name
+  // Sources of the content security policy, separated by spaces.
+  std::string connect_hosts = {};
+  std::string script_hosts = {};
+  std::string frame_hosts = {};
+};
+
 struct gateway_options {
   const options* set;  ///< the node's options; they must outlive the gateway
   access_token_rules tokens;
@@ -30,6 +40,7 @@ struct gateway_options {
 
   order::terms order_terms;
   order::dispute_terms dispute_terms;
+  bool needs_verified_sellers = false;  ///< for onboarding at the payout provider
   std::int64_t cursor_lifetime_ms = 24 * 3600 * 1000;
   /// Limit for the rows read to fill one page of a filtered list.
   std::size_t list_rows_max = 20'000;
@@ -37,6 +48,7 @@ struct gateway_options {
 
   rate_rules rates;
   psp::webhook_reader psp_webhooks;
+  resalehub::payment_form payment_form = {};
 
   std::vector<std::string> origins;  ///< web sites that may call the API besides the host
   std::size_t subscriptions_max;

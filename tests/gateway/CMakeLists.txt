@@ -48,4 +48,5 @@ resalehub_test(gateway
 resalehub_test(providers
   providers/http_client_test.cpp
   providers/public_address_test.cpp
+  providers/request_budget_test.cpp
 )

@@ -5,6 +5,7 @@
 #include "actors/market/legal_pages.hpp"
 #include "actors/market/market.hpp"
 #include "cluster/node/node_settings.hpp"
+#include "config/payment_keys.hpp"
 #include "gateway/api/market/market_examples.hpp"
 #include "gateway/api/market/setup_link.hpp"
 #include "gateway/auth/signed_value.hpp"
@@ -99,7 +100,7 @@ checklist_item payments_item(const options& set, const market::active_settings& 
   } else {
     out.lacks_if(mode.is_sandbox(), "sandbox_payments");
     out.lacks_if(!mode.is_sandbox() && !mode.is_live(), "test_keys");
-    out.lacks_if(!mode.is_sandbox() && set.stripe_publishable_key->empty(), "no_card_form");
+    out.lacks_if(!mode.is_sandbox() && !payment_keys_of(set).has_form_key, "no_card_form");
   }
   return out;
 }

@@ -9,6 +9,7 @@ from harness.waiting import wait_until
 PURCHASE = re.compile(r"/v1/(checkouts/\w+/complete|payments)$")
 nodes = {}  # for each public address, all nodes of its market
 traded = set()  # public addresses at which somebody has paid since the last verification
+provider_checks = set()  # of running imitations: each compares its balance with a node's ledger
 
 
 def note_request(address, method, path, _response=None):
@@ -50,5 +51,7 @@ def verify_if_traded(members):
 
 
 def verify_all_that_traded():
+    for check in provider_checks:
+        check()
     for address in traded & nodes.keys():
         verify_if_traded(nodes[address])

@@ -9,7 +9,7 @@ import pytest
 from harness import books
 from harness.backups import SECRET, Backups
 from harness.client import Client
-from harness.fake_stripe import API_KEY, FakeStripe
+from harness.fake_stripe import FakeStripe
 from harness.node import Node, run_program
 from harness.operating import member_options, run_with_options, wait_until_replicated
 from harness.payouts import balance, earn, onboard
@@ -21,13 +21,15 @@ SMALL = {"cluster.partitions": 4}
 
 
 @pytest.fixture
-def live():
+def stripe():
+    with FakeStripe() as running:
+        yield running
+
+
+@pytest.fixture
+def live(stripe):
     """The options of a market with live keys."""
-    with FakeStripe() as stripe:
-        yield {"payments.provider": "stripe", "stripe.url": stripe.url,
-               "stripe.api_secret": API_KEY, "stripe.webhook_secret": "whsec_own",
-               "stripe.connect_webhook_secret": "whsec_connect",
-               "messaging.site_url": "https://shop.example"}
+    return stripe.node_options()
 
 
 def market_id(node):
@@ -110,7 +112,7 @@ def test_a_node_of_another_payment_mode_cannot_join(live, start_node):
     assert "pays through the sandbox" in refused_start(Node(member_options(2, first)), live)
 
 
-def test_going_live_keeps_people_and_listings_and_no_money(live, start_node):
+def test_going_live_keeps_people_and_listings_and_no_money(live, start_node, stripe):
     node = start_node(SMALL)
     market = Market(node.http, node.admin)
     seller, buyer = market.seller(), market.person()
@@ -125,6 +127,7 @@ def test_going_live_keeps_people_and_listings_and_no_money(live, start_node):
     room = buyer.open_room(reserved)
     buyer.send_message(room, "Is it still there?")
     books.verify_if_traded([node])
+    assert market.operator().post("/admin/books/compare", {}).expect(200)["currencies"]
     identity = market_id(node)
     node.options |= live
     assert "in use" in run_with_options(node, "market", "go-live")[1]
@@ -136,18 +139,22 @@ def test_going_live_keeps_people_and_listings_and_no_money(live, start_node):
     wait_until(lambda: not market.operator().get("/admin/verify").expect(200)["violations"],
                "stock and ratings are taken back")
     assert books.verify(node.admin)["transactions_checked"] == 0
+    assert market.operator().get("/admin/books").expect(200)["compared_at"] is None
+    assert market.operator().get_all("/admin/books/statement") == []
     assert market_id(node) == identity
     assert balance(seller) == (0, 0, 0) and buyer.orders() == seller.orders("seller") == []
     assert seller.api.get(f"/v1/users/{seller.id}").expect(200)["rating"] is None
     assert len(buyer.messages(room)) == 1 and buyer.cart()["id"] != old_cart["id"]
     buyer.log_in()
+    stripe.deliver_to(node.http)
     for listing in sold, reserved:
         buyer.buy(listing)
+    stripe.check_books()
     assert run_program("ctl", "restore", "--admin", node.admin)[1].startswith("this market was not")
     books.verify_if_traded([node])
 
     node.stop()
-    node.options |= {"stripe.api_secret": "sk_test_again"}
+    node.options |= {"stripe.api_secret": "sk_test_again", "stripe.publishable_key": None}
     status, printed = run_with_options(node, "market", "go-live")
     assert status == 1 and "This market is live" in printed
     assert "as they were" in refused_start(node, {})

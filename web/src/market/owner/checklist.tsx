@@ -22,6 +22,7 @@ const stripeOptions = [
   'stripe.publishable_key = "pk_live_…"',
   'stripe.webhook_secret = "whsec_…"',
   'stripe.connect_webhook_secret = "whsec_…"',
+  'stripe.accounts_webhook_secret = "whsec_…"',
 ];
 
 /** For each code of something missing: the page on which to supply it, or the node's options with examples. */
