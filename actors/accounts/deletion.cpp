@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/accounts/departure_commands.hpp"
 #include "actors/accounts/vacation_commands.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
@@ -42,9 +43,12 @@ decision<event> run_step(const state& s, const erasure::step& step) {
 
 decision<event> start_erasure(milliseconds quiet_ms, const context& ctx) {
   const auto person = person_of(ctx);
-  return {.events = {started{.person = person, .at = ctx.now, .quiet_ms = quiet_ms}},
-          .effects = {send_to<std::variant<erase_person>>(person, erase_person{person}),
-                      proceed_at(ctx.now)}};
+  decision<event> d{.events = {started{.person = person, .at = ctx.now, .quiet_ms = quiet_ms}},
+                    .effects = {send_to<std::variant<erase_person>>(person, erase_person{person}),
+                                proceed_at(ctx.now)}};
+  if (has_order_refunds(ctx.format))
+    d.effects.emplace_back(departure::report(person, departure::account_closed));
+  return d;
 }
 
 /// The first round never counts as clean: requests of the person may still be running. The pauses

@@ -240,11 +240,10 @@ decision_result handle(const state& s, const change_password& c, const context& 
   ended_sessions ended;
   for (const auto& [number, one] : s.sessions)
     if (number != c.session) ended.sessions.push_back(number);
-  decision<event> d{
-      .events = {password_changed{.password_hash = c.password_hash, .session = c.session}},
-      .reply = {.content = reply_value{ended}}};
-  // An intruder who knew the old password may have added one of them.
-  for (const auto& one : s.sign_in.passkeys) d.events.push_back(passkey_removed{one.shown.id});
+  password_changed e{.password_hash = c.password_hash, .session = c.session};
+  if (c.device && has_full_password_change(ctx.format)) e.device = *c.device;
+  decision<event> d{.events = {e}, .reply = {.content = reply_value{ended}}};
+  remove_other_access(s, c.payout_hold_ms, ctx, d);
   return d;
 }
 
@@ -400,6 +399,9 @@ void apply_event(state& s, const password_changed& e) {
   ++s.sign_in.epoch;
   s.password_hash = e.password_hash;
   std::erase_if(s.sessions, [&](const auto& one) { return one.first != e.session; });
+  if (!e.device) return;
+  s.devices.clear();
+  remember_device(s, *e.device);
 }
 void apply_event(state& s, const name_moderated& e) { s.name_standing = e.standing; }
 void apply_event(state& s, const avatar_set& e) { s.avatar = e.image; }
@@ -482,6 +484,9 @@ static const retention_rule retention{
     .time = &retention_times::sign_ins,
     .events = event_names<session_opened, session_refreshed, session_ended, session_revoked,
                           identity_proved, passkey_used, key_used, cart_opened>()};
+/// Defined in user_queries.cpp.
+result<reply_value> ask(const state& s, const query& q, const context& ctx);
+
 RESALEHUB_ENTITY_KIND("user", .transitions = table.describe(),
                       .event_types = describe_events(user_events), .hidden = {"password_hash"},
                       .personal_data = personal_data_use::exported_view, .retention = &retention,

@@ -204,12 +204,14 @@ struct edit {
   moderation::screening name_screening = {};
 };
 /// Sent by the gateway for the user, after it has checked the current password and hashed the new
-/// one. Ends all sessions but `session`, and removes the passkeys. The reply is the
+/// one. Ends all sessions but `session`, and whatever they may have set up. The reply is the
 /// `ended_sessions`. Refused with validation_failed if the password no longer has `checked_hash`.
 struct change_password {
   std::string checked_hash;
   std::string password_hash;
   std::uint64_t session;
+  std::optional<std::uint64_t> device = {};  ///< the caller's; see `client`
+  milliseconds payout_hold_ms = {};
 };
 /// Sent by the user to choose or remove the profile picture.
 struct set_avatar {
@@ -241,7 +243,7 @@ RESALEHUB_DESCRIBE(sign_up, profile, password_hash, client, merge, sign_in, name
 RESALEHUB_DESCRIBE(open_session, client, merge, evidence)
 RESALEHUB_DESCRIBE(refresh, session, generation, device)
 RESALEHUB_DESCRIBE(edit, body, name_screening)
-RESALEHUB_DESCRIBE(change_password, checked_hash, password_hash, session)
+RESALEHUB_DESCRIBE(change_password, checked_hash, password_hash, session, device, payout_hold_ms)
 RESALEHUB_DESCRIBE(set_avatar, image)
 RESALEHUB_DESCRIBE(save_address, id, address)
 RESALEHUB_DESCRIBE(remove_address, id)
@@ -290,6 +292,7 @@ struct edited {
 struct password_changed {
   personal<std::string> password_hash;
   std::uint64_t session;  ///< the session that changed the password; all other sessions end
+  std::optional<personal<std::uint64_t>> device = {};  ///< if set, all other devices are forgotten
   static constexpr bool changes_access = true;
   static constexpr std::string_view audit_action = "user.password_changed";
 };
@@ -327,7 +330,7 @@ RESALEHUB_DESCRIBE(registered, at)
 RESALEHUB_DESCRIBE(session_opened, session, at, client, is_proof)
 RESALEHUB_DESCRIBE(session_refreshed, session, at, device)
 RESALEHUB_DESCRIBE(edited, changes)
-RESALEHUB_DESCRIBE(password_changed, password_hash, session)
+RESALEHUB_DESCRIBE(password_changed, password_hash, session, device)
 RESALEHUB_DESCRIBE(name_moderated, standing)
 RESALEHUB_DESCRIBE(avatar_set, image)
 RESALEHUB_DESCRIBE(address_saved, id, address)

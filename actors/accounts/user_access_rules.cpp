@@ -1,5 +1,6 @@
 #include "actors/accounts/user_access_rules.hpp"
 
+#include "actors/accounts/departure_commands.hpp"
 #include "actors/accounts/owned_ids.hpp"
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
@@ -93,6 +94,8 @@ result<decision<event>> handle(const state& s, const set_standing& c, const cont
   decision<event> d{.events = {standing_set{.standing = c.standing, .reason = c.reason}}};
   for (const auto& receiver : receivers)
     d.effects.emplace_back(report_standing(s, receiver, c.standing != account_standing::good));
+  if (has_order_refunds(ctx.format))
+    d.effects.emplace_back(departure::report(s.id, {.number = s.version, .standing = c.standing}));
   return d;
 }
 

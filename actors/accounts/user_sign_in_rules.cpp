@@ -1,5 +1,6 @@
 #include "actors/accounts/user_sign_in_rules.hpp"
 
+#include "actors/accounts/deletion.hpp"
 #include "actors/accounts/email_claim.hpp"
 #include "actors/accounts/one_time_code.hpp"
 #include "actors/accounts/payout_hold.hpp"
@@ -32,6 +33,13 @@ void hold_payouts(const state& s, milliseconds time, const context& ctx, decisio
   if (!s.is_seller || time == milliseconds{}) return;
   d.effects.push_back(send_to<std::variant<balance::hold>>(balance_id{s.id.slot, s.id.unique},
                                                            balance::hold{ctx.now + time}));
+}
+
+/// Stops the losses that an intruder may have arranged before the password was replaced.
+void protect_account(const state& s, milliseconds payout_hold, const context& ctx,
+                     decision<event>& d) {
+  hold_payouts(s, payout_hold, ctx, d);
+  d.effects.push_back(send_to<deletion::command>(deletion::derive_id(s.id), deletion::cancel{}));
 }
 
 void change_identifier(const state& s, const identifier_changed& e, milliseconds payout_hold,
@@ -103,7 +111,7 @@ result<decision<event>> decide_sign_in(const state& s, const reset_password& c,
   release_identifier(s, identifier::phone, ctx, d);
   release_identifier(s, identifier::provider, ctx, d);
   d.effects.push_back(report_contact(s, d.events));
-  hold_payouts(s, c.payout_hold_ms, ctx, d);
+  protect_account(s, c.payout_hold_ms, ctx, d);
   return d;
 }
 
@@ -209,6 +217,17 @@ result<decision<event>> admit_session(const state& s, const open_session& c, con
       .client = c.client,
       .is_proof = c.evidence.has_code || c.evidence.passkey || !s.sign_in.is_email_verified});
   return d;
+}
+
+void remove_other_access(const state& s, milliseconds payout_hold, const context& ctx,
+                         decision<event>& d) {
+  for (const auto& one : s.sign_in.passkeys) d.events.push_back(passkey_removed{one.shown.id});
+  for (const auto& [number, key] : s.access.api_keys)
+    if (!key.support) d.events.push_back(key_revoked{number});
+  for (const auto which : {identifier::phone, identifier::provider})
+    if (!value_of(s, which).empty())
+      change_identifier(s, {.which = which, .value = {}}, {}, ctx, d);
+  protect_account(s, payout_hold, ctx, d);
 }
 
 send report_contact(state s, const std::vector<event>& events) {

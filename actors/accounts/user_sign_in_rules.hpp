@@ -12,6 +12,10 @@ void apply_event(state& s, const sign_in_event& e);
 decision<event> finish_claim(const state& s, const receive_answer& c, const context& ctx);
 /// Returns the events that open the next session, or refuses outdated or replayed evidence.
 result<decision<event>> admit_session(const state& s, const open_session& c, const context& ctx);
+/// Adds to a password change the end of whatever an intruder with the old password may have set up.
+/// The inbox and the webhook endpoints act on the public event themselves.
+void remove_other_access(const state& s, milliseconds payout_hold, const context& ctx,
+                         decision<event>& d);
 /// Returns the effect that gives the inbox the addresses, language and time zone after `events`.
 send report_contact(state s, const std::vector<event>& events);
 problem session_ended_problem();

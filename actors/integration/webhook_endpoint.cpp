@@ -435,13 +435,24 @@ result<done> handle(draft& d, const create& c) {
   return done{};
 }
 
+/// Returns the reason to disable the endpoint if the events report a new password.
+std::optional<disabled_reason> find_new_password(const receive_events& c, const context& ctx) {
+  for (const auto& e : c.events) {
+    if (e.type == "user.password_reset") return disabled_reason::password_reset;
+    if (e.type == "user.password_changed")
+      return has_full_password_change(ctx.format) ? disabled_reason::password_changed
+                                                  : disabled_reason::password_reset;
+  }
+  return std::nullopt;
+}
+
 result<done> handle(draft& d, const receive_events& c) {
   if (!exists(d.s) || d.ctx.caller != event_log_of(d.s.owner)) return entity_not_found();
   if (c.events.empty()) return done{};
   // An intruder may have added the endpoint, or changed its URL.
-  if (std::ranges::count(c.events, "user.password_reset", &feed_event::type) > 0) {
+  if (const auto reason = find_new_password(c, d.ctx)) {
     on_subscribe_answer(d, {});  // the events may overtake that answer
-    if (d.s.phase != phase::disabled) d.add(disabled{disabled_reason::password_reset});
+    if (d.s.phase != phase::disabled) d.add(disabled{*reason});
   }
   auto cursor = d.s.cursor;
   if (cursor.backlog.end == 0) cursor.backlog.next = c.events.front().seq;
@@ -517,8 +528,8 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
   if (std::holds_alternative<pinged>(e)) add(ping_event);
   if (std::holds_alternative<events_missed>(e)) add(missed_event);
   if (std::holds_alternative<disabled>(e) &&
-      s.details.disabled_reason != disabled_reason::by_owner &&
-      s.details.disabled_reason != disabled_reason::password_reset)
+      (s.details.disabled_reason == disabled_reason::gone ||
+       s.details.disabled_reason == disabled_reason::retries_exhausted))
     add(endpoint_events["webhook_endpoint.disabled"]);
   const auto* changed = std::get_if<delivery_changed>(&e);
   if (changed != nullptr && changed->delivery.failures >= attempts_max &&

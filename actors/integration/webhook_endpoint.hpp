@@ -67,7 +67,8 @@ RESALEHUB_DESCRIBE(log_cursor, backlog, replay, is_reading)
 
 BOOST_DEFINE_ENUM_CLASS(phase, absent, subscribing, active, failing, disabled, deleted)
 
-BOOST_DEFINE_ENUM_CLASS(disabled_reason, by_owner, gone, retries_exhausted, password_reset)
+BOOST_DEFINE_ENUM_CLASS(disabled_reason, by_owner, gone, retries_exhausted, password_reset,
+                        password_changed)
 
 /// The fields that the state and the view have in common.
 struct details {

@@ -77,7 +77,7 @@ handler_result create_api_key(request_context& context, const api_key_body& body
   CO_TRY(scopes, parse_scopes(body.scopes));
   const user::create_key command{.name = body.name.value, .scopes = scopes};
   auto response = co_await grant_api_key(context, context.request_to(context.user(), command));
-  // A password reset during this request may have missed the key, whose secret then stays unknown.
+  // A new password during this request may have missed the key, whose secret then stays unknown.
   CO_TRY_VOID(co_await check_session(context.loop, *context.caller, context.deadline));
   co_return response;
 }

@@ -244,7 +244,8 @@ std::vector<route> one_time_code_routes() {
       {.at = {post, "/v1/auth/password/reset"},
        .summary = "Sets a new password with a one-time code.",
        .description = "All sessions end. Passkeys, API keys, the phone and the link to the "
-                      "provider are removed, webhook endpoints are disabled, and payouts wait.",
+                      "provider are removed, webhook endpoints are disabled, a scheduled deletion "
+                      "is cancelled, and payouts wait.",
        .caller = access::anonymous,
        .rate = rate_class::login,
        .handler = with_body<reset_forgotten_password>,

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "gateway/api/accounts/sign_in.hpp"
 #include "gateway/api/shared/message_values.hpp"
 #include "gateway/api/shared/picture_files.hpp"
 #include "gateway/api/shared/screening.hpp"
@@ -31,6 +32,16 @@ handler_result choose_avatar(request_context& context, const user::set_avatar& c
   co_return co_await context.relay(context.user(), command);
 }
 
+/// A stolen password must not be enough to remove what took a one-time code to add.
+task<std::optional<problem>> check_proof_for_removals(const request_context& context,
+                                                      const user::sign_in_state& ways) {
+  if (!ways.is_email_verified) co_return std::nullopt;  // the password is a proof then
+  CO_TRY(keys, co_await context.call(context.user(), user::list_keys{}));
+  const bool has_keys = std::ranges::count(keys, false, &user::key_summary::for_support) > 0;
+  if (!has_keys && ways.passkeys.empty() && !ways.phone && !ways.provider) co_return std::nullopt;
+  co_return co_await check_fresh_proof(context);
+}
+
 handler_result change_password(request_context& context, const user::password_body& body) {
   auto& passwords = *context.services().passwords;
   CO_TRY(account, co_await context.call(
@@ -39,12 +50,13 @@ handler_result change_password(request_context& context, const user::password_bo
   if (!matches)
     co_return invalid_field("/current_password", code::validation_failed,
                             "this is not your current password");
-  // A stolen password must not be enough to remove the passkeys.
-  if (!account.sign_in.passkeys.empty()) CO_TRY_VOID(co_await check_fresh_proof(context));
+  CO_TRY_VOID(co_await check_proof_for_removals(context, account.sign_in));
   CO_TRY(hash, co_await passwords.hash_new(body.new_password.value, "/new_password"));
   user::change_password command{.checked_hash = account.password_hash,
                                 .password_hash = std::move(hash),
-                                .session = context.caller->session};
+                                .session = context.caller->session,
+                                .device = client_info_of_request(context).device,
+                                .payout_hold_ms = context.services().options.sign_in.payout_hold};
   CO_TRY(ended, co_await context.call(context.user(), command));
   for (const auto session : ended.sessions)
     end_session_on_all_loops(context.services(), context.user(), session);
@@ -120,8 +132,11 @@ api_resource user_routes() {
            .addresses_caller = true},
           {.at = {post, "/v1/me/password"},
            .summary = "Changes your password.",
-           .description = "All your other sessions end. If you have passkeys, they are removed, "
-                          "and the request needs a fresh proof.",
+           .description =
+               "All your other sessions end. Passkeys, API keys, the phone and the link to the "
+               "provider are removed; if you have any and your address is verified, the request "
+               "needs a fresh proof. Webhook endpoints are disabled, a scheduled deletion is "
+               "cancelled, and payouts wait.",
            .rate = rate_class::login,
            .handler = with_body<change_password>,
            .problems = {code::proof_required},

@@ -38,7 +38,7 @@ handler_result respond_with_secret(request_context& context, request_for<create>
   co_return to_http_response(response, to_document(std::move(shown)));
 }
 
-/// Runs a handler that activates an endpoint. A password reset during the request may have missed
+/// Runs a handler that activates an endpoint. A new password during the request may have missed
 /// the endpoint, so it is disabled if the caller's session has ended by now.
 handler_result activate_within_session(request_context& context, result<endpoint_id> id,
                                        handler_result activation) {

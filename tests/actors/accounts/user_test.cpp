@@ -1,6 +1,8 @@
 #include "actors/accounts/user.hpp"
 
+#include "actors/accounts/deletion.hpp"
 #include "actors/accounts/email_claim.hpp"
+#include "actors/accounts/payout_hold.hpp"
 #include "actors/ports/messaging.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
@@ -194,6 +196,35 @@ TEST_CASE("a new password ends all other sessions") {
   CHECK((d.reply_as<ended_sessions>() == ended_sessions{{1, 3}}));
   CHECK(d.state().sessions.size() == 1);
   g.after(ann, change).when(ann, change).refused(code::validation_failed);
+}
+
+TEST_CASE("a new password ends what another session has set up", "[sign_in]") {
+  const auto laptop = nth<passkey_id>(1);
+  const api_key own{.name = "Stock", .scopes = {"listings:read"}, .created_at = noon};
+  auto for_support = own;
+  for_support.support = staff_session{bob, 1};
+  const auto g =
+      with({begun, registered{noon}, session_opened{1, noon, {"owner", 7}},
+            session_opened{2, noon, {"intruder", 8}}, seller_opened{},
+            passkey_added{{{laptop, "Laptop", noon}, "id", "key", 1}}, key_saved{3, own, true},
+            key_saved{4, for_support, true}, identifier_changed{identifier::phone, new_phone.value},
+            identifier_changed{identifier::provider, "identity"}});
+  const milliseconds hold{5000};
+  const auto d = g.when(ann, change_password{"hash", "new", 1, 7, hold});
+  d.then(password_changed{"new", 1, 7}, passkey_removed{laptop}, key_revoked{3},
+         identifier_changed{identifier::phone, {}}, identifier_changed{identifier::provider, {}});
+  CHECK(d.state().devices == std::vector<std::uint64_t>{7});
+  std::map<entity_id, std::string> sent;
+  for (const auto& one : d.effects<send>()) sent[one.to] = one.command;
+  const auto release = packed_as<email_claim::command>(email_claim::release{g.state().version});
+  CHECK(sent[phone_claim] == release);
+  CHECK(sent[email_claim::derive_id("identity", {})] == release);
+  CHECK(sent[deletion::derive_id(ann)] == packed_as<deletion::command>(deletion::cancel{}));
+  CHECK(sent[balance_id(ann.slot, ann.unique)] ==
+        packed_as<std::variant<balance::hold>>(balance::hold{noon + hold}));
+  std::variant<messaging::update_contact> contact;
+  REQUIRE(unpack(sent[messaging::inbox_of(ann)], contact));
+  CHECK(std::get<0>(contact).phone.empty());
 }
 
 TEST_CASE("a person changes their name, their language and their addresses") {

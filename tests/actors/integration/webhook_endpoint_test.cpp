@@ -128,6 +128,18 @@ TEST_CASE("a new endpoint replies when it is subscribed", "[webhook]") {
             .size() == 1);
 }
 
+TEST_CASE("a new password disables an endpoint before the next event is sent", "[webhook]") {
+  for (const auto reason : {disabled_reason::password_changed, disabled_reason::password_reset}) {
+    running_endpoint endpoint;
+    endpoint.emit(1, "user." + std::string{name_of(reason)});
+    endpoint.emit(2);
+    CHECK_FALSE(endpoint.call.has_value());
+    CHECK(endpoint.entity.state().details.disabled_reason == reason);
+    endpoint.run(ann, enable{});
+    CHECK(endpoint.accept_all() == seqs{2});
+  }
+}
+
 TEST_CASE("a failed delivery holds back only the events of its own entity", "[webhook]") {
   running_endpoint endpoint;
   endpoint.emit(1);

@@ -16,6 +16,7 @@ import { useAction } from '../ui/action';
 import { addressesQuery, AddressForm } from '../ui/forms/address_form';
 import { Avatar } from '../ui/avatar';
 import { Button } from '../ui/button';
+import { EmailPrompt } from '../ui/email_prompt';
 import { Field, Form } from '../ui/forms/form';
 import { MenuLink } from '../ui/menu_link';
 import { ModerationNote } from '../ui/moderation';
@@ -38,6 +39,7 @@ export default function Account() {
         </div>
         <SignOut />
       </header>
+      <EmailPrompt />
       <ul className="menu">
         <MenuLink to="/account/security" name={t.security.title} />
         <MenuLink to={`/people/${me.id}`} name={t.account.profile} />
@@ -119,6 +121,7 @@ function Password() {
           notify(t.account.passwordChanged);
         }}
       >
+        <p className="quiet">{t.account.changePasswordHint}</p>
         <Field
           name="current_password"
           type="password"
