@@ -40,4 +40,11 @@ void report_uses(const id_list& before, const id_list& after, std::vector<effect
   report(before, after, -1);
 }
 
+/// Ends a use, and takes the picture off its public address at once unless something else shows it.
+inline void withdraw_use(const picture_id& id, std::vector<effect>& effects) {
+  report_uses({id}, {}, effects);
+  // After any count of hidden uses, a picture is public only while it has a visible use.
+  effects.push_back(send_to<std::variant<count_hidden_use>>(id, count_hidden_use{0}));
+}
+
 }  // namespace resalehub::picture

@@ -35,7 +35,8 @@ std::uint64_t reading_position::count_unread() const {
 moderation::content content_of(message shown) {
   auto text = std::exchange(shown.text, {});
   std::optional<std::string> picture_url;
-  if (shown.image) picture_url = "/v1/media/" + to_text(*shown.image);
+  // Moderators must still see the picture if its sender deletes the message.
+  if (shown.image) picture_url = "/v1/media/" + to_text(*shown.image) + "/review";
   return {.kind = moderation::content_kind::message,
           .entity = shown.room_id,
           .item = shown.seq,
@@ -233,7 +234,7 @@ decision_result handle(const state& s, const change_message& c, const context& c
   decision<event> d{.events = {message_changed{changed}}, .reply = {reply_value{changed}}};
   moderation::submit(content_of(changed), c.screening, public_message, d.effects);
   store_and_push(s, changed, ctx, d.effects);
-  if (changed.deleted) picture::report_uses(picture::as_list(found->image), {}, d.effects);
+  if (changed.deleted && found->image) picture::withdraw_use(*found->image, d.effects);
   return d;
 }
 
@@ -295,7 +296,9 @@ decision_result handle(const state& s, const report& c, const context& ctx) {
 
 decision_result handle(const state& s, const standing_notice& c, const context&) {
   decision<event> d;
-  if (c.number > reading_position_of(s, c.user).standing.number) d.events.push_back(c);
+  if (c.number <= reading_position_of(s, c.user).standing.number) return d;
+  d.events.push_back(c);
+  push_change_notice({partner_of(s, c.user)}, {.room_id = s.id, .last_seq = s.last_seq}, d.effects);
   return d;
 }
 
@@ -332,6 +335,7 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
 
 view view_of(const state& s, const entity_id& viewer) {
   const auto& position = reading_position_of(s, viewer);
+  const auto& other = viewer == s.subject.buyer ? s.seller_position : s.buyer_position;
   return {.id = s.id,
           .participants = {s.subject.buyer, s.subject.seller},
           .people = {{.id = s.subject.buyer}, {.id = s.subject.seller}},
@@ -344,7 +348,8 @@ view view_of(const state& s, const entity_id& viewer) {
           .archived = position.archived,
           .blocked = is_blocked(s),
           .updated_at = updated_at(s),
-          .version = s.version};
+          .version = s.version,
+          .partner_restricted = other.standing.is_restricted};
 }
 
 result<reply_value> ask(const state& s, const query& q, const context& ctx) {

@@ -288,6 +288,7 @@ struct view {
   bool blocked;        ///< one member has blocked the other, so neither can write
   instant updated_at;  ///< time of the last message, or else of the room's creation
   std::uint64_t version;
+  bool partner_restricted = false;  ///< the other member is suspended or banned, and cannot reply
 };
 /// Body of the live message "chat.read", which says how far a member has read.
 struct read_receipt {
@@ -306,7 +307,7 @@ struct membership_response {
 };
 RESALEHUB_DESCRIBE(context_view, listing_id, order_id)
 RESALEHUB_DESCRIBE(view, id, participants, people, context, last_message, last_seq, read_seq,
-                   unread, muted, archived, blocked, updated_at, version)
+                   unread, muted, archived, blocked, updated_at, version, partner_restricted)
 RESALEHUB_DESCRIBE(read_receipt, room_id, reader_id, seq)
 RESALEHUB_DESCRIBE(change_notice, room_id, last_seq)
 RESALEHUB_DESCRIBE(membership_response, last_seq, last_changed_seq)

@@ -235,7 +235,10 @@ api_resource room_routes() {
            .handler = list_rooms,
            .responses = {json_response_spec<room_page>(200, "One page of the list.")}},
           api::query<room::read>(
-              {.at = {get, "/v1/rooms/{id}"}, .summary = "Returns a chat room."}),
+              {.at = {get, "/v1/rooms/{id}"},
+               .summary = "Returns a chat room.",
+               .description = "With `partner_restricted`, the other member is suspended or banned. "
+                              "Your messages are kept, but they cannot reply."}),
           {.at = {post, "/v1/rooms/{id}/messages"},
            .summary = "Posts a chat message.",
            .description = "Choose a new `client_msg_id` for each message and send it again with a "
@@ -262,7 +265,7 @@ api_resource room_routes() {
            .responses = {json_response_spec<room::message>()},
            .problems = {code::invalid_transition, code::user_blocked, code::content_blocked}},
           {.at = {del, "/v1/rooms/{id}/messages/{message_id}"},
-           .summary = "Deletes the text of one of your chat messages.",
+           .summary = "Deletes the text and the picture of one of your chat messages.",
            .description = "This is possible for 15 minutes, for the last 50 messages of a room.",
            .rate = rate_class::chat,
            .handler = [](request_context& context) { return change_chat_message(context, {}); },

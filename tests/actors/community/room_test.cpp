@@ -154,7 +154,7 @@ TEST_CASE("the view of a room contains the last message and the viewer's unread 
           R"("version":1,"deleted":false,"image":null,"case_id":null},)"
           R"("last_seq":2,"read_seq":1,"unread":1,"muted":false,"archived":false,"blocked":false,)"
           R"("updated_at":"2026-01-01T12:00:00.000Z",)"
-          R"("version":4})");
+          R"("version":4,"partner_restricted":false})");
   CHECK(quiet().view_for(ann).find(R"("last_message":null,"last_seq":0)") != std::string::npos);
 }
 
