@@ -4,7 +4,7 @@ use std::io::{BufReader, Cursor};
 
 use image::codecs::{png::PngDecoder, webp::WebPDecoder};
 use image::{ImageDecoder, ImageFormat, Limits};
-use zune_jpeg::zune_core::{colorspace::ColorSpace, options::DecoderOptions};
+use zune_jpeg::zune_core::{bytestream::ZCursor, colorspace::ColorSpace, options::DecoderOptions};
 use zune_jpeg::JpegDecoder;
 
 use super::{memory, Refusal};
@@ -109,19 +109,19 @@ fn decode_jpeg(file: &[u8], pixels_max: u64) -> Decoded {
         .set_strict_mode(false)
         .set_max_width(usize::MAX)
         .set_max_height(usize::MAX);
-    let mut head = JpegDecoder::new_with_options(file, options);
+    let mut head = JpegDecoder::new_with_options(ZCursor::new(file), options);
     head.decode_headers().or(Err(Refusal::Damaged))?;
     let info = head.info().ok_or(Refusal::Damaged)?;
     let (width, height) = (info.width.into(), info.height.into());
     check_size((width, height), pixels_max)?;
-    let (channels, space) = match (info.components, head.get_input_colorspace()) {
+    let (channels, space) = match (info.components, head.input_colorspace()) {
         (1, _) => (Channels::Grey, ColorSpace::Luma),
         (4, Some(ColorSpace::YCCK)) => (Channels::Ycck, ColorSpace::YCCK),
         (4, Some(ColorSpace::CMYK)) => (Channels::Cmyk, ColorSpace::CMYK),
         _ => (Channels::Rgb, ColorSpace::RGB),
     };
     let mut bytes = vec![0; (width * height) as usize * channels.count()];
-    JpegDecoder::new_with_options(file, options.jpeg_set_out_colorspace(space))
+    JpegDecoder::new_with_options(ZCursor::new(file), options.jpeg_set_out_colorspace(space))
         .decode_into(&mut bytes)
         .or(Err(Refusal::Damaged))?;
     Ok((Pixels { width, height, channels, bytes }, head.icc_profile()))

@@ -2,6 +2,7 @@
 
 import hashlib
 import os
+import re
 import struct
 
 import pytest
@@ -69,6 +70,20 @@ def test_transparency_survives_a_profile_and_scaling(seller, mode, profile):
     shown = served(seller, encode(image, "PNG", icc_profile=profile))
     assert colours_of(shown.getchannel("A")) == [(one,) * 3 for one in (0, 100, 200, 255)]
     assert min(min(one) for one in colours_of(shown)[1:]) > 245
+
+
+@pytest.mark.parametrize("sampling, is_progressive", [((1, 1, 1), False), ((2, 2, 1), True)])
+def test_a_jpeg_may_have_scans_of_single_channels(seller, sampling, is_progressive):
+    """Pillow cannot write such a file, so it is joined from the scans of three grey ones."""
+    scans, start_of_scan = b"", b"\xff\xda\0\x08\1"
+    frame = struct.pack(">HHBHHB", 0xFFC2 if is_progressive else 0xFFC0, 17, 8, 240, 320, 3)
+    planes = quarters((320, 240)).convert("YCbCr").split()
+    for channel, (plane, factor) in enumerate(zip(planes, sampling, strict=True), 1):
+        grey = encode(plane.reduce(max(sampling) // factor), progressive=is_progressive, quality=98)
+        head, rest = re.split(b"(?s)\xff[\xc0\xc2]\0\x0b.{9}", grey, maxsplit=1)
+        frame += bytes([channel, 0x11 * factor, 0])
+        scans += rest[:-2].replace(start_of_scan + b"\1", start_of_scan + bytes([channel]))
+    assert_colours(served(seller, head + frame + scans + b"\xff\xd9"))
 
 
 def test_an_unusable_profile_is_ignored(seller):
