@@ -43,8 +43,8 @@ constexpr bool has_timed_payouts(std::uint32_t format) { return format >= 7; }
 constexpr bool has_order_refunds(std::uint32_t format) { return format >= 7; }
 /// Addresses that refuse mail are remembered, and one-time codes are sent again after a failure.
 constexpr bool has_mail_feedback(std::uint32_t format) { return format >= 7; }
-/// A sign-in through a provider may wait for a code that verifies the address.
-constexpr bool has_foreign_sign_in(std::uint32_t format) { return format >= 7; }
+/// A password change forgets other devices, and is a reason of its own to disable a webhook.
+constexpr bool has_full_password_change(std::uint32_t format) { return format >= 7; }
 
 /// Returns a problem if the cluster's format is older than `needed`.
 inline std::optional<problem> require_format(std::uint32_t cluster_format, std::uint32_t needed) {

@@ -27,6 +27,7 @@ set(parsers
   gateway/api/catalog/imports/text_encoding.cpp
   gateway/api/search_aids/geonames.cpp
   gateway/api/search_aids/towns.cpp
+  gateway/auth/attestation.cpp
   gateway/auth/base64url.cpp
   gateway/auth/digest.cpp
   gateway/auth/webauthn.cpp

@@ -1,9 +1,11 @@
 // Fuzzes the reader of a passkey's response. An input is the client data, a line feed, and the
-// authenticator data after the hash of the party's id, which no fuzzer would guess.
+// authenticator data after the hash of the party's id, which no fuzzer would guess. Each input is
+// also read as an attestation object.
 
 #include <algorithm>
 #include <string>
 
+#include "gateway/auth/attestation.hpp"
 #include "gateway/auth/base64url.hpp"
 #include "gateway/auth/digest.hpp"
 #include "gateway/auth/webauthn.hpp"
@@ -14,6 +16,10 @@ namespace resalehub::fuzz {
 bool fuzz_webauthn(std::string_view input) {
   if (const auto bytes = from_base64url(input))
     check(to_base64url(*bytes) == input, "bytes have only one encoding in base64url");
+  if (const auto attested = webauthn::read_attestation(input))
+    for (const auto& part : {attested->id, attested->x_or_modulus, attested->y_or_exponent})
+      check(attested->authenticator_data.find(part) != std::string::npos,
+            "the credential is a part of the authenticator data");
 
   const auto party = webauthn::relying_party_of("https://shop.example");
   const auto client = input.substr(0, input.find('\n'));

@@ -113,6 +113,7 @@ function Chat({ room }: { room: Room }) {
           (isTyping || isHere) &&
           t.messages[isTyping ? 'typing' : 'here']({ name: partner.display_name ?? '' })}
       </p>
+      {room.partner_restricted && <p className="quiet chat-note">{t.messages.partnerRestricted}</p>}
       {room.blocked ? (
         <p className="quiet chat-note">{t.problems.user_blocked}</p>
       ) : (
