@@ -1,14 +1,24 @@
 #pragma once
-/// The command with which a user entity delays all payouts of its balance. The reply is empty.
+/// The reasons for which other entities delay a seller's money. Values, any thread.
+
+#include <cstdint>
 
 #include "base/described.hpp"
 #include "base/time.hpp"
 
 namespace resalehub::balance {
 
+/// The command with which a user entity delays all payouts of its balance. The reply is empty.
 struct hold {
   instant until;
 };
 RESALEHUB_DESCRIBE(hold, until)
+
+/// The earnings of a seller's first `count` sales become available `hold_ms` later than others.
+struct first_sales_hold {
+  std::uint32_t count = 0;
+  milliseconds hold_ms = {};
+};
+RESALEHUB_DESCRIBE(first_sales_hold, count, hold_ms)
 
 }  // namespace resalehub::balance

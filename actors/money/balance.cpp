@@ -1,6 +1,7 @@
 #include "actors/money/balance.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
@@ -14,6 +15,24 @@ namespace resalehub::balance {
 payout_id next_payout_id(const entity_id& balance, const currency_balance& one) {
   return {balance.slot,
           derive_ulid(to_text(balance), one.currency.text(), std::to_string(one.payouts))};
+}
+
+user_id debtor_of(std::string_view key) {
+  const auto id = id_from_text<balance_id>(key.substr(0, key.find('/')));
+  check(id.has_value(), "the key of a debt starts with the id of a balance");
+  return seller_of(*id);
+}
+
+void leftovers::add(const money& change) {
+  const money sum{in(change.currency) + change.amount, change.currency};
+  std::erase_if(amounts, [&](const money& one) { return one.currency == change.currency; });
+  if (sum.amount != 0) amounts.push_back(sum);
+}
+
+std::int64_t leftovers::in(currency unit) const {
+  for (const auto& one : amounts)
+    if (one.currency == unit) return one.amount;
+  return 0;
 }
 
 // -- apply ----------------------------------------------------------------------------------------
@@ -41,6 +60,7 @@ void apply_event(state& s, const claimed& e) {
   auto& one = find_or_add(s, e.amount.currency);
   ++one.payouts;
   one.advertising = 0;
+  s.leftovers.reset();
   if (has_bug(bug::earning_claimed_twice) && one.payouts == 1) return;
   one.sums.available -= e.amount.amount;
 }
@@ -58,6 +78,18 @@ void apply_event(state& s, const unscheduled&) {
   s.phase = phase::collecting;
   s.next_payout_at.reset();
 }
+void apply_event(state& s, const first_sale_counted& e) {
+  s.first_sales.push_back(e.order);
+  s.first_sales_until = e.until;
+}
+void apply_event(state& s, const leftovers_added& e) {
+  if (!s.leftovers || s.leftovers->account_ref != e.change.account_ref)
+    s.leftovers = leftovers{.account_ref = e.change.account_ref};
+  for (const auto& one : e.change.amounts) s.leftovers->add(one);
+}
+void apply_event(state& s, const written_off& e) {
+  find_or_add(s, e.amount.currency).sums.available += e.amount.amount;
+}
 
 }  // namespace
 
@@ -72,6 +104,20 @@ constexpr auto table = make_state_machine<phase>({
     {phase::payable, action<claimed>, role::system, phase::payable},
     {phase::payable, action<unscheduled>, role::system, phase::collecting},
 });
+
+/// Returns the smallest amount that the schedule pays out.
+std::int64_t minimum_of(const state& s, currency unit) {
+  const auto& minimum = s.destination.minimum;
+  return std::max(s.destination.schedule.amount_min,
+                  minimum && minimum->currency == unit ? minimum->amount : 0);
+}
+
+std::int64_t debt_of(const state& s, currency unit) {
+  for (const auto& one : s.currencies)
+    if (one.currency == unit)
+      return std::max<std::int64_t>(-(one.sums.pending + one.sums.frozen + one.sums.available), 0);
+  return 0;
+}
 
 bool is_payable(const state& s, const currency_balance& one, std::int64_t amount_min) {
   return !s.standing.is_restricted && !s.destination.account_ref.empty() &&
@@ -89,9 +135,9 @@ instant next_payout_time(const payout_schedule& schedule, const context& ctx) {
 /// Completes a decision, so that the timer runs exactly while something can be paid out.
 decision<event> with_schedule(state s, decision<event> d, const context& ctx) {
   for (const auto& e : d.events) balance::apply(s, e);
-  const bool has_payable = std::any_of(
-      s.currencies.begin(), s.currencies.end(),
-      [&](const auto& one) { return is_payable(s, one, s.destination.schedule.amount_min); });
+  const bool has_payable =
+      std::any_of(s.currencies.begin(), s.currencies.end(),
+                  [&](const auto& one) { return is_payable(s, one, minimum_of(s, one.currency)); });
   if (has_payable && s.phase == phase::collecting) {
     const auto at = std::max(next_payout_time(s.destination.schedule, ctx), s.held_until);
     d.events.emplace_back(scheduled{at});
@@ -103,11 +149,12 @@ decision<event> with_schedule(state s, decision<event> d, const context& ctx) {
   return d;
 }
 
-decision<event> add_to_next_payout(state s, const entity_id& source, const booked& e,
-                                   const context& ctx) {
-  const payout_item item{.payout_id = next_payout_id(ctx.self, find_or_add(s, e.currency)),
+/// `source` gets the id of that payout as its reply. The event has the change of `amount`.
+decision<event> add_to_next_payout(state s, const entity_id& source, const event& e,
+                                   const money& amount, const context& ctx) {
+  const payout_item item{.payout_id = next_payout_id(ctx.self, find_or_add(s, amount.currency)),
                          .source_id = source,
-                         .amount = {e.change.available, e.currency},
+                         .amount = amount,
                          .created_at = ctx.now};
   return with_schedule(
       std::move(s),
@@ -119,18 +166,73 @@ decision<event> add_to_next_payout(state s, const entity_id& source, const booke
       ctx);
 }
 
+/// Completes a decision that changes the sums in this currency, so that `debts_index` follows. The
+/// rows are stored and not derived, because balances of older formats have none.
+decision<event> with_debt_row(state s, currency unit, decision<event> d, const context& ctx) {
+  if (!has_timed_payouts(ctx.format)) return d;
+  const bool had_debt = debt_of(s, unit) > 0;
+  for (const auto& e : d.events) balance::apply(s, e);
+  const money debt{debt_of(s, unit), unit};
+  const auto key = to_text(ctx.self) + '/' + unit.text();
+  if (debt.amount > 0)
+    d.effects.emplace_back(
+        store_row{.index = std::string{debts_index}, .key = key, .value = packed(debt)});
+  else if (had_debt)
+    d.effects.emplace_back(erase_row{.index = std::string{debts_index}, .key = key});
+  return d;
+}
+
 result<decision<event>> handle(const state& s, const book& c, const context& ctx) {
   const booked e{.currency = c.currency, .change = c.change};
-  if (c.change.available == 0) return decision<event>{.events = {e}, .reply = empty_reply()};
-  return add_to_next_payout(s, c.order, e, ctx);
+  decision<event> d{.events = {e}, .reply = empty_reply()};
+  if (c.change.available != 0)
+    d = add_to_next_payout(s, c.order, e, {c.change.available, c.currency}, ctx);
+  return with_debt_row(s, c.currency, std::move(d), ctx);
+}
+
+result<decision<event>> handle(const state& s, const write_off& c, const context& ctx) {
+  if (!has_timed_payouts(ctx.format)) return *require_format(ctx.format, data_format);
+  const money debt{debt_of(s, c.amount.currency), c.amount.currency};
+  if (c.amount.amount <= 0)
+    return invalid_field("/amount", code::validation_failed, "must be more than 0");
+  if (c.amount.amount > debt.amount)
+    return problem{code::invalid_transition, "the seller's debt is smaller than this amount"};
+  const auto seller = seller_of(ctx.self);
+  auto d = add_to_next_payout(s, ctx.self, written_off{.seller = seller, .amount = c.amount},
+                              c.amount, ctx);
+  d.reply.content = reply_view{};
+  ledger::post_write_off(d.effects, ctx, seller, c.amount);
+  return with_debt_row(s, debt.currency, std::move(d), ctx);
+}
+
+result<decision<event>> handle(const state& s, const count_sale& c, const context& ctx) {
+  // The rule may have been turned on after the seller's first sales.
+  const bool is_established =
+      s.first_sales.empty() &&
+      std::ranges::any_of(s.currencies, [](const auto& one) { return one.payouts > 0; });
+  decision<event> d;
+  auto until = s.first_sales_until.value_or(ctx.now);
+  if (!is_established && s.first_sales.size() < c.rule.count &&
+      std::ranges::count(s.first_sales, c.order) == 0) {
+    until = std::max(until, ctx.now + c.rule.hold_ms);
+    d.events = {first_sale_counted{.order = c.order, .until = until}};
+  }
+  d.reply.content = reply_value{until};
+  return d;
+}
+
+result<decision<event>> handle(const state& s, const add_leftovers& c, const context&) {
+  const auto& current = s.destination.account_ref;
+  if (!current.empty() && current != c.change.account_ref) return decision<event>{};
+  return decision<event>{.events = {leftovers_added{c.change}}};
 }
 
 result<decision<event>> handle(const state& s, const reopen& c, const context& ctx) {
   const booked e{.currency = c.amount.currency, .change = {.available = c.amount.amount}};
-  auto d = add_to_next_payout(s, ctx.caller, e, ctx);
+  auto d = add_to_next_payout(s, ctx.caller, e, c.amount, ctx);
   ledger::post_payout(d.effects, ctx, ledger::reason::release, ctx.caller, seller_of(ctx.self),
                       c.amount);
-  return d;
+  return with_debt_row(s, c.amount.currency, std::move(d), ctx);
 }
 
 /// All clicks until the next payout are one item, whose row each charge replaces.
@@ -147,7 +249,7 @@ result<decision<event>> handle(state s, const charge_advertising& c, const conte
   d.effects = {store_row{.index = std::string{items_index},
                          .key = to_text(item.payout_id) + "advertising",
                          .value = packed(item)}};
-  return with_schedule(std::move(s), std::move(d), ctx);
+  return with_schedule(s, with_debt_row(s, c.cost.currency, std::move(d), ctx), ctx);
 }
 
 result<decision<event>> handle(const state& s, const set_destination& c, const context& ctx) {
@@ -173,12 +275,14 @@ result<decision<event>> handle(const state& s, const standing_notice& c, const c
   return with_schedule(s, {.events = {c}}, ctx);
 }
 
-result<decision<event>> start_payouts(const state& s, std::int64_t amount_min, const context& ctx) {
+result<decision<event>> start_payouts(const state& s, bool ignores_minimum, const context& ctx) {
   const auto seller = seller_of(ctx.self);
   decision<event> d{.reply = empty_reply()};
   if (ctx.now < s.held_until) return with_new_schedule(s, std::move(d), ctx);
+  auto unsent = s.leftovers;
+  if (unsent && unsent->account_ref != s.destination.account_ref) unsent.reset();
   for (const auto& one : s.currencies) {
-    if (!is_payable(s, one, amount_min)) continue;
+    if (!is_payable(s, one, ignores_minimum ? 0 : minimum_of(s, one.currency))) continue;
     const auto id = next_payout_id(ctx.self, one);
     const money amount{one.sums.available, one.currency};
     d.events.emplace_back(claimed{.payout = id, .amount = amount});
@@ -186,23 +290,27 @@ result<decision<event>> start_payouts(const state& s, std::int64_t amount_min, c
     d.effects.emplace_back(send_to<payout::command>(
         id, payout::create{
                 .details = {.id = id, .seller_id = seller, .amount = amount, .created_at = ctx.now},
-                .account_ref = s.destination.account_ref}));
+                .account_ref = s.destination.account_ref,
+                .retry_ms = s.destination.schedule.interval_ms,
+                .leftovers = std::exchange(unsent, std::nullopt)}));
   }
   return with_schedule(s, std::move(d), ctx);
 }
 
 result<decision<event>> handle(const state& s, const pay_out&, const context& ctx) {
-  return start_payouts(s, s.destination.schedule.amount_min, ctx);
+  return start_payouts(s, false, ctx);
 }
 result<decision<event>> handle(const state& s, const erase_person& c, const context& ctx) {
   if (ctx.now < s.held_until)
     return decision<event>{.effects = {set_timer_at<command>("remainder", s.held_until, c)}};
-  return start_payouts(s, 0, ctx);
+  return start_payouts(s, true, ctx);
 }
 
 }  // namespace
 
-RESALEHUB_SENDERS(sent<book>{sent_by::entity<earning_id>}, sent<reopen>{sent_by::entity<payout_id>},
+RESALEHUB_SENDERS(sent<book, count_sale>{sent_by::entity<earning_id>},
+                  sent<reopen, add_leftovers>{sent_by::entity<payout_id>},
+                  sent<write_off>{sent_by::operator_ | sent_by::entity<approval_id>},
                   sent<charge_advertising>{sent_by::entity<campaign_id>},
                   sent<set_destination>{sent_by::entity<payout_account_id>},
                   sent<hold, standing_notice>{sent_by::person},
@@ -211,12 +319,12 @@ RESALEHUB_SENDERS(sent<book>{sent_by::entity<earning_id>}, sent<reopen>{sent_by:
 
 RESALEHUB_DECIDE_BY_HANDLE()
 
-// -- ask, show, index -----------------------------------------------------------------------------
+// -- ask, show, index, feed -----------------------------------------------------------------------
 
 view view_of(const state& s, const entity_id&) {
   view shown{.balances = {}, .next_payout_at = s.next_payout_at, .version = s.version};
   for (const auto& one : s.currencies) {
-    const money minimum{s.destination.schedule.amount_min, one.currency};
+    const money minimum{minimum_of(s, one.currency), one.currency};
     shown.balances.push_back(
         {.pending = {one.sums.pending, one.currency},
          .frozen = {one.sums.frozen, one.currency},
@@ -236,12 +344,22 @@ void add_index_rows(const state& s, std::vector<index_row>& rows) {
   rows.push_back({.index = std::string{payable_index}, .key = to_text(s.id), .value = {}});
 }
 
+constexpr auto balance_events = make_event_types<event_data>({
+    {"balance.written_off", "The marketplace has written off `amount` of a seller's debt."},
+});
+
+void add_feed_events(const state&, const event& e, feed_writer& feed) {
+  if (const auto* waived = std::get_if<written_off>(&e))
+    feed.add(balance_events["balance.written_off"],
+             {.seller_id = waived->seller, .amount = waived->amount}, {waived->seller});
+}
+
 std::vector<user_id> data_owners(const state&) { return {}; }
 /// An amount below the minimum is paid out by the deletion. The earnings stand for the other sums.
 bool has_open_money(const state& s) {
   return std::ranges::any_of(s.currencies, [&](const currency_balance& one) {
     const bool is_remainder =
-        is_payable(s, one, 0) && !is_payable(s, one, s.destination.schedule.amount_min);
+        is_payable(s, one, 0) && !is_payable(s, one, minimum_of(s, one.currency));
     // Only a sale can pay for advertising on credit, and a person who leaves need not make one.
     const bool owes_only_clicks = one.sums.available < 0 && -one.sums.available <= one.advertising;
     return one.sums.available != 0 && !is_remainder && !owes_only_clicks;
@@ -249,8 +367,10 @@ bool has_open_money(const state& s) {
 }
 
 RESALEHUB_ENTITY_KIND("balance", .transitions = table.describe(),
+                      .event_types = describe_events(balance_events),
                       .personal_data = personal_data_use::exported_view, .timers_move_money = true,
                       .indexes = {{"payable", row_slot::id_text_starts_key},
+                                  {"debts", row_slot::id_text_starts_key},
                                   {"payout_items", row_slot::id_text_starts_key},
                                   {"ledger", row_slot::id_text_starts_key}})
 

@@ -2,7 +2,8 @@
 /// A seller's balance: the sums of their earnings in each currency, less their payouts. Every
 /// change of the available amount is stored as an item of the next payout, whose id is known in
 /// advance. So one event claims all of them, no item can belong to two payouts, and the state does
-/// not grow with the sales. A negative amount stays until later earnings have made up for it.
+/// not grow with the sales. A negative amount stays until later earnings have made up for it,
+/// or until it is written off.
 
 #include <optional>
 #include <string>
@@ -25,12 +26,18 @@ inline user_id seller_of(const entity_id& owned) { return {owned.slot, owned.uni
 /// The index of the balances that can be paid out now. A key is the text of an id.
 inline constexpr std::string_view payable_index = "payable";
 
+/// The index of what sellers owe the marketplace. A key is the text of a balance's id and of a
+/// currency; the value is a positive `money`. Pending and frozen earnings count against a debt.
+inline constexpr std::string_view debts_index = "debts";
+/// Returns the seller whose debt has this key.
+user_id debtor_of(std::string_view key);
+
 /// The index of the items of all payouts. Keys start with the text of the payout's id.
 inline constexpr std::string_view items_index = "payout_items";
 struct payout_item {
   resalehub::payout_id payout_id;
   /// The order whose earning has changed, an earlier payout whose money came back, or the balance
-  /// itself for all advertising since the previous payout.
+  /// itself: negative for all advertising since the previous payout, positive for a write-off.
   entity_id source_id;
   money amount;  ///< negative if an available earning was frozen or reduced
   instant created_at;
@@ -55,8 +62,21 @@ struct destination {
   std::uint64_t account_version = 0;  ///< the report with the highest version counts
   std::string account_ref;            ///< empty unless the payout account is active
   payout_schedule schedule;
+  std::optional<money> minimum = {};  ///< the provider's smallest payout in the account's currency
+  static constexpr std::string_view packed_only_if_set[] = {"minimum"};
 };
-RESALEHUB_DESCRIBE(destination, account_version, account_ref, schedule)
+RESALEHUB_DESCRIBE(destination, account_version, account_ref, schedule, minimum)
+
+/// Money that has reached a connected account but was too little to send to the bank. It belongs to
+/// the seller already, so the ledger does not have it. The next payout takes it along.
+struct leftovers {
+  std::string account_ref = {};
+  std::vector<money> amounts = {};  ///< one for each currency; none is 0
+
+  void add(const money& change);
+  std::int64_t in(currency unit) const;
+};
+RESALEHUB_DESCRIBE(leftovers, account_ref, amounts)
 
 // -- state ----------------------------------------------------------------------------------------
 
@@ -77,10 +97,15 @@ struct state {
   std::uint64_t version = 0;
   instant held_until = {};  ///< no payout starts before this time
   standing_notice standing = {};
+  std::optional<balance::leftovers> leftovers = {};
+  std::vector<order_id> first_sales = {};  ///< at most `first_sales_hold::count`
+  std::optional<instant> first_sales_until = {};
+  static constexpr std::string_view packed_only_if_set[] = {"leftovers", "first_sales",
+                                                            "first_sales_until"};
 };
 RESALEHUB_DESCRIBE(currency_balance, currency, sums, payouts, advertising)
 RESALEHUB_DESCRIBE(state, id, phase, currencies, destination, next_payout_at, version, held_until,
-                   standing)
+                   standing, leftovers, first_sales, first_sales_until)
 
 payout_id next_payout_id(const entity_id& balance, const currency_balance& one);
 
@@ -106,6 +131,21 @@ struct set_destination {  ///< Sent by the payout account.
   balance::destination destination;
 };
 struct pay_out {};  ///< Sent by the timer or an operator.
+/// Sent by an earning, possibly several times. The reply is the time until which it is held.
+struct count_sale {
+  order_id order;
+  first_sales_hold rule;
+};
+struct add_leftovers {  ///< Sent by a payout that has ended.
+  balance::leftovers change;
+};
+/// Sent by an operator or an approval: the marketplace bears this part of the seller's debt.
+struct write_off {
+  money amount;
+};
+RESALEHUB_DESCRIBE(count_sale, order, rule)
+RESALEHUB_DESCRIBE(add_leftovers, change)
+RESALEHUB_DESCRIBE(write_off, amount)
 RESALEHUB_DESCRIBE(book, order, currency, change)
 RESALEHUB_DESCRIBE(reopen, amount)
 RESALEHUB_DESCRIBE(charge_advertising, cost)
@@ -135,14 +175,29 @@ struct scheduled {
   instant at;
 };
 struct unscheduled {};
-using event = std::variant<booked, advertising_charged, claimed, destination_set, scheduled,
-                           unscheduled, held, standing_notice>;
+struct first_sale_counted {
+  order_id order;
+  instant until;
+};
+struct leftovers_added {
+  balance::leftovers change;
+};
+struct written_off {
+  user_id seller;
+  money amount;
+};
+using event =
+    std::variant<booked, advertising_charged, claimed, destination_set, scheduled, unscheduled,
+                 held, standing_notice, first_sale_counted, leftovers_added, written_off>;
 RESALEHUB_DESCRIBE(booked, currency, change)
 RESALEHUB_DESCRIBE(advertising_charged, cost)
 RESALEHUB_DESCRIBE(claimed, payout, amount)
 RESALEHUB_DESCRIBE(destination_set, id, destination)
 RESALEHUB_DESCRIBE(held, until)
 RESALEHUB_DESCRIBE(scheduled, at)
+RESALEHUB_DESCRIBE(first_sale_counted, order, until)
+RESALEHUB_DESCRIBE(leftovers_added, change)
+RESALEHUB_DESCRIBE(written_off, seller, amount)
 
 // -- queries --------------------------------------------------------------------------------------
 
@@ -159,14 +214,20 @@ struct view {
   std::optional<instant> next_payout_at;
   std::uint64_t version;
 };
+struct event_data {
+  user_id seller_id;
+  money amount;
+};
+RESALEHUB_DESCRIBE(event_data, seller_id, amount)
 RESALEHUB_DESCRIBE(currency_view, pending, frozen, available, minimum_payout)
 RESALEHUB_DESCRIBE(view, balances, next_payout_at, version)
 
 RESALEHUB_PROTOCOL(
     balance_id, view,
-    command_list<internal_reply<payout_id, book, reopen>,
-                 internal_reply<std::int64_t, charge_advertising>,
-                 no_reply<set_destination, pay_out, hold, standing_notice, erase_person>>,
+    command_list<
+        internal_reply<payout_id, book, reopen>, internal_reply<std::int64_t, charge_advertising>,
+        internal_reply<instant, count_sale>, client_reply<view, write_off>,
+        no_reply<set_destination, pay_out, hold, standing_notice, erase_person, add_leftovers>>,
     query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::balance

@@ -1,5 +1,7 @@
 #include "actors/money/earning.hpp"
 
+#include <algorithm>
+
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
@@ -9,7 +11,8 @@ namespace resalehub::earning {
 std::string sales_index(const user_id& seller) { return "sales/" + to_text(seller); }
 
 send report_from_order(const context& ctx, const ledger::sale& sold, order_stage stage,
-                       instant placed_at, milliseconds hold) {
+                       instant placed_at, milliseconds hold,
+                       std::optional<balance::first_sales_hold> first_sales) {
   const auto shares = ledger::shares_of(sold);
   return send_to<command>(derive_id(sold.seller, order_id{ctx.self}),
                           report{.order_version = ctx.version + 1,
@@ -18,7 +21,8 @@ send report_from_order(const context& ctx, const ledger::sale& sold, order_stage
                                  .commission = shares.commission,
                                  .stage = stage,
                                  .placed_at = placed_at,
-                                 .hold_ms = hold});
+                                 .hold_ms = hold,
+                                 .first_sales = first_sales});
 }
 
 // -- apply ----------------------------------------------------------------------------------------
@@ -82,10 +86,13 @@ constexpr auto table = make_state_machine<phase>({
     {phase::reversed, action<released>, role::system, phase::available},
 });
 
+constexpr std::string_view first_sales_tag = "first_sales";
+
 event next_booking(const state& s, instant now) {
   if (s.latest.amount.amount == 0) return reversed{};
   if (s.latest.stage == order_stage::contested) return frozen{};
-  if (s.latest.stage == order_stage::received && s.available_at <= now) return released{};
+  if (s.latest.stage == order_stage::received && s.available_at && *s.available_at <= now)
+    return released{};
   return held{};
 }
 
@@ -97,7 +104,7 @@ decision<event> book_after(state s, std::vector<event> events, const context& ct
   const auto before = s;
   const auto next = next_booking(s, ctx.now);
   earning::apply(s, next);
-  if (s.phase == phase::pending && s.latest.stage == order_stage::received)
+  if (s.phase == phase::pending && s.latest.stage == order_stage::received && s.available_at)
     d.effects.emplace_back(set_timer_at<command>("hold", *s.available_at, end_hold{}));
   if (s.phase == before.phase && s.booked == before.booked) return d;
   d.events.push_back(next);
@@ -116,8 +123,15 @@ decision<event> book_after(state s, std::vector<event> events, const context& ct
 result<decision<event>> handle(const state& s, const report& c, const context& ctx) {
   if (c.order_version <= s.latest.order_version) return decision<event>{};
   reported e{.order = order_id{ctx.caller}, .latest = c, .available_at = s.available_at};
-  if (c.stage == order_stage::received && !e.available_at) e.available_at = ctx.now + c.hold_ms;
-  return book_after(s, {e}, ctx);
+  const bool starts_hold = c.stage == order_stage::received && !e.available_at;
+  if (starts_hold && !c.first_sales) e.available_at = ctx.now + c.hold_ms;
+  auto d = book_after(s, {e}, ctx);
+  // A sale without an earning does not count among the first ones.
+  if (starts_hold && c.first_sales && c.amount.amount > 0)
+    d.effects.emplace_back(send_to<balance::command>(
+        balance::derive_id(c.seller), balance::count_sale{.order = e.order, .rule = *c.first_sales},
+        std::string{first_sales_tag}));
+  return d;
 }
 
 result<decision<event>> handle(const state& s, const end_hold&, const context& ctx) {
@@ -125,6 +139,12 @@ result<decision<event>> handle(const state& s, const end_hold&, const context& c
 }
 
 result<decision<event>> handle(const state& s, const receive_answer& c, const context& ctx) {
+  if (instant until; c.tag == first_sales_tag && !s.available_at && unpack(c.value, until)) {
+    const reported timed{.order = s.order,
+                         .latest = s.latest,
+                         .available_at = std::max(until, ctx.now) + s.latest.hold_ms};
+    return book_after(s, {timed}, ctx);
+  }
   booking_confirmed e;
   if (!s.booking || c.tag != std::to_string(*s.booking) || !unpack(c.value, e.payout))
     return decision<event>{};
@@ -153,8 +173,10 @@ view view_of(const state& s, const entity_id&) {
 
 void note_payout(view& shown, const payout::view& holder) {
   shown.payout_id = holder.details.id;
+  const bool has_arrived =
+      holder.status == payout::phase::paid || holder.status == payout::phase::kept;
   if (shown.status == phase::available)
-    shown.status = holder.status == payout::phase::paid ? phase::settled : phase::claimed;
+    shown.status = has_arrived ? phase::settled : phase::claimed;
 }
 
 result<reply_value> ask(const state& s, const query&, const context& ctx) {

@@ -24,9 +24,9 @@ inline earning_id derive_id(const user_id& seller, const order_id& order) {
 std::string sales_index(const user_id& seller);
 
 enum class order_stage {
-  open,       ///< the buyer has not received the items yet
+  open,       ///< the buyer has not received the items yet, or may still return them
   contested,  ///< money may go back: a dispute, return, refund or chargeback is in progress
-  received,
+  received,   ///< if the order's terms say so, the return period has ended as well
 };
 BOOST_DESCRIBE_ENUM(order_stage, open, contested, received)
 
@@ -40,14 +40,16 @@ struct report {  ///< Sent by the order.
   order_stage stage = order_stage::open;
   instant placed_at;
   milliseconds hold_ms = {};  ///< time from the receipt until the earning is available
+  std::optional<balance::first_sales_hold> first_sales = {};
 };
 struct end_hold {};  ///< Sent by a timer.
 RESALEHUB_DESCRIBE_GROUP(report, order_version, seller, amount, commission, stage, placed_at,
-                         hold_ms)
+                         hold_ms, first_sales)
 
 /// Makes the report of the order `ctx.self`, whose decision must have an event.
 send report_from_order(const context& ctx, const ledger::sale& sold, order_stage stage,
-                       instant placed_at, milliseconds hold);
+                       instant placed_at, milliseconds hold,
+                       std::optional<balance::first_sales_hold> first_sales = {});
 
 // -- state ----------------------------------------------------------------------------------------
 

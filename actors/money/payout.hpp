@@ -3,7 +3,8 @@
 /// provider: a transfer to the seller's connected account, then a payout from there. A step gets a
 /// new key only after the provider has refused it or reported its failure, so money never moves
 /// twice. If the payout is cancelled or the bank returns it, the transfer is reversed first, and
-/// only then does the amount go back to the balance.
+/// only then does the amount go back to the balance. Either step waits while the provider lacks the
+/// funds. The second one sends what has arrived, which may have another currency.
 
 #include <optional>
 #include <string>
@@ -11,14 +12,16 @@
 #include <variant>
 #include <vector>
 
+#include "actors/money/balance.hpp"
 #include "actors/ports/payout.hpp"
 
 namespace resalehub::payout {
 
 /// Returns the name of the index that lists a seller's payouts, newest first.
 std::string seller_payouts_index(const user_id& seller);
-/// The index of the payouts that need an operator: failed ones, and those whose transfer the
-/// provider refuses to reverse. The rows of both indexes have no value.
+/// The index of the payouts that need an operator: failed ones, those that have waited too long
+/// for funds, and those whose transfer the provider refuses to reverse. The rows of both indexes
+/// have no value.
 inline constexpr std::string_view stuck_index = "stuck_payouts";
 
 struct details {
@@ -31,7 +34,8 @@ RESALEHUB_DESCRIBE_GROUP(details, id, seller_id, amount, created_at)
 
 // -- state ----------------------------------------------------------------------------------------
 
-BOOST_DEFINE_ENUM_CLASS(phase, absent, pending, processing, paid, failed, cancelled, returned)
+/// `kept`: too little has arrived for the bank, so it stays in the seller's connected account.
+BOOST_DEFINE_ENUM_CLASS(phase, absent, pending, processing, paid, failed, cancelled, returned, kept)
 
 struct state {
   payout::details details;
@@ -45,31 +49,59 @@ struct state {
   std::optional<std::string> failure;
   std::optional<payout_id> carried_to;  ///< claims the amount again; may not exist yet
   std::uint64_t version = 0;
+  milliseconds retry_ms = {};
+  std::optional<balance::leftovers> leftovers = {};  ///< of earlier payouts
+  /// The ledger has the transfer. A transfer of an older format is posted when the bank has paid.
+  bool is_transfer_posted = false;
+  std::optional<payout_port::arrival> arrival = {};
+  std::optional<instant> waits_until = {};        ///< the next step does not start before this time
+  std::optional<instant> lacks_funds_since = {};  ///< for the current step
+  bool is_overdue = false;
+  static constexpr std::string_view packed_only_if_set[] = {
+      "leftovers",   "is_transfer_posted", "arrival",
+      "waits_until", "lacks_funds_since",  "is_overdue"};
 };
 RESALEHUB_DESCRIBE(state, details, phase, account_ref, transfer_ref, payout_ref, failures,
-                   is_reversal_refused, arrival_date, failure, carried_to, version)
+                   is_reversal_refused, arrival_date, failure, carried_to, version, retry_ms,
+                   leftovers, is_transfer_posted, arrival, waits_until, lacks_funds_since,
+                   is_overdue)
 
 // -- commands -------------------------------------------------------------------------------------
 
 struct create {  ///< Sent by the balance.
   payout::details details;
   std::string account_ref;
+  milliseconds retry_ms = {};  ///< the first pause if the provider lacks the funds; 0: the longest
+  std::optional<balance::leftovers> leftovers = {};
 };
+struct resume {};  ///< Sent by a timer.
 // An operator sends these three to a failed payout.
 struct retry {};
 struct mark_paid {};  ///< The operator has paid the seller by hand at the provider.
 struct cancel {};
-RESALEHUB_DESCRIBE(create, details, account_ref)
+RESALEHUB_DESCRIBE(create, details, account_ref, retry_ms, leftovers)
 
 // -- events ---------------------------------------------------------------------------------------
 
 struct created {
   payout::details details;
   std::string account_ref;
+  milliseconds retry_ms = {};
+  std::optional<balance::leftovers> leftovers = {};
 };
 struct transferred {
   std::string transfer_ref;
+  bool is_posted = false;
+  std::optional<payout_port::arrival> arrival = {};
+  std::optional<instant> waits_until = {};
 };
+struct postponed {  ///< The provider lacks the funds for the current step.
+  instant since;
+  instant until;
+  bool is_overdue = false;
+};
+struct resumed {};
+struct kept {};
 struct submitted {
   std::string payout_ref;
   std::optional<instant> arrival_date;
@@ -90,10 +122,12 @@ struct transfer_reversed {};
 struct carried {
   payout_id to;
 };
-using event = std::variant<created, transferred, submitted, paid, failed, retried, cancelled,
-                           returned, reversal_refused, transfer_reversed, carried>;
-RESALEHUB_DESCRIBE(created, details, account_ref)
-RESALEHUB_DESCRIBE(transferred, transfer_ref)
+using event =
+    std::variant<created, transferred, submitted, paid, failed, retried, cancelled, returned,
+                 reversal_refused, transfer_reversed, carried, postponed, resumed, kept>;
+RESALEHUB_DESCRIBE(created, details, account_ref, retry_ms, leftovers)
+RESALEHUB_DESCRIBE(transferred, transfer_ref, is_posted, arrival, waits_until)
+RESALEHUB_DESCRIBE(postponed, since, until, is_overdue)
 RESALEHUB_DESCRIBE(submitted, payout_ref, arrival_date)
 RESALEHUB_DESCRIBE(failed, failure_code)
 RESALEHUB_DESCRIBE(returned, failure_code)
@@ -113,6 +147,8 @@ struct view {
   std::optional<payout_id> carried_to;
   std::uint64_t version;
   std::vector<std::string> allowed_actions;
+  std::optional<money> sent = {};  ///< to the bank, after conversion
+  std::optional<instant> waits_until = {};
 };
 /// Data of the public events, and body of the live message "payout.updated".
 struct event_data {
@@ -123,12 +159,12 @@ struct event_data {
   std::optional<std::string> failure;
 };
 RESALEHUB_DESCRIBE_GROUP(view, details, currency, status, arrival_date, failure, carried_to,
-                         version, allowed_actions)
+                         version, allowed_actions, sent, waits_until)
 RESALEHUB_DESCRIBE(event_data, payout_id, seller_id, status, amount, failure)
 
 RESALEHUB_PROTOCOL(payout_id, view,
                    command_list<client_reply<view, retry, mark_paid, cancel>,
-                                no_reply<create, psp::refresh, receive_answer>>,
+                                no_reply<create, psp::refresh, receive_answer, resume>>,
                    query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::payout

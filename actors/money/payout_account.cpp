@@ -18,7 +18,7 @@ void apply_event(state& s, const link_requested& e) {
   s.seller = e.seller;
   s.schedule = e.schedule;
   s.waiting.push_back(e.request);
-  if (s.phase == phase::absent) s.phase = phase::pending;
+  if (s.phase == phase::absent || s.phase == phase::closed) s.phase = phase::pending;
 }
 void apply_event(state& s, const link_answered&) {
   s.waiting.clear();
@@ -30,6 +30,14 @@ void apply_event(state& s, const requirements_changed& e) { s.requirements = e.r
 void apply_event(state& s, const activated&) { s.phase = phase::active; }
 void apply_event(state& s, const restricted&) { s.phase = phase::restricted; }
 void apply_event(state& s, const rejected&) { s.phase = phase::rejected; }
+void apply_event(state& s, const closed&) {
+  s.phase = phase::closed;
+  s.account_ref.clear();
+  s.requirements.clear();
+  s.minimum.reset();
+  ++s.reads;
+}
+void apply_event(state& s, const minimum_changed& e) { s.minimum = e.minimum; }
 void apply_event(state& s, const bank_added& e) { s.banks.push_back(e.bank); }
 void apply_event(state& s, const standing_notice& e) { s.standing = e; }
 
@@ -52,6 +60,13 @@ constexpr auto table = make_state_machine<phase>({
     {phase::restricted, action<onboard>, role::seller, phase::restricted},
     {phase::restricted, action<activated>, role::system, phase::active},
     {phase::restricted, action<rejected>, role::system, phase::rejected},
+    {phase::rejected, action<activated>, role::system, phase::active},
+    {phase::rejected, action<restricted>, role::system, phase::restricted},
+    // A rejected seller gets no new account by closing the old one.
+    {phase::pending, action<closed>, role::system, phase::closed},
+    {phase::active, action<closed>, role::system, phase::closed},
+    {phase::restricted, action<closed>, role::system, phase::closed},
+    {phase::closed, action<onboard>, role::seller, phase::pending},
 });
 
 constexpr std::size_t waiting_requests_max = 16;
@@ -86,7 +101,26 @@ send report_to_balance(const state& s) {
       balance::derive_id(s.seller),
       balance::set_destination{{.account_version = s.version,
                                 .account_ref = s.phase == phase::active ? s.account_ref : "",
-                                .schedule = s.schedule}});
+                                .schedule = s.schedule,
+                                .minimum = s.minimum}});
+}
+
+void announce_phase(const state& s, decision<event>& d) {
+  d.effects.emplace_back(push{.channel = user_channel(s.seller),
+                              .type = "payout_account.updated",
+                              .body = to_json(view_of(s, s.seller))});
+  d.effects.emplace_back(report_to_balance(s));
+}
+
+/// Lets the provider's webhooks find the entity, and takes the provider's minimum over.
+void record_details(state& s, decision<event>& d, const payout_port::account_report& report,
+                    const context& ctx) {
+  if (!has_timed_payouts(ctx.format)) return;
+  d.effects.emplace_back(
+      store_row{.index = provider_index(s.account_ref), .key = to_text(ctx.self), .value = {}});
+  if (!report.limit || s.minimum == report.limit->minimum) return;
+  record(s, d, minimum_changed{report.limit->minimum});
+  if (s.phase == phase::active) d.effects.emplace_back(report_to_balance(s));
 }
 
 void record_report(state& s, decision<event>& d, const payout_port::account_report& report) {
@@ -99,10 +133,7 @@ void record_report(state& s, decision<event>& d, const payout_port::account_repo
     record(s, d, requirements_changed{report.requirements, changes_phase});
   if (!changes_phase) return;
   record(s, d, verdict);
-  d.effects.emplace_back(push{.channel = user_channel(s.seller),
-                              .type = "payout_account.updated",
-                              .body = to_json(view_of(s, s.seller))});
-  d.effects.emplace_back(report_to_balance(s));
+  announce_phase(s, d);
 }
 
 /// Records the report, unless it has a new bank account, which is checked for bans first.
@@ -139,11 +170,13 @@ decision<event> handle_answer_of_bank(state s, const receive_answer& c, const co
   return d;
 }
 
-void answer_waiting_requests(state& s, decision<event>& d, const payout_port::outcome& outcome) {
+void answer_waiting_requests(state& s, decision<event>& d, const payout_port::outcome& outcome,
+                             const context& ctx) {
   const auto waiting = s.waiting;
-  record(s, d, link_answered{});
+  const auto* link = std::get_if<payout_port::onboarding_link>(&outcome);
+  record(s, d, link_answered{.is_announced = link != nullptr && has_timed_payouts(ctx.format)});
   deferred_reply reply{.request = {}, .by = s.seller};
-  if (const auto* link = std::get_if<payout_port::onboarding_link>(&outcome)) {
+  if (link != nullptr) {
     auto shown = view_of(s, s.seller);
     shown.onboarding = *link;
     reply.content = reply_value{shown};
@@ -156,6 +189,19 @@ void answer_waiting_requests(state& s, decision<event>& d, const payout_port::ou
     reply.request = request;
     d.deferred_replies.push_back(reply);
   }
+}
+
+void record_closure(state& s, decision<event>& d, const context& ctx) {
+  if (!table.next(s.phase, closed{}, role::system)) return;
+  if (!has_timed_payouts(ctx.format)) return record_report(s, d, {.account_ref = s.account_ref});
+  // The answer to their call would no longer be recognised.
+  if (!s.waiting.empty())
+    answer_waiting_requests(
+        s, d, payout_port::refused{std::string{payout_port::closed_account_code}}, ctx);
+  d.effects.emplace_back(
+      erase_row{.index = provider_index(s.account_ref), .key = to_text(ctx.self)});
+  record(s, d, closed{});
+  announce_phase(s, d);
 }
 
 result<decision<event>> handle(state s, const onboard& c, const context& ctx) {
@@ -171,8 +217,9 @@ result<decision<event>> handle(state s, const onboard& c, const context& ctx) {
   if (has_new_schedule) d.effects.emplace_back(report_to_balance(s));
   if (s.waiting.size() > 1) return d;
   if (s.account_ref.empty()) {
-    d.effects.emplace_back(payout_port::make_call(
-        ctx.self, onboarding_step(s), payout_port::create_account{derive_id(seller), c.country}));
+    d.effects.emplace_back(
+        payout_port::make_call(ctx.self, onboarding_step(s),
+                               payout_port::create_account{derive_id(seller), c.country, c.email}));
   } else {
     request_link(s, d, ctx);
     request_read(s, d, ctx);
@@ -185,6 +232,11 @@ result<decision<event>> handle(state s, const psp::refresh&, const context& ctx)
   decision<event> d;
   request_read(s, d, ctx);
   return d;
+}
+
+result<decision<event>> handle(const state& s, const read_again&, const context& ctx) {
+  if (ctx.caller != s.seller) return entity_not_found();
+  return handle(s, psp::refresh{}, ctx);
 }
 
 result<decision<event>> handle(const state& s, const standing_notice& c, const context& ctx) {
@@ -201,15 +253,21 @@ result<decision<event>> handle(state s, const receive_answer& c, const context& 
   decision<event> d;
   const auto outcome = payout_port::outcome_of(c);
   const auto* report = std::get_if<payout_port::account_report>(&outcome);
-  if (c.tag == read_step(s) && report != nullptr) check_report(s, d, *report, ctx);
+  if (c.tag == read_step(s) && report != nullptr && report->is_closed) {
+    record_closure(s, d, ctx);
+  } else if (c.tag == read_step(s) && report != nullptr) {
+    record_details(s, d, *report, ctx);
+    check_report(s, d, *report, ctx);
+  }
   if (c.tag != onboarding_step(s) || s.waiting.empty()) return d;
   if (report != nullptr) {
     record(s, d, connected{report->account_ref});
+    record_details(s, d, *report, ctx);
     record_report(s, d, *report);
     request_link(s, d, ctx);
     return d;
   }
-  answer_waiting_requests(s, d, outcome);
+  answer_waiting_requests(s, d, outcome, ctx);
   if (!s.account_ref.empty())
     d.effects.emplace_back(
         set_timer_at<command>("refresh", ctx.now + onboarding_time, psp::refresh{}));
@@ -218,7 +276,7 @@ result<decision<event>> handle(state s, const receive_answer& c, const context& 
 
 }  // namespace
 
-RESALEHUB_SENDERS(sent<onboard, standing_notice>{sent_by::person},
+RESALEHUB_SENDERS(sent<onboard, read_again, standing_notice>{sent_by::person},
                   sent<psp::refresh>{
                       sent_by::self |
                       sent_by::entity<provider_event_id, sandbox_bank::bank_id, payout_id>},
@@ -232,7 +290,8 @@ view view_of(const state& s, const entity_id&) {
   return {.status = s.phase,
           .requirements = s.requirements,
           .version = s.version,
-          .allowed_actions = table.allowed_actions(s.phase, role::seller)};
+          .allowed_actions = table.allowed_actions(s.phase, role::seller),
+          .needs_country = s.account_ref.empty()};
 }
 
 result<reply_value> ask(const state& s, const query&, const context& ctx) {
@@ -241,22 +300,30 @@ result<reply_value> ask(const state& s, const query&, const context& ctx) {
 }
 
 constexpr auto account_events = make_event_types<event_data>(
-    {{"payout_account.updated", "The provider changed the status or the requirements."}},
+    {{"payout_account.updated", "The provider changed the status or the requirements."},
+     {"payout_account.link_created",
+      "The seller got a link to enter or change their bank details."}},
     R"({"status": "active", "requirements": []})");
 
 void add_feed_events(const state& s, const event& e, feed_writer& feed) {
+  const auto add = [&](event_name<event_data> type) {
+    feed.add(type, {.seller_id = s.seller, .status = s.phase, .requirements = s.requirements},
+             {s.seller});
+  };
   const auto* changed = std::get_if<requirements_changed>(&e);
   if ((changed != nullptr && !changed->changes_phase) || std::holds_alternative<activated>(e) ||
-      std::holds_alternative<restricted>(e) || std::holds_alternative<rejected>(e))
-    feed.add(account_events["payout_account.updated"],
-             {.seller_id = s.seller, .status = s.phase, .requirements = s.requirements},
-             {s.seller});
+      std::holds_alternative<restricted>(e) || std::holds_alternative<rejected>(e) ||
+      std::holds_alternative<closed>(e))
+    add(account_events["payout_account.updated"]);
+  if (const auto* link = std::get_if<link_answered>(&e); link != nullptr && link->is_announced)
+    add(account_events["payout_account.link_created"]);
 }
 
 std::vector<user_id> data_owners(const state&) { return {}; }
 
 RESALEHUB_ENTITY_KIND("payout_account", .transitions = table.describe(),
                       .event_types = describe_events(account_events),
-                      .personal_data = personal_data_use::exported_view)
+                      .personal_data = personal_data_use::exported_view,
+                      .indexes = {{"provider_accounts", row_slot::id_text_starts_key}})
 
 }  // namespace resalehub::payout_account

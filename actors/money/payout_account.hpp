@@ -17,12 +17,18 @@ namespace resalehub::payout_account {
 
 inline payout_account_id derive_id(const user_id& seller) { return {seller.slot, seller.unique}; }
 
+/// Returns the name of the index whose only row has the id of this account as its key, as text.
+inline std::string provider_index(std::string_view account_ref) {
+  return "provider_accounts/" + std::string{account_ref};
+}
+
 /// The only requirement of an account whose bank account has refused the seller.
 inline constexpr std::string_view other_bank_requirement = "other_bank_account";
 
 // -- state ----------------------------------------------------------------------------------------
 
-BOOST_DEFINE_ENUM_CLASS(phase, absent, pending, active, restricted, rejected)
+/// `closed`: the connected account is gone, and the next onboarding creates another one.
+BOOST_DEFINE_ENUM_CLASS(phase, absent, pending, active, restricted, rejected, closed)
 
 struct state {
   user_id seller;
@@ -37,9 +43,11 @@ struct state {
   /// All bank accounts that have passed the check, also those that are no longer in use.
   std::vector<bank_account::bank_account_id> banks = {};
   standing_notice standing = {};
+  std::optional<money> minimum = {};  ///< the provider's smallest payout
+  static constexpr std::string_view packed_only_if_set[] = {"minimum"};
 };
 RESALEHUB_DESCRIBE(state, seller, phase, schedule, account_ref, requirements, waiting, onboardings,
-                   reads, version, banks, standing)
+                   reads, version, banks, standing, minimum)
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -48,8 +56,10 @@ RESALEHUB_DESCRIBE(state, seller, phase, schedule, account_ref, requirements, wa
 struct onboard {
   std::string country;
   balance::payout_schedule schedule;
+  std::string email = {};  ///< only passed on to the provider
 };
-RESALEHUB_DESCRIBE(onboard, country, schedule)
+struct read_again {};  ///< Sent by the seller. The reply does not wait for the provider.
+RESALEHUB_DESCRIBE(onboard, country, schedule, email)
 
 // -- events ---------------------------------------------------------------------------------------
 
@@ -58,7 +68,9 @@ struct link_requested {
   request_id request;
   balance::payout_schedule schedule;
 };
-struct link_answered {};
+struct link_answered {
+  bool is_announced = false;  ///< the seller has got a link, and the feed says so
+};
 struct connected {
   std::string account_ref;
 };
@@ -70,13 +82,19 @@ struct requirements_changed {
 struct activated {};
 struct restricted {};
 struct rejected {};
+struct closed {};
+struct minimum_changed {
+  std::optional<money> minimum;
+};
 struct bank_added {
   bank_account::bank_account_id bank;
 };
-using event =
-    std::variant<link_requested, link_answered, connected, read_requested, requirements_changed,
-                 activated, restricted, rejected, bank_added, standing_notice>;
+using event = std::variant<link_requested, link_answered, connected, read_requested,
+                           requirements_changed, activated, restricted, rejected, bank_added,
+                           standing_notice, closed, minimum_changed>;
 RESALEHUB_DESCRIBE(link_requested, seller, request, schedule)
+RESALEHUB_DESCRIBE(link_answered, is_announced)
+RESALEHUB_DESCRIBE(minimum_changed, minimum)
 RESALEHUB_DESCRIBE(connected, account_ref)
 RESALEHUB_DESCRIBE(requirements_changed, requirements, changes_phase)
 RESALEHUB_DESCRIBE(bank_added, bank)
@@ -91,17 +109,18 @@ struct view {
   std::optional<payout_port::onboarding_link> onboarding = {};  ///< never stored in the state
   std::uint64_t version;
   std::vector<std::string> allowed_actions;
+  bool needs_country = false;  ///< the next onboarding creates the connected account
 };
 struct event_data {
   user_id seller_id;
   phase status;
   std::vector<std::string> requirements;
 };
-RESALEHUB_DESCRIBE(view, status, requirements, onboarding, version, allowed_actions)
+RESALEHUB_DESCRIBE(view, status, requirements, onboarding, version, allowed_actions, needs_country)
 RESALEHUB_DESCRIBE(event_data, seller_id, status, requirements)
 
 RESALEHUB_PROTOCOL(payout_account_id, view,
-                   command_list<client_reply<view, onboard>,
+                   command_list<client_reply<view, onboard, read_again>,
                                 no_reply<psp::refresh, receive_answer, standing_notice>>,
                    query_list<client_reply<view, read>>)
 

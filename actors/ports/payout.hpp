@@ -31,9 +31,11 @@ inline constexpr std::string_view name = "payout";
 /// Creates a connected account that pays out only on request. The outcome is `account_report`.
 struct create_account {
   payout_account_id id;
-  std::string country;  ///< ISO 3166 code; empty: the provider's default
+  std::string country;     ///< ISO 3166 code; empty: the provider's default
+  std::string email = {};  ///< the seller's; empty if they have none
 };
-/// Creates a short-lived link to the provider's onboarding form. The outcome is `onboarding_link`.
+/// Creates a short-lived link to the provider's onboarding form or, if the provider has all that it
+/// needs, to the page on which the seller changes the details. The outcome is `onboarding_link`.
 struct create_link {
   std::string account_ref;
 };
@@ -63,7 +65,7 @@ struct read_payout {  ///< The outcome is `payout_report`.
 };
 using request = std::variant<create_account, create_link, read_account, create_transfer,
                              reverse_transfer, create_payout, read_payout>;
-RESALEHUB_DESCRIBE(create_account, id, country)
+RESALEHUB_DESCRIBE(create_account, id, country, email)
 RESALEHUB_DESCRIBE(create_link, account_ref)
 RESALEHUB_DESCRIBE(read_account, account_ref)
 RESALEHUB_DESCRIBE(create_transfer, account_ref, id, amount)
@@ -73,20 +75,37 @@ RESALEHUB_DESCRIBE(read_payout, account_ref, payout_ref)
 
 // -- outcomes -------------------------------------------------------------------------------------
 
+/// The amounts that the provider sends to a bank in one currency.
+struct payout_limit {
+  money minimum;
+  std::int64_t step = 1;  ///< in minor units; a payout is a multiple of it
+
+  /// Returns the part of `amount` that can be sent, which may be 0.
+  std::int64_t payable_part(std::int64_t amount) const;
+};
 struct account_report {
   std::string account_ref;
   bool is_enabled = false;                     ///< it can receive transfers and make payouts
-  bool is_rejected = false;                    ///< the provider has closed it permanently
+  bool is_rejected = false;                    ///< by the provider or the operator; can be undone
   std::vector<std::string> requirements = {};  ///< details that the provider still needs
   /// A keyed hash for each of its bank accounts. Equal bank details give equal hashes.
   std::vector<std::string> bank_hashes = {};
+  bool is_closed = false;                  ///< the marketplace has no access to it any more
+  std::optional<payout_limit> limit = {};  ///< for the account's own currency
 };
 struct onboarding_link {
   std::string url;
   instant expires_at;
 };
+/// What a transfer has added to the connected account, after any conversion.
+struct arrival {
+  money amount;
+  instant available_at;
+  std::optional<payout_limit> limit = {};  ///< for the currency of `amount`
+};
 struct transfer_report {
   std::string transfer_ref;
+  std::optional<payout_port::arrival> arrival = {};  ///< empty: unchanged, and available at once
 };
 /// `paid` becomes `failed` if the bank returns the money. `failed` is final, and the money is in
 /// the connected account again.
@@ -100,11 +119,19 @@ struct payout_report {
 struct refused {
   std::string failure_code;
 };
+/// The failure code for money that is not available yet. A call with a new key may succeed later.
+inline constexpr std::string_view lacks_funds_code = "balance_insufficient";
+/// The failure code for a call about an account that `is_closed`.
+inline constexpr std::string_view closed_account_code = "payout_account_closed";
+
 using outcome =
     std::variant<account_report, onboarding_link, transfer_report, payout_report, refused>;
-RESALEHUB_DESCRIBE(account_report, account_ref, is_enabled, is_rejected, requirements, bank_hashes)
+RESALEHUB_DESCRIBE(payout_limit, minimum, step)
+RESALEHUB_DESCRIBE(account_report, account_ref, is_enabled, is_rejected, requirements, bank_hashes,
+                   is_closed, limit)
 RESALEHUB_DESCRIBE(onboarding_link, url, expires_at)
-RESALEHUB_DESCRIBE(transfer_report, transfer_ref)
+RESALEHUB_DESCRIBE(arrival, amount, available_at, limit)
+RESALEHUB_DESCRIBE(transfer_report, transfer_ref, arrival)
 RESALEHUB_DESCRIBE(payout_report, payout_ref, status, arrival_date, failure_code)
 RESALEHUB_DESCRIBE(refused, failure_code)
 

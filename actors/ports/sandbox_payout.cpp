@@ -4,6 +4,7 @@
 
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/ports/sandbox_statement.hpp"
 
 namespace resalehub::sandbox_bank {
 
@@ -34,8 +35,25 @@ constexpr auto table = make_state_machine<phase>({
 
 bool is_enabled(behaviour chosen) {
   return chosen != behaviour::returns && chosen != behaviour::restricted &&
-         chosen != behaviour::rejected;
+         chosen != behaviour::rejected && chosen != behaviour::closed;
 }
+
+/// Stripe's limit for forints, which have two decimals but are paid out in whole units.
+payout_port::payout_limit forint_limit() {
+  return {.minimum = {36'000, *currency::from_text("HUF")}, .step = 100};
+}
+
+/// Each minor unit of another currency buys 391.37 minor units of the forint.
+payout_port::arrival arrival_abroad(const money& amount, instant now) {
+  const auto limit = forint_limit();
+  const auto converted = amount.amount * 391 + amount.amount * 37 / 100;
+  return {.amount = {amount.currency == limit.minimum.currency ? amount.amount : converted,
+                     limit.minimum.currency},
+          .available_at = now + abroad_delay,
+          .limit = limit};
+}
+
+payout_port::refused closed_refusal() { return {std::string{payout_port::closed_account_code}}; }
 
 bool is_owner(const state& s, const context& ctx) {
   return s.phase == phase::open && ctx.caller == user_id{ctx.self.slot, ctx.self.unique};
@@ -55,8 +73,9 @@ decision<event> answer_with(const payout_port::outcome& outcome, std::vector<eve
 }
 
 payout_port::outcome report_of(const movement& one) {
-  if (one.kind == movement_kind::refusal) return payout_port::refused{"transfers_not_allowed"};
-  if (one.kind != movement_kind::payout) return payout_port::transfer_report{one.key};
+  if (one.kind == movement_kind::refusal)
+    return payout_port::refused{one.failure_code.value_or("transfers_not_allowed")};
+  if (one.kind != movement_kind::payout) return payout_port::transfer_report{one.key, one.arrival};
   return payout_port::payout_report{
       .payout_ref = one.key,
       .status = one.status,
@@ -70,25 +89,26 @@ struct call_handler {
   const context& ctx;
 
   decision<event> operator()(const payout_port::create_account&) const {
-    auto d = (*this)(payout_port::read_account{});
-    if (s.phase == phase::absent) d.events = {chosen{s.behaviour}};
-    return d;
+    if (s.phase == phase::open && s.behaviour != behaviour::closed)
+      return answer_with(report_in(s.behaviour));
+    return answer_with(report_in(behaviour::restricted), {chosen{behaviour::restricted}});
   }
   decision<event> operator()(const payout_port::create_link&) const {
+    if (s.behaviour == behaviour::closed) return answer_with(closed_refusal());
     return answer_with(
         payout_port::onboarding_link{.url = "/sell/payouts?onboarding=sandbox",
                                      .expires_at = ctx.now + std::chrono::minutes{5}});
   }
   decision<event> operator()(const payout_port::read_account&) const {
-    payout_port::account_report report{.account_ref = to_text(ctx.self),
-                                       .is_enabled = is_enabled(s.behaviour),
-                                       .is_rejected = s.behaviour == behaviour::rejected};
-    if (!report.is_enabled && !report.is_rejected) report.requirements = {"external_account"};
-    return answer_with(report);
+    return answer_with(report_in(s.behaviour));
   }
   decision<event> operator()(const payout_port::create_transfer& c) const {
-    return add(
-        {.key = key, .kind = movement_kind::transfer, .payout_id = c.id, .amount = c.amount});
+    movement made{.key = key,
+                  .kind = movement_kind::transfer,
+                  .payout_id = c.id,
+                  .amount = c.amount};
+    if (s.behaviour == behaviour::abroad) made.arrival = arrival_abroad(c.amount, ctx.now);
+    return add(std::move(made));
   }
   decision<event> operator()(const payout_port::create_payout& c) const {
     return add({.key = key,
@@ -101,7 +121,9 @@ struct call_handler {
     auto found = find(c.transfer_ref);
     if (!found) return answer_with(payout_port::refused{"resource_missing"});
     found->kind = movement_kind::reversed_transfer;
-    return answer_with(report_of(*found), {moved{*found}});
+    auto d = answer_with(report_of(*found), {moved{*found}});
+    add_statement_line(d, *found);
+    return d;
   }
   decision<event> operator()(const payout_port::read_payout& c) const {
     const auto found = find(c.payout_ref);
@@ -114,14 +136,59 @@ struct call_handler {
     return std::nullopt;
   }
 
+  payout_port::account_report report_in(behaviour current) const {
+    payout_port::account_report report{.account_ref = to_text(ctx.self),
+                                       .is_enabled = is_enabled(current),
+                                       .is_rejected = current == behaviour::rejected,
+                                       .is_closed = current == behaviour::closed};
+    if (!report.is_enabled && !report.is_rejected && !report.is_closed)
+      report.requirements = {"external_account"};
+    if (current == behaviour::abroad) report.limit = forint_limit();
+    return report;
+  }
+
+  /// Returns the reason for which an enabled account cannot make this movement now, if any.
+  std::optional<std::string> obstacle_to(const movement& made) const {
+    const std::string lacks_funds{payout_port::lacks_funds_code};
+    if (s.behaviour == behaviour::lacks_funds) return lacks_funds;
+    if (made.kind != movement_kind::payout) return std::nullopt;
+    for (const auto& one : s.movements) {
+      if (one.payout_id != made.payout_id || !one.arrival) continue;
+      const auto [amount, unit] = made.amount;
+      if (ctx.now < one.arrival->available_at || unit != one.arrival->amount.currency)
+        return lacks_funds;
+      if (forint_limit().payable_part(amount) != amount) return "amount_too_small";
+    }
+    return std::nullopt;
+  }
+
+  /// `transfer` has just been made or reversed.
+  void add_statement_line(decision<event>& d, const movement& transfer) const {
+    if (!has_provider_books(ctx.format)) return;
+    const bool is_reversed = transfer.kind == movement_kind::reversed_transfer;
+    const auto [amount, unit] = transfer.amount;
+    d.effects.emplace_back(sandbox_statement::store_line(
+        ctx.self, {.reference = is_reversed ? transfer.key + "/reversal" : transfer.key,
+                   .kind = psp::line_kind::trade,
+                   .source = transfer.payout_id,
+                   .amount = {is_reversed ? amount : -amount, unit},
+                   .fee = transfer.arrival && !is_reversed ? abroad_fee : 0,
+                   .at = ctx.now}));
+  }
+
   decision<event> add(movement made) const {
     if (const auto known = find(key)) return answer_with(report_of(*known));
-    if (!is_enabled(s.behaviour) || s.behaviour == behaviour::refuses) {
+    const bool is_refused = !is_enabled(s.behaviour) || s.behaviour == behaviour::refuses;
+    if (s.behaviour == behaviour::closed) made.failure_code = closed_refusal().failure_code;
+    if (!is_refused) made.failure_code = obstacle_to(made);
+    if (is_refused || made.failure_code) {
       made.kind = movement_kind::refusal;
       made.status = bank_status::failed;
+      made.arrival.reset();
     }
     auto d = answer_with(report_of(made), {moved{made}});
     if (made.kind == movement_kind::payout) d.effects = {webhook_about(made.payout_id)};
+    if (made.kind == movement_kind::transfer) add_statement_line(d, made);
     if (s.behaviour == behaviour::times_out) d.reply = empty_reply();
     return d;
   }
@@ -133,6 +200,8 @@ result<decision<event>> handle(const state& s, const call& c, const context& ctx
 
 result<decision<event>> handle(const state& s, const choose& c, const context& ctx) {
   if (!is_owner(s, ctx)) return entity_not_found();
+  if (c.behaviour > behaviour::rejected && !has_timed_payouts(ctx.format))
+    return *require_format(ctx.format, data_format);
   decision<event> d{.events = {chosen{c.behaviour}},
                     .effects = {webhook_about(payout_account_id{ctx.self.slot, ctx.self.unique})}};
   bool is_to_return = c.behaviour == behaviour::returns;
@@ -186,6 +255,7 @@ result<reply_value> ask(const state& s, const query&, const context& ctx) {
 }
 
 RESALEHUB_ENTITY_KIND("sandbox_bank", .transitions = table.describe(),
-                      .personal_data = personal_data_use::none)
+                      .personal_data = personal_data_use::none,
+                      .indexes = {{"sandbox_statement", row_slot::id_text_starts_key}})
 
 }  // namespace resalehub::sandbox_bank

@@ -32,9 +32,17 @@ enum class behaviour {
   returns,     ///< the bank returns the latest payout, and the account is restricted
   restricted,  ///< the provider wants further details; the behaviour of a new account
   rejected,
+  lacks_funds,  ///< the money for transfers and payouts is not available yet
+  /// Like `pays`, but the account has forints: a transfer is converted, costs the marketplace a
+  /// fee, and is available after `abroad_delay`.
+  abroad,
+  closed,  ///< until the next onboarding
 };
 BOOST_DESCRIBE_ENUM(behaviour, pays, delays, times_out, refuses, fails, returns, restricted,
-                    rejected)
+                    rejected, lacks_funds, abroad, closed)
+
+inline constexpr milliseconds abroad_delay{2000};
+inline constexpr std::int64_t abroad_fee = 25;  ///< in minor units of the transfer
 
 // -- state ----------------------------------------------------------------------------------------
 
@@ -48,6 +56,9 @@ struct movement {
   resalehub::payout_id payout_id;
   money amount;
   payout_port::bank_status status = payout_port::bank_status::paid;
+  std::optional<payout_port::arrival> arrival = {};  ///< of a transfer abroad
+  std::optional<std::string> failure_code = {};      ///< of a refusal, unless it is the usual one
+  static constexpr std::string_view packed_only_if_set[] = {"arrival", "failure_code"};
 };
 struct state {
   sandbox_bank::phase phase = phase::absent;
@@ -55,7 +66,7 @@ struct state {
   std::vector<movement> movements;
   std::uint64_t version = 0;
 };
-RESALEHUB_DESCRIBE(movement, key, kind, payout_id, amount, status)
+RESALEHUB_DESCRIBE(movement, key, kind, payout_id, amount, status, arrival, failure_code)
 RESALEHUB_DESCRIBE(state, phase, behaviour, movements, version)
 
 // -- commands -------------------------------------------------------------------------------------

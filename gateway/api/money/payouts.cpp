@@ -1,6 +1,9 @@
+#include <algorithm>
 #include <map>
 
+#include "actors/accounts/user.hpp"
 #include "actors/entity/row_key.hpp"
+#include "actors/market/active_settings.hpp"
 #include "actors/money/earning.hpp"
 #include "actors/money/payout.hpp"
 #include "actors/money/payout_account.hpp"
@@ -65,7 +68,82 @@ handler_result start_onboarding(request_context& context, const onboarding_body&
                                   .schedule = {.interval_ms = *options.set->payouts_interval_ms,
                                                .amount_min = *options.set->payouts_amount_min}};
   if (const auto& country = body.country) command.country = country->value;
+  const auto& allowed = *options.set->payouts_countries;
+  if (body.country && !allowed.empty() && std::ranges::count(allowed, command.country) == 0)
+    co_return invalid_field("/country", code::validation_failed,
+                            "is not a country in which this market pays sellers");
+  CO_TRY(seller, co_await context.call(context.user(), user::read{}));
+  if (options.needs_verified_sellers && !seller.verification.email_verified)
+    co_return problem{code::not_verified, "Verify your e-mail address before you set up payouts."};
+  command.email = seller.profile.email.value;
   co_return co_await context.relay(payout_account::derive_id(context.user()), command);
+}
+
+/// A node of the previous version does not know the newer commands.
+std::optional<problem> require_timed_payouts(const request_context& context) {
+  const auto format = context.services().ports.entities.cluster_format();
+  if (has_timed_payouts(format)) return std::nullopt;
+  return require_format(format, data_format);
+}
+
+handler_result refresh_payout_account(request_context& context) {
+  CO_TRY_VOID(require_timed_payouts(context));
+  const payout_account::read_again command;
+  co_return co_await context.relay(payout_account::derive_id(context.user()), command);
+}
+
+struct payout_terms {
+  std::vector<std::string> countries;
+  bool needs_verified_email;
+  bool holds_until_completed;
+  std::optional<balance::first_sales_hold> first_sales;
+};
+RESALEHUB_DESCRIBE(payout_terms, countries, needs_verified_email, holds_until_completed,
+                   first_sales)
+
+handler_result read_payout_terms(request_context& context) {
+  const auto& options = context.services().options;
+  const auto holds =
+      options.order_terms.in_format(context.services().ports.entities.cluster_format());
+  payout_terms shown{.countries = *options.set->payouts_countries,
+                     .needs_verified_email = options.needs_verified_sellers,
+                     .holds_until_completed = holds.holds_until_completed,
+                     .first_sales = holds.first_sales};
+  const auto settings = context.services().settings();
+  if (shown.countries.empty())
+    for (const auto& one : settings->document().countries) shown.countries.push_back(one.value);
+  co_return json_response(200, std::move(shown));
+}
+
+// -- debts ----------------------------------------------------------------------------------------
+
+struct seller_debt {
+  user_id seller_id;
+  money amount;
+};
+RESALEHUB_DESCRIBE(seller_debt, seller_id, amount)
+
+result<document_ptr> debt_document(listed_row& row) {
+  TRY(amount, decode_packed<money>(row.value));
+  return to_document(seller_debt{.seller_id = balance::debtor_of(row.key), .amount = amount});
+}
+
+handler_result list_debts(request_context& context) {
+  return respond_with_index_rows(context, {.index = std::string{balance::debts_index}},
+                                 debt_document);
+}
+
+struct write_off_body {
+  id_text seller_id;
+  price amount;
+};
+RESALEHUB_DESCRIBE(write_off_body, seller_id, amount)
+
+handler_result write_off_debt(request_context& context, const write_off_body& body) {
+  CO_TRY_VOID(require_timed_payouts(context));
+  CO_TRY(seller, parse_id<user_id>(body.seller_id));
+  const balance::write_off command{body.amount.value};
+  co_return co_await context.relay(balance::derive_id(seller), command);
 }
 
 // -- payouts --------------------------------------------------------------------------------------
@@ -159,6 +237,7 @@ api_resource payout_routes() {
         "status": "pending", "currency": "EUR", "failure": null, "carried_to": null,
         "country": "DE", "requirements": ["external_account"], "allowed_actions": [],
         "url": "https://provider.example/onboarding/7Fq2", "movements": [],
+        "sent": null, "waits_until": null,
         "source_id": "ord_VF413HFM8DKN4HV8VW6KXXS31Z5N3"
       })",
       .routes = {
@@ -175,10 +254,11 @@ api_resource payout_routes() {
           {.at = {post, "/v1/me/seller/payout-account"},
            .summary = "Starts or continues the onboarding of your payout account.",
            .description = "Open `onboarding.url` to enter your details at the provider. `country` "
-                          "counts only when the account is created.",
+                          "counts only when the account is created, also after `closed`.",
            .handler = with_optional_body<start_onboarding>,
            .responses = {json_response_spec<payout_account::view>()},
-           .problems = {code::seller_not_ready, code::invalid_transition, code::provider_error},
+           .problems = {code::seller_not_ready, code::not_verified, code::invalid_transition,
+                        code::provider_error},
            .needs_fresh_proof = true},
           accounts::query<payout_account::read>(
               {.at = {get, "/v1/me/seller/payout-account"},
@@ -186,6 +266,21 @@ api_resource payout_routes() {
                .description = "Its status is `absent` before the first onboarding.",
                .example_values = R"({"onboarding": null})",
                .is_owner_only = true}),
+          {.at = {post, "/v1/me/seller/payout-account/refresh"},
+           .summary = "Asks the provider for the status of your payout account.",
+           .description = "Send it after the onboarding form. The response does not wait for "
+                          "the provider; a change arrives as `payout_account.updated`.",
+           .handler = refresh_payout_account,
+           .responses = {json_response_spec<payout_account::view>()},
+           .problems = {code::not_found, code::invalid_transition},
+           .example_values = R"({"onboarding": null})",
+           .is_owner_only = true},
+          {.at = {get, "/v1/me/seller/payout-terms"},
+           .summary = "Returns where this market pays sellers, and how long it holds earnings.",
+           .description = "An empty list of `countries` stands for all.",
+           .handler = read_payout_terms,
+           .responses = {json_response_spec<payout_terms>()},
+           .example_values = R"({"countries": ["DE", "PL"], "first_sales": null})"},
           banks::command<sandbox_bank::choose, sandbox_bank::choose>(
               {.at = {put, "/v1/sandbox/bank"},
                .summary = "Chooses how the sandbox treats your payouts.",
@@ -209,7 +304,8 @@ api_resource payout_routes() {
               {.at = {get, "/v1/payouts/{id}/items"},
                .summary = "Lists the items of a payout, which add up to its amount.",
                .description =
-                   "`source_id` is an order, or an earlier payout whose money came back.",
+                   "`source_id` is an order, an earlier payout whose money came back, or your "
+                   "balance: negative for advertising, positive for a debt that was written off.",
                .handler = list_payout_items}),
           admin_route({.at = {post, "/admin/payouts/run"},
                        .summary = "Pays out all payable balances without waiting for the schedule.",
@@ -223,6 +319,23 @@ api_resource payout_routes() {
                .summary = "Lists the payouts that need an operator, newest first.",
                .handler = list_stuck_payouts,
                .example_values = R"({"status": "failed", "failure": "account_closed"})"})),
+          admin_route(list_route<seller_debt>(
+              {.at = {get, "/admin/debts"},
+               .summary = "Lists the sellers who owe more than all their earnings.",
+               .handler = list_debts})),
+          list_route<seller_debt>({.at = {get, "/v1/admin/debts"},
+                                   .summary = "Lists those sellers for staff.",
+                                   .description = "A write-off takes an approval.",
+                                   .caller = access::support,
+                                   .handler = list_debts}),
+          admin_route(
+              {.at = {post, "/admin/debts/write-off"},
+               .summary = "Books a seller's debt, or a part of it, as the marketplace's loss.",
+               .key = idempotency_key_rule::required,
+               .handler = with_body<write_off_debt>,
+               .responses = {json_response_spec<balance::view>()},
+               .problems = {code::invalid_transition},
+               .moves_money = true}),
           api::command<payout::retry>(retry),
           api::command<payout::mark_paid>(
               for_failed_payout("/admin/payouts/{id}/mark-paid",

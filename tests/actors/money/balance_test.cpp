@@ -1,5 +1,6 @@
 #include "actors/money/balance.hpp"
 
+#include "actors/money/payout.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
 
@@ -79,6 +80,62 @@ TEST_CASE("negative and small balances are carried and netted", "[ledger]") {
       .then(claimed{enough.reply_as<payout_id>(), {100, eur}}, unscheduled{});
 }
 
+TEST_CASE("a debt is listed until it is written off, and then allows a deletion", "[ledger]") {
+  const book pending_sale{.order = nth<order_id>(2), .currency = eur, .change = {.pending = 200}};
+  auto owing = entity{self}.after(earned, available(-500));
+  const auto row = owing.when(earned, pending_sale).effects<store_row>().at(0);
+  CHECK(row.index == debts_index);
+  CHECK(debtor_of(row.key) == ann);
+  CHECK(row.value == packed(money{300, eur}));
+  CHECK(owing.when(earned, available(500)).effects<erase_row>().at(0).key == row.key);
+
+  owing.when(ann, write_off{{500, eur}}).refused(code::not_found);
+  owing.when(operator_caller, write_off{{0, eur}}).refused(code::validation_failed);
+  owing.when(operator_caller, write_off{{501, eur}}).refused(code::invalid_transition);
+  owing.when(operator_caller, write_off{{1, *currency::from_text("JPY")}})
+      .refused(code::invalid_transition);
+  CHECK(has_open_money(owing.after(operator_caller, write_off{{499, eur}}).state()));
+  const auto cleared = owing.when(nth<approval_id>(1), write_off{{1, eur}});
+  CHECK(cleared.effects<erase_row>().at(0).key == row.key);
+  CHECK_FALSE(has_open_money(cleared.state()));
+}
+
+TEST_CASE("later sales do not overtake a new seller's first ones", "[ledger]") {
+  using std::chrono::days;
+  const auto sale = [](std::uint8_t n) { return count_sale{nth<order_id>(n), {2, days{7}}}; };
+  auto fresh = entity{self}.after(earned, sale(1)).at(noon + days{1});
+  CHECK(fresh.when(earned, sale(1)).then().reply_as<instant>() == noon + days{7});
+  fresh.after(earned, sale(2)).at(noon + days{2});
+  CHECK(fresh.when(earned, sale(3)).then().reply_as<instant>() == noon + days{8});
+  const auto paid = onboarded().after(earned, available(500)).after(self, pay_out{});
+  CHECK(paid.when(earned, sale(1)).then().reply_as<instant>() == noon);
+}
+
+TEST_CASE("no payout starts below the provider's minimum", "[ledger]") {
+  auto small = entity{self}.after(account, set_destination{{2, "acct", daily, money{500, eur}}});
+  small.after(earned, available(499)).when(operator_caller, pay_out{}).then();
+  small.when(earned, available(1)).then_a<booked, scheduled>();
+  small.when(earned, available(100, *currency::from_text("JPY"))).then_a<booked, scheduled>();
+}
+
+TEST_CASE("one payout takes the leftovers of the current account along", "[ledger]") {
+  const auto ended = nth<payout_id>(1);
+  auto full = onboarded().after(earned, available(100));
+  full.when(ended, add_leftovers{{"old", {{7, eur}}}}).then();
+  full.after(ended, add_leftovers{{"acct", {{30, eur}}}})
+      .after(ended, add_leftovers{{"acct", {{-10, eur}}}})
+      .after(earned, available(200, *currency::from_text("JPY")));
+  const auto taken_by = [](const send& one) {
+    return std::get<payout::create>(unpack_trusted<payout::command>(one.command)).leftovers;
+  };
+  const auto paid = full.when(self, pay_out{});
+  CHECK(taken_by(paid.effects<send>().at(0)).value().in(eur) == 20);
+  CHECK_FALSE(taken_by(paid.effects<send>().at(1)));
+  CHECK_FALSE(paid.state().leftovers);
+  full.after(account, set_destination{{3, "new", daily}});
+  CHECK_FALSE(taken_by(full.when(self, pay_out{}).effects<send>().at(0)));
+}
+
 TEST_CASE("each currency has its own payout and transaction", "[ledger]") {
   const auto paid = onboarded()
                         .after(earned, available(100))
@@ -106,11 +163,12 @@ TEST_CASE("a balance takes every transition of its table", "[ledger]") {
 }
 
 TEST_CASE("golden bytes of balance events and payout items decode", "[ledger]") {
-  check_golden<event>(
-      "balance",
-      {standing_notice{nth<user_id>(1), 4, true}, booked{eur, {1, 2, -3}},
-       advertising_charged{{5, eur}}, claimed{nth<payout_id>(1), {900, eur}},
-       destination_set{self, {2, "acct", daily}}, scheduled{noon}, held{noon}, unscheduled{}});
+  check_golden<event>("balance",
+                      {standing_notice{nth<user_id>(1), 4, true}, booked{eur, {1, 2, -3}},
+                       advertising_charged{{5, eur}}, claimed{nth<payout_id>(1), {900, eur}},
+                       destination_set{self, {2, "acct", daily}}, scheduled{noon}, held{noon},
+                       unscheduled{}, first_sale_counted{nth<order_id>(1), noon},
+                       leftovers_added{{"acct", {{7, eur}}}}, written_off{ann, {900, eur}}});
   check_golden<std::variant<payout_item>>(
       "payout_item", {payout_item{nth<payout_id>(1), nth<order_id>(1), {900, eur}, noon}});
 }

@@ -53,6 +53,20 @@ TEST_CASE("an earning becomes available when its hold ends, unless it is contest
   waiting.after(sale, report_of(2, contested)).when(self, end_hold{}).then();
 }
 
+TEST_CASE("an earning waits for the balance to say how long a first sale is held", "[ledger]") {
+  auto receipt = report_of(1, received);
+  receipt.hold_ms = milliseconds{500};
+  receipt.first_sales = balance::first_sales_hold{1, std::chrono::days{7}};
+  const auto asked = entity{self}.when(sale, receipt).then_a<reported, held>();
+  auto waiting = entity{self}.after(sale, receipt);
+  waiting.when(self, end_hold{}).then();
+  const auto end = noon + std::chrono::days{7};
+  const receive_answer counted{.tag = asked.effects<send>().back().tag, .value = packed(end)};
+  CHECK(waiting.when(self, counted).effects<set_timer>().at(0).at == end + receipt.hold_ms);
+  waiting.after(self, counted).at(end).when(self, counted).then();
+  waiting.at(end + receipt.hold_ms).when(self, end_hold{}).then(released{});
+}
+
 TEST_CASE("an earning changes the available amount only one step at a time", "[ledger]") {
   auto earned = entity{self}.after(sale, report_of(1, received));
   CHECK(earned.when(sale, report_of(2, contested, 600)).effects<send>().empty());

@@ -16,7 +16,8 @@ const auto ann = nth<user_id>(1);
 const auto self = derive_id(ann);
 const payout_port::account_report incomplete{"acct", false, false, {"external_account"}};
 const payout_port::account_report enabled{"acct", true};
-const payout_port::account_report closed{"acct", false, true};
+const payout_port::account_report turned_down{"acct", false, true};
+const payout_port::account_report gone{.account_ref = "acct", .is_closed = true};
 
 receive_answer answer_to(std::string step, const payout_port::outcome& outcome) {
   return {.tag = std::move(step), .value = packed(outcome)};
@@ -87,13 +88,42 @@ TEST_CASE("a ban reaches a bank account that is added before or after it", "[led
   checking_bank().when(nth<user_id>(2), ban).refused(code::not_found);
 }
 
+TEST_CASE("a closed payout account is replaced at the next onboarding", "[ledger]") {
+  auto account = at_provider().after(self, psp::refresh{});
+  const auto closure = account.when(self, answer_to("read/1", gone));
+  closure.completes_deferred(nth_request(1), code::provider_error);
+  CHECK(closure.effects<erase_row>().at(0).index == provider_index("acct"));
+  account.after(self, answer_to("read/1", gone)).when(self, answer_to("read/1", enabled)).then();
+
+  const onboard again{.country = "PL", .email = "ann@example.org"};
+  CHECK(account.when(ann, again).effects<call_port>().at(0).request ==
+        packed(payout_port::request{payout_port::create_account{self, "PL", again.email}}));
+  const auto created = answer_to("create/1", payout_port::account_report{"other"});
+  CHECK(account.after(ann, again).when(self, created).effects<store_row>().at(0).index ==
+        provider_index("other"));
+}
+
+TEST_CASE("only the provider can undo a rejection", "[ledger]") {
+  auto account = at_provider().after(self, psp::refresh{});
+  account.after(self, answer_to("read/1", turned_down));
+  account.when(self, answer_to("read/1", gone)).then();
+  account.when(self, answer_to("read/1", enabled)).then(activated{});
+}
+
+TEST_CASE("a seller can have their payout account read again", "[ledger]") {
+  CHECK(at_provider().when(ann, read_again{}).effects<call_port>().at(0).tag == "read/1");
+  at_provider().when(nth<user_id>(2), read_again{}).refused(code::not_found);
+  entity{self}.when(ann, read_again{}).refused(code::not_found);
+}
+
 TEST_CASE("a payout account takes every transition of its table", "[ledger]") {
   check_transitions<entity>({entity{self}, at_provider()}, [](const state& s) {
     const auto step = "read/" + std::to_string(s.reads);
     return std::vector<tried_command<command>>{{role::seller, ann, onboard{}},
                                                {role::system, self, answer_to(step, enabled)},
                                                {role::system, self, answer_to(step, incomplete)},
-                                               {role::system, self, answer_to(step, closed)}};
+                                               {role::system, self, answer_to(step, turned_down)},
+                                               {role::system, self, answer_to(step, gone)}};
   });
 }
 
@@ -102,7 +132,8 @@ TEST_CASE("golden bytes of payout account events decode", "[ledger]") {
       "payout_account",
       {link_requested{ann, nth_request(1), {milliseconds{1000}, 100}}, link_answered{},
        connected{"acct"}, read_requested{}, requirements_changed{{"external_account"}, true},
-       activated{}, restricted{}, rejected{}, bank_added{bank}, ban});
+       activated{}, restricted{}, rejected{}, bank_added{bank}, ban, closed{}, link_answered{true},
+       minimum_changed{money{500, *currency::from_text("PLN")}}});
 }
 
 }  // namespace resalehub::payout_account

@@ -1,5 +1,6 @@
 #include "actors/money/payout.hpp"
 
+#include "actors/money/ledger.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
 
@@ -35,7 +36,134 @@ entity on_its_way() {
       .after(self, answer_to("payout/0", in_transit));
 }
 
+const payout_port::refused not_yet{std::string{payout_port::lacks_funds_code}};
+const payout_port::refused account_closed{std::string{payout_port::closed_account_code}};
+const auto huf = *currency::from_text("HUF");
+
+payout_port::transfer_report arriving_as(std::int64_t amount, instant available_at = noon) {
+  return {"tr", payout_port::arrival{{amount, huf},
+                                     available_at,
+                                     payout_port::payout_limit{{36'000, huf}, 100}}};
+}
+entity with_leftover(std::int64_t amount) {
+  return {self, {created{nine_euros, "acct", {}, balance::leftovers{"acct", {{amount, huf}}}}}};
+}
+money amount_sent_by(const command_outcome<state, event>& outcome) {
+  const auto sent =
+      unpack_trusted<payout_port::request>(outcome.effects<call_port>().at(0).request);
+  return std::get<payout_port::create_payout>(sent).amount;
+}
+std::int64_t forints_left_by(const command_outcome<state, event>& outcome) {
+  for (const auto& one : outcome.effects<send>())
+    if (std::variant<balance::add_leftovers> sent; unpack(one.command, sent))
+      return std::get<0>(sent).change.in(huf);
+  return 0;
+}
+std::string posted_by(const command_outcome<state, event>& outcome) {
+  const auto rows = outcome.effects<store_row>();
+  if (rows.empty()) return "nothing";
+  return std::string{name_of(unpack_trusted<ledger::transaction>(rows.at(0).value).reason)};
+}
+bool is_stuck(const entity& one) { return one.rows().back().index == stuck_index; }
+
 }  // namespace
+
+TEST_CASE("a payout waits for funds, and asks again with a new key", "[ledger]") {
+  using std::chrono::minutes;
+  entity waiting{self, {created{nine_euros, "acct", minutes{1}}}};
+  const auto first = waiting.when(self, answer_to("transfer/0", not_yet));
+  first.then(postponed{noon, noon + minutes{1}});
+  CHECK(step_of(first) == "none");
+  CHECK(first.effects<set_timer>().at(0).at == noon + minutes{1});
+  waiting.after(self, answer_to("transfer/0", not_yet));
+  CHECK(step_of(waiting.when(self, psp::refresh{})) == "none");
+  CHECK(step_of(waiting.when(self, resume{})) == "transfer/1");
+  waiting.after(self, resume{}).when(self, resume{}).then();
+  waiting.at(noon + minutes{40})
+      .when(self, answer_to("transfer/1", not_yet))
+      .then(postponed{noon, noon + minutes{50}});
+  CHECK(step_of(waiting.when(self, answer_to("transfer/1", transfer))) == "payout/1");
+}
+
+TEST_CASE("a long lack of funds reaches an operator, and then fails the payout", "[ledger]") {
+  using std::chrono::days;
+  auto waiting = pending().after(self, answer_to("transfer/0", not_yet)).after(self, resume{});
+  waiting.at(noon + days{9}).after(self, answer_to("transfer/1", not_yet)).after(self, resume{});
+  CHECK_FALSE(is_stuck(waiting));
+  waiting.at(noon + days{10}).after(self, answer_to("transfer/2", not_yet));
+  CHECK(is_stuck(waiting));
+  CHECK(waiting.state().waits_until == noon + days{10} + std::chrono::hours{6});
+  waiting.after(self, resume{}).at(noon + days{30});
+  waiting.when(self, answer_to("transfer/3", not_yet)).then(failed{not_yet.failure_code});
+  // The second step has a time of its own.
+  CHECK_FALSE(is_stuck(waiting.after(self, answer_to("transfer/3", transfer))));
+  waiting.after(self, answer_to("payout/3", not_yet)).after(self, resume{});
+  waiting.at(noon + days{35}).when(self, answer_to("payout/4", not_yet)).then_a<failed>();
+}
+
+TEST_CASE("a payout sends what has arrived, when it is available", "[ledger]") {
+  const auto tomorrow = noon + std::chrono::days{1};
+  const auto converted = answer_to("transfer/0", arriving_as(352'233, tomorrow));
+  CHECK(step_of(pending().when(self, converted)) == "none");
+  CHECK(pending().when(self, converted).effects<set_timer>().at(0).at == tomorrow);
+  auto sent = with_leftover(80).after(self, converted).at(tomorrow);
+  CHECK(amount_sent_by(sent.when(self, resume{})) == money{352'300, huf});
+  sent.after(self, resume{}).after(self, answer_to("payout/0", in_transit));
+  CHECK(forints_left_by(sent.when(self, answer_to("read/0", arrived))) == 13);
+  // The reversal takes the whole transfer back, so the earlier leftover is there again.
+  sent.after(self, answer_to("read/0", arrived));
+  CHECK(forints_left_by(sent.when(self, answer_to("read/0", bounced))) == 80 - 13);
+}
+
+TEST_CASE("money below the provider's minimum is kept for the next payout", "[ledger]") {
+  const auto small = answer_to("transfer/0", arriving_as(30'000));
+  const auto too_little = with_leftover(5999).when(self, small).then_a<transferred, kept>();
+  CHECK(step_of(too_little) == "none");
+  CHECK(forints_left_by(too_little) == 35'999);
+  CHECK(amount_sent_by(with_leftover(6000).when(self, small)) == money{36'000, huf});
+}
+
+TEST_CASE("a payout to a closed account goes back to the balance if it still can", "[ledger]") {
+  const auto undone = pending().when(self, answer_to("transfer/0", account_closed));
+  undone.then(cancelled{});
+  CHECK(undone.effects<send>().at(0).to == nth<payout_account_id>(1));
+  CHECK(undone.effects<send>().at(1).to == nth<balance_id>(1));
+  const auto unreadable = answer_to("read/0", account_closed);
+  on_its_way().when(self, unreadable).then(failed{account_closed.failure_code});
+  const auto done = on_its_way().after(self, answer_to("read/0", arrived));
+  CHECK(done.when(self, unreadable).then().made().effects.empty());
+}
+
+TEST_CASE("the ledger follows the provider's balance, once for each payout", "[ledger]") {
+  CHECK(posted_by(pending().when(self, answer_to("transfer/0", transfer))) == "transfer");
+  auto sent = on_its_way();
+  for (const auto& status : {arrived, bounced}) {
+    CHECK(posted_by(sent.when(self, answer_to("read/0", status))) == "nothing");
+    sent.after(self, answer_to("read/0", status));
+  }
+  CHECK(posted_by(sent.when(self, answer_to("reverse/1", transfer))) == "transfer_reversal");
+
+  entity older{self, {created{nine_euros, "acct"}, transferred{"tr"}, submitted{"po", {}}}};
+  CHECK(posted_by(older.when(self, answer_to("read/0", arrived))) == "payout");
+  older.after(self, answer_to("read/0", arrived));
+  CHECK(posted_by(older.when(self, answer_to("read/0", bounced))) == "bank_return");
+  older.after(self, answer_to("read/0", bounced));
+  CHECK(posted_by(older.when(self, answer_to("reverse/1", transfer))) == "nothing");
+}
+
+TEST_CASE("in data format 6 a payout writes only the events of that format", "[ledger]") {
+  const auto before = pending();
+  auto ctx = before.context_of(self);
+  ctx.format = 6;
+  const auto decide_on = [&](const payout_port::outcome& outcome) {
+    return command_outcome<state, event>{
+        before.state(),
+        call_decide(before.state(), command{answer_to("transfer/0", outcome)}, ctx)};
+  };
+  decide_on(not_yet).then_a<failed>();
+  decide_on(account_closed).then_a<failed>();
+  CHECK(posted_by(decide_on(arriving_as(1)).then(transferred{"tr"})) == "nothing");
+}
 
 TEST_CASE("a retried payout repeats only the step that has failed", "[ledger]") {
   CHECK(
@@ -78,24 +206,33 @@ TEST_CASE("a payout that was made by hand ignores its failure at the provider", 
 }
 
 TEST_CASE("a payout takes every transition of its table", "[ledger]") {
-  check_transitions<entity>({entity{self}, on_its_way()}, [](const state&) {
-    return std::vector<tried_command<command>>{
-        {role::saga, nth<balance_id>(1), create{nine_euros, "acct"}},
-        {role::system, self, answer_to("transfer/0", transfer)},
-        {role::system, self, answer_to("transfer/0", no)},
-        {role::system, self, answer_to("read/0", arrived)},
-        {role::system, self, answer_to("read/0", bounced)},
-        {role::staff, operator_caller, retry{}},
-        {role::staff, operator_caller, mark_paid{}},
-        {role::staff, operator_caller, cancel{}}};
-  });
+  check_transitions<entity>({entity{self}, on_its_way(),
+                             entity{self, {created{nine_euros, "acct"}, failed{"no"}, retried{}}}},
+                            [](const state&) {
+                              return std::vector<tried_command<command>>{
+                                  {role::saga, nth<balance_id>(1), create{nine_euros, "acct"}},
+                                  {role::system, self, answer_to("transfer/0", transfer)},
+                                  {role::system, self, answer_to("transfer/0", no)},
+                                  {role::system, self, answer_to("transfer/0", arriving_as(1))},
+                                  {role::system, self, answer_to("transfer/0", account_closed)},
+                                  {role::system, self, answer_to("transfer/1", account_closed)},
+                                  {role::system, self, answer_to("read/0", arrived)},
+                                  {role::system, self, answer_to("read/0", bounced)},
+                                  {role::staff, operator_caller, retry{}},
+                                  {role::staff, operator_caller, mark_paid{}},
+                                  {role::staff, operator_caller, cancel{}}};
+                            });
 }
 
 TEST_CASE("golden bytes of payout events decode", "[ledger]") {
   check_golden<event>(
-      "payout", {created{nine_euros, "acct"}, transferred{"tr"}, submitted{"po", noon}, paid{},
-                 failed{"no"}, retried{}, cancelled{}, returned{"no"}, reversal_refused{"no"},
-                 transfer_reversed{}, carried{nth<payout_id>(2)}});
+      "payout",
+      {created{nine_euros, "acct"}, transferred{"tr"}, submitted{"po", noon}, paid{}, failed{"no"},
+       retried{}, cancelled{}, returned{"no"}, reversal_refused{"no"}, transfer_reversed{},
+       carried{nth<payout_id>(2)},
+       created{nine_euros, "acct", milliseconds{100}, balance::leftovers{"acct", {{80, huf}}}},
+       transferred{"tr", true, arriving_as(352'233).arrival, noon}, postponed{noon, noon, true},
+       resumed{}, kept{}});
 }
 
 }  // namespace resalehub::payout

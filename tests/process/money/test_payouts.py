@@ -29,7 +29,7 @@ def movements(seller):
     return [one["kind"] for one in seller.api.get("/v1/sandbox/bank").expect(200)["movements"]]
 
 
-def test_only_a_seller_can_onboard_and_a_rejection_is_final(seller, buyer):
+def test_only_a_seller_who_is_not_rejected_can_onboard(seller, buyer):
     buyer.api.post(ACCOUNT).expect_problem(403, "seller_not_ready")
     assert seller.api.get(ACCOUNT).expect(200)["status"] == "absent"
     account = seller.api.post(ACCOUNT, {"country": "FI"}).expect(200)
@@ -56,8 +56,8 @@ def test_a_sale_is_paid_out_on_schedule_and_verify_shows_the_books(start_node):
     verify(node.admin)
     events = seller.api.get_all("/v1/events?types=earning.*,payout.*,payout_account.*")
     assert [one["type"] for one in events] == [
-        "payout_account.updated", "payout_account.updated", "earning.available", "payout.created",
-        "payout.paid"]
+        "payout_account.updated", "payout_account.link_created", "payout_account.updated",
+        "earning.available", "payout.created", "payout.paid"]
     [sale] = market.operator().get_all(f"/admin/ledger?source_id={order}")
     assert [(one["account"], one["amount"]["amount"]) for one in sale["entries"]] == [
         ("payment", -10_000), ("seller", 9000), ("commission", 1000)]
