@@ -3,19 +3,17 @@ import './payouts.css';
 
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { Link, useNavigate, useSearchParams } from 'react-router-dom';
+import { Link, useSearchParams } from 'react-router-dom';
 
 import { api, bodyOf } from '../api/client';
-import { orderQuery, queryClient } from '../api/queries';
+import { orderQuery } from '../api/queries';
 import type { components } from '../api/schema';
 import { formatDate, formatMoney } from '../texts/format';
 import { useToolTexts } from '../texts/tool_texts';
-import { useAction } from '../ui/action';
-import { Button } from '../ui/button';
 import { Icon } from '../ui/icons';
 import { BackLink, Load, Loading, Page } from '../ui/page';
-import { ProblemNote } from '../ui/problem';
 import { Rows, usePages } from '../ui/rows';
+import { PayoutAccount, payoutTermsQuery } from './payout_account';
 
 type Schemas = components['schemas'];
 
@@ -26,7 +24,7 @@ export default function Payouts() {
   return (
     <Page title={t.payouts.title} width="medium" above={<BackLink to="/sell" name={t.nav.sell} />}>
       <Balance />
-      {address.get('onboarding') === 'sandbox' ? <SandboxOnboarding /> : <PayoutAccount />}
+      <PayoutAccount />
       <nav className="tabs" aria-label={t.payouts.title}>
         <Link to="/sell/payouts" aria-current={showsEarnings ? undefined : 'page'}>
           {t.payouts.payouts}
@@ -66,7 +64,7 @@ function Balance() {
               {amount < 0 && <p>{t.negative}</p>}
               {amount > 0 && isTooSmall && <p>{t.minimum({ amount: formatMoney(minimum_payout) })}</p>}
               {!isTooSmall && next_payout_at && <p>{t.next({ date: formatDate(next_payout_at) })}</p>}
-              {amounts.pending.amount > 0 && <p className="quiet">{t.pendingHint}</p>}
+              {amounts.pending.amount > 0 && <PendingHint />}
               {amounts.frozen.amount > 0 && <p className="quiet">{t.frozenHint}</p>}
             </section>
           );
@@ -76,72 +74,18 @@ function Balance() {
   );
 }
 
-function PayoutAccount() {
-  const t = useToolTexts().payouts;
-  const navigate = useNavigate();
-  const query = useQuery({
-    queryKey: ['money', 'account'],
-    queryFn: () => bodyOf(api.GET('/v1/me/seller/payout-account')),
-    staleTime: 0,
-  });
-  const onboard = useAction(async () => {
-    await bodyOf(api.POST('/v1/me/seller', { body: {} }));
-    const { url } = (await bodyOf(api.POST('/v1/me/seller/payout-account', { body: {} }))).onboarding!;
-    if (url.startsWith('/')) navigate(url);
-    else location.assign(url);
-  });
-  return (
-    <Load query={query} ghost={<Loading count={1} />}>
-      {({ status, requirements, allowed_actions }) => (
-        <section className="payout-account">
-          <h2>{t.account}</h2>
-          <p role="status">{requirements.includes('other_bank_account') ? t.otherBank : t.accountStatuses[status]}</p>
-          {allowed_actions.includes('onboard') && (
-            <Button
-              kind={status === 'active' ? 'secondary' : 'primary'}
-              isPending={onboard.isPending}
-              onPress={() => onboard.run()}
-            >
-              {status === 'active' ? t.changeAccount : t.setUp}
-            </Button>
-          )}
-          <ProblemNote error={onboard.error} />
-        </section>
-      )}
-    </Load>
-  );
-}
+const DAY_MS = 86_400_000;
 
-const testBanks = ['pays', 'delays', 'fails', 'returns'] as const;
-
-/** Takes the place of the provider's onboarding form in the sandbox. */
-function SandboxOnboarding() {
+function PendingHint() {
   const t = useToolTexts().payouts;
-  const navigate = useNavigate();
-  const choose = useAction(async (behaviour: (typeof testBanks)[number]) => {
-    await bodyOf(api.PUT('/v1/sandbox/bank', { body: { behaviour } }));
-    navigate('/sell/payouts', { replace: true });
-    await queryClient.invalidateQueries({ queryKey: ['money'] });
-  });
+  const terms = useQuery(payoutTermsQuery).data;
+  if (!terms) return null;
+  const first = terms.first_sales;
   return (
-    <section className="payout-account">
-      <h2>{t.testBank}</h2>
-      <p>{t.testBankHint}</p>
-      <div className="buttons">
-        {testBanks.map((one) => (
-          <Button
-            key={one}
-            kind={one === 'pays' ? 'primary' : 'secondary'}
-            autoFocus={one === 'pays'}
-            isPending={choose.isPending && choose.input === one}
-            onPress={() => choose.run(one)}
-          >
-            {t.testBanks[one]}
-          </Button>
-        ))}
-      </div>
-      <ProblemNote error={choose.error} />
-    </section>
+    <p className="quiet">
+      {terms.holds_until_completed ? t.returnPeriodHint : t.pendingHint}
+      {first && ` ${t.firstSalesHint({ count: first.count, days: Math.ceil(first.hold_ms / DAY_MS) })}`}
+    </p>
   );
 }
 
@@ -160,6 +104,8 @@ function PayoutList() {
 function PayoutRow({ payout }: { payout: Schemas['payout_view'] }) {
   const t = useToolTexts().payouts;
   const [isOpen, setOpen] = useState(false);
+  const { sent, amount } = payout;
+  const isChanged = sent && (sent.currency !== amount.currency || sent.amount !== amount.amount);
   return (
     <li>
       <details className="payout" onToggle={(event) => setOpen(event.currentTarget.open)}>
@@ -168,11 +114,13 @@ function PayoutRow({ payout }: { payout: Schemas['payout_view'] }) {
             <strong>{t.payoutStatuses[payout.status]}</strong>
             <span className="quiet">
               {formatDate(payout.created_at)}
+              {isChanged && ` · ${t.sent({ amount: formatMoney(sent) })}`}
+              {payout.waits_until && ` · ${t.waiting}`}
               {payout.arrival_date && ` · ${t.arrival({ date: formatDate(payout.arrival_date) })}`}
               {payout.carried_to && ` · ${t.carried}`}
             </span>
           </span>
-          <strong>{formatMoney(payout.amount)}</strong>
+          <strong>{formatMoney(amount)}</strong>
           <Icon name="down" />
         </summary>
         {isOpen && <PayoutItems id={payout.id} />}
@@ -196,7 +144,7 @@ function PayoutItems({ id }: { id: string }) {
                 <OrderTitle id={source_id} />
               </Link>
             ) : source_id.startsWith('bal_') ? (
-              t.advertising
+              t[amount.amount > 0 ? 'writtenOff' : 'advertising']
             ) : (
               t.earlierPayout
             )}
@@ -225,6 +173,9 @@ function EarningList() {
               <span className="quiet">
                 {t.earningStatuses[earning.status]} · {formatDate(earning.created_at)} ·{' '}
                 {t.commission({ amount: formatMoney(earning.commission) })}
+                {earning.status === 'pending' &&
+                  earning.available_at &&
+                  ` · ${t.availableOn({ date: formatDate(earning.available_at) })}`}
               </span>
             </span>
             <strong>{formatMoney(earning.amount)}</strong>
