@@ -11,6 +11,12 @@
 namespace resalehub::otlp {
 namespace {
 
+template <class Number>
+void append_fixed64(std::string& bytes, Number value) {
+  for (int shift = 0; shift < 64; shift += 8)
+    bytes += static_cast<char>(std::bit_cast<std::uint64_t>(value) >> shift);
+}
+
 /// Builds a message of Protocol Buffers. Each function appends one field.
 class proto_message {
  public:
@@ -22,8 +28,7 @@ class proto_message {
   template <class Number>
   proto_message& fixed64(unsigned field, Number value) {
     append_varint(field << 3 | 1);
-    for (int shift = 0; shift < 64; shift += 8)
-      bytes_ += static_cast<char>(std::bit_cast<std::uint64_t>(value) >> shift);
+    append_fixed64(bytes_, value);
     return *this;
   }
   proto_message& text(unsigned field, std::string_view value) {
@@ -63,14 +68,18 @@ std::string export_request_of(const attribute_list& resource,
   return proto_message{}.message(1, proto_message{}.message(1, origin).message(2, scope)).bytes();
 }
 
-/// A bucket of Prometheus includes the buckets below it; one of OTLP does not.
+/// A bucket of Prometheus includes the buckets below it; one of OTLP does not. The lists are
+/// packed, because some collectors refuse them otherwise.
 void add_histogram(const prometheus::ClientMetric::Histogram& histogram, proto_message& point) {
   point.fixed64(4, histogram.sample_count).fixed64(5, histogram.sample_sum);
   std::uint64_t below = 0;
+  std::string counts;
+  std::string bounds;
   for (const auto& bucket : histogram.bucket) {
-    point.fixed64(6, bucket.cumulative_count - std::exchange(below, bucket.cumulative_count));
-    if (std::isfinite(bucket.upper_bound)) point.fixed64(7, bucket.upper_bound);
+    append_fixed64(counts, bucket.cumulative_count - std::exchange(below, bucket.cumulative_count));
+    if (std::isfinite(bucket.upper_bound)) append_fixed64(bounds, bucket.upper_bound);
   }
+  point.text(6, counts).text(7, bounds);
 }
 
 proto_message metric_of(const prometheus::MetricFamily& family, instant started, instant now) {
@@ -94,7 +103,43 @@ proto_message metric_of(const prometheus::MetricFamily& family, instant started,
   return metric.message(5, data);
 }
 
+/// Removes a varint from the start of `bytes`. A truncated one ends with them.
+std::uint64_t take_proto_varint(std::string_view& bytes) {
+  std::uint64_t value = 0;
+  for (unsigned shift = 0; shift < 64 && !bytes.empty(); shift += 7) {
+    const std::uint64_t byte = static_cast<unsigned char>(bytes.front());
+    bytes.remove_prefix(1);
+    value |= (byte & 0x7F) << shift;
+    if (byte < 0x80) break;
+  }
+  return value;
+}
+
+struct proto_field {
+  std::uint64_t number = 0;  ///< the value of a varint
+  std::string_view bytes = {};
+};
+
+/// Reads varints and fields with a length, which are all that a response has.
+proto_field find_proto_field(std::string_view message, unsigned wanted) {
+  while (!message.empty()) {
+    const auto key = take_proto_varint(message);
+    if ((key & 7) != 0 && (key & 7) != 2) break;
+    proto_field field{.number = take_proto_varint(message)};
+    if ((key & 7) == 2) field = {.bytes = message.substr(0, field.number)};
+    message.remove_prefix(field.bytes.size());
+    if (key >> 3 == wanted) return field;
+  }
+  return {};
+}
+
 }  // namespace
+
+partial_success read_partial_success(std::string_view response) {
+  const auto part = find_proto_field(response, 1).bytes;
+  return {.rejected = find_proto_field(part, 1).number,
+          .message = std::string{find_proto_field(part, 2).bytes}};
+}
 
 std::string encode_spans(const attribute_list& resource, std::span<const span> spans,
                          std::int64_t clock_offset_us) {

@@ -40,4 +40,12 @@ std::string encode_spans(const attribute_list& resource, std::span<const span> s
 std::string encode_metrics(const attribute_list& resource, const metric_list& metrics,
                            instant started, instant now);
 
+/// The spans or data points that a collector has rejected although its status is 200.
+struct partial_success {
+  std::uint64_t rejected;
+  std::string message;
+};
+/// Reads the response to either request, which may be truncated.
+partial_success read_partial_success(std::string_view response);
+
 }  // namespace resalehub::otlp

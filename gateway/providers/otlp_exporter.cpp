@@ -8,6 +8,7 @@
 #include "base/this_thread.hpp"
 #include "base/trace_context.hpp"
 #include "gateway/auth/digest.hpp"
+#include "gateway/providers/response_reading.hpp"
 #include "gateway/routing/parameters.hpp"
 #include "storage/big_endian.hpp"
 
@@ -18,6 +19,8 @@ constexpr std::size_t batch_spans_max = 512;
 constexpr milliseconds export_timeout{10'000};
 constexpr milliseconds last_export_timeout{1000};
 constexpr milliseconds export_warning_interval{60'000};
+constexpr milliseconds export_backoff_max{30'000};
+constexpr milliseconds export_pause_max{600'000};  ///< for the collector's Retry-After
 
 /// Parses the format of OTEL_EXPORTER_OTLP_HEADERS. Returns nothing if the text is malformed.
 std::optional<std::vector<std::string>> export_headers_of(std::string_view text) {
@@ -172,13 +175,15 @@ void otlp_exporter::run() {
   for (bool is_last = false; !is_last;) {
     is_last = wait_until(has_metrics ? std::min(spans_due, metrics_due) : spans_due);
     if (is_last || spans_due <= clock_.steady_now()) {
-      export_spans();
-      spans_due = clock_.steady_now() + *options_.otlp_traces_ms;
+      const auto pause = export_spans();
+      spans_due = clock_.steady_now() + std::max(pause, *options_.otlp_traces_ms);
     }
     if (has_metrics && (is_last || metrics_due <= clock_.steady_now())) {
       // The values are cumulative, so the next export makes up for a failed one.
-      post("v1/metrics", otlp::encode_metrics(resource_, exported_, started_, clock_.now()));
-      metrics_due = clock_.steady_now() + *options_.otlp_metrics_ms;
+      const auto outcome =
+          post("v1/metrics", otlp::encode_metrics(resource_, exported_, started_, clock_.now()));
+      metrics_due =
+          clock_.steady_now() + std::max(outcome.requested_pause, *options_.otlp_metrics_ms);
     }
   }
 }
@@ -189,16 +194,25 @@ bool otlp_exporter::wait_until(steady_instant due) {
 }
 
 /// Exports about one full queue at most, so that a flood of spans does not starve the metrics.
-void otlp_exporter::export_spans() {
+/// Returns the pause that an unavailable collector needs.
+milliseconds otlp_exporter::export_spans() {
   update_clock_offset();
   for (std::int64_t sent = 0; sent <= *options_.otlp_queue; sent += batch_spans_max) {
     fill_batch();
-    if (batch_.empty()) return;
+    if (batch_.empty()) break;
     const auto outcome = post("v1/traces", otlp::encode_spans(resource_, batch_, clock_offset_us_));
-    if (outcome == export_outcome::unavailable) return;
-    if (outcome == export_outcome::refused) spans_dropped_ += batch_.size();
-    if (std::exchange(batch_, {}).size() < batch_spans_max) return;
+    if (outcome.may_retry) return std::max(outcome.requested_pause, next_backoff());
+    backoff_ = {};
+    spans_dropped_ += std::min<std::uint64_t>(outcome.rejected, batch_.size());
+    if (std::exchange(batch_, {}).size() < batch_spans_max) break;
   }
+  return {};
+}
+
+/// The random part keeps the nodes from retrying at the same time.
+milliseconds otlp_exporter::next_backoff() {
+  backoff_ = std::min(2 * std::max(backoff_, *options_.otlp_traces_ms), export_backoff_max);
+  return backoff_ - backoff_ * static_cast<std::int64_t>(entropy_.next() % 50) / 100;
 }
 
 void otlp_exporter::fill_batch() {
@@ -228,17 +242,29 @@ otlp_exporter::export_outcome otlp_exporter::post(std::string_view path, std::st
                 .truncates_response = true},
                [promise](result<client_response> ended) { promise->set_value(std::move(ended)); });
   const auto response = future.get();
-  const int status = response ? response->status : 0;
-  if (status / 100 == 2) return export_outcome::accepted;
-
-  ++exports_failed_;
-  if (const auto now = clock_.steady_now(); next_warning_ <= now) {
-    next_warning_ = now + export_warning_interval;
-    const auto reason = response ? "status " + std::to_string(status) : response.problem().detail;
-    log_event(log_level::warning, "otlp_export_failed", {{"path", path}, {"reason", reason}});
+  if (!response) {
+    report_failure(path, response.problem().detail);
+    return {.may_retry = true};
   }
-  const bool may_retry = !response || status == 429 || (status >= 502 && status <= 504);
-  return may_retry ? export_outcome::unavailable : export_outcome::refused;
+  const int status = response->status;
+  if (status / 100 == 2) {
+    const auto [rejected, message] = otlp::read_partial_success(response->body);
+    if (rejected > 0)
+      report_failure(path, std::to_string(rejected) + " rejected: " + to_printable_ascii(message));
+    return {.rejected = rejected};
+  }
+  report_failure(path, "status " + std::to_string(status));
+  if (status != 429 && (status < 502 || status > 504)) return {.rejected = UINT64_MAX};
+  return {.may_retry = true,
+          .requested_pause = std::min(requested_pause(*response, clock_.now()), export_pause_max)};
+}
+
+void otlp_exporter::report_failure(std::string_view path, const std::string& reason) {
+  ++exports_failed_;
+  const auto now = clock_.steady_now();
+  if (now < next_warning_) return;
+  next_warning_ = now + export_warning_interval;
+  log_event(log_level::warning, "otlp_export_failed", {{"path", path}, {"reason", reason}});
 }
 
 }  // namespace resalehub

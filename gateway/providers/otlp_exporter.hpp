@@ -38,16 +38,22 @@ class otlp_exporter final : public request_tracer {
 
  private:
   class call_sink;
-  enum class export_outcome { accepted, unavailable, refused };
+  struct export_outcome {
+    std::uint64_t rejected = 0;  ///< spans or data points; more than were sent stands for all
+    bool may_retry = false;
+    milliseconds requested_pause = {};
+  };
 
   void end_span(otlp::span ended);
   void run();
   /// Returns true if `stop` was called.
   bool wait_until(steady_instant due);
-  void export_spans();
+  milliseconds export_spans();
+  milliseconds next_backoff();
   void fill_batch();
   void update_clock_offset();
   export_outcome post(std::string_view path, std::string body);
+  void report_failure(std::string_view path, const std::string& reason);
 
   const options& options_;
   const clock_port& clock_;
@@ -72,6 +78,7 @@ class otlp_exporter final : public request_tracer {
   // Only the exporter's thread uses these.
   metric_list exported_;
   std::vector<otlp::span> batch_;  ///< kept while the collector is unavailable
+  milliseconds backoff_{};         ///< 0 after an export of spans that needs no retry
   std::int64_t clock_offset_us_ = 0;
   steady_instant next_warning_;
 };

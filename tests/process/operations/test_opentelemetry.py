@@ -1,12 +1,16 @@
 """Traces and metrics as OTLP, parsed with OpenTelemetry's own message definitions."""
 
 import re
+import struct
 import threading
 import time
 
 import pytest
 from opentelemetry.proto.collector.metrics.v1.metrics_service_pb2 import ExportMetricsServiceRequest
-from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest
+from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import (
+    ExportTraceServiceRequest,
+    ExportTraceServiceResponse,
+)
 from opentelemetry.proto.metrics.v1.metrics_pb2 import AGGREGATION_TEMPORALITY_CUMULATIVE
 
 from harness.client import Client
@@ -128,6 +132,8 @@ def test_metrics_arrive_with_the_headers_of_a_secret_file(start, collector, tmp_
     durations = point_of(metrics["resalehub_http_request_duration_seconds"].histogram)
     assert durations.count == sum(durations.bucket_counts) == 3
     assert len(durations.bucket_counts) == len(durations.explicit_bounds) + 1
+    packed = struct.pack(f"<{len(durations.explicit_bounds)}d", *durations.explicit_bounds)
+    assert packed in collector.received[-1].content
 
 
 def test_a_silent_collector_delays_neither_requests_nor_the_stop(start, collector):
@@ -154,6 +160,19 @@ def test_spans_are_sent_again_until_the_collector_refuses_them(start, collector)
     wait_until(lambda: dropped_spans(node) == 1, "the span is dropped")
     node.stop()
     assert node.log_text().count("otlp_export_failed") == 1
+
+
+def test_the_collector_may_ask_for_a_pause_and_reject_a_part(start, collector):
+    collector.behaviour = respond_with(429, "Retry-After: 1")
+    node = start(sample_bp=0, follow_parent=True)
+    before = time.monotonic()
+    Client(node.http).get("/healthz", headers=SAMPLED)
+    collector.wait_for(1)
+    rejection = ExportTraceServiceResponse(partial_success={"rejected_spans": 1})
+    collector.behaviour = respond_with(200, body=rejection.SerializeToString())
+    collector.wait_for(2)
+    assert time.monotonic() - before >= 1
+    wait_until(lambda: dropped_spans(node) == 1, "the rejected span is counted")
 
 
 @pytest.mark.parametrize("name, value", [
