@@ -45,6 +45,7 @@ void apply_event(state& s, const sms_counted& e) {
 void apply_event(state& s, const retry_scheduled&) { ++s.retries; }
 void apply_event(state& s, const retry_started&) { --s.retries; }
 void apply_event(state& s, const closed&) { s.is_closed = true; }
+void apply_event(state& s, const mail_status_set& e) { s.mail_status = e.status; }
 
 }  // namespace
 
@@ -92,8 +93,18 @@ const device* find_device(const state& s, const std::string& endpoint) {
   return nullptr;
 }
 
+bool is_blocked(const state& s, channel way) {
+  return way == channel::email && s.mail_status.unmarked() != mail_status::open;
+}
+
+void change_mail_status(draft& d, mail_status status) {
+  if (has_mail_feedback(d.ctx.format) && d.s.mail_status.unmarked() != status)
+    d.add(mail_status_set{status});
+}
+
 std::vector<std::string> addresses_of(const state& s, channel way) {
   std::vector<std::string> addresses;
+  if (is_blocked(s, way)) return addresses;
   if (way == channel::email && !s.contact.email.empty()) addresses.push_back(s.contact.email);
   if (way == channel::sms && s.preferences.phone && s.preferences.phone->value == s.contact.phone)
     addresses.push_back(s.contact.phone);
@@ -180,7 +191,7 @@ void notify(draft& d, const feed_event& cause, const notice& news) {
                    .channels = {channel::inbox},
                    .created_at = cause.at};
   for (const auto way : messaging::port_channels) {
-    if (!wants(d.s.preferences, topic, way)) continue;
+    if (!wants(d.s.preferences, topic, way) || is_blocked(d.s, way)) continue;
     if (way != channel::email && addresses_of(d.s, way).empty()) continue;
     row.channels.push_back(way);
     send_or_hold(d, way, news);
@@ -225,11 +236,13 @@ result<done> handle(draft& d, const receive_answer& c) {
   messaging::receipt receipt{};
   if (c.refused || !unpack(c.value, receipt) || !receipt.returned) return done{};
   auto& message = *receipt.returned;
-  if (const auto* ended = find_device(d.s, message.to);
-      ended != nullptr && receipt.outcome == messaging::outcome::gone)
-    d.add(device_removed{ended->id});
+  if (receipt.outcome == messaging::outcome::gone) {
+    if (const auto* ended = find_device(d.s, message.to)) d.add(device_removed{ended->id});
+    if (message.to == d.s.contact.email) change_mail_status(d, mail_status::bounced);
+  }
   if (receipt.outcome != messaging::outcome::failed) return done{};
-  const auto pause = std::chrono::seconds{2} * (1 << (2 * message.failed_attempts));
+  const milliseconds backoff = std::chrono::seconds{2} * (1 << (2 * message.failed_attempts));
+  const auto pause = std::max(backoff, std::min(receipt.retry_after_ms, requested_pause_max));
   ++message.failed_attempts;
   if (message.failed_attempts >= attempts_max || d.s.retries >= retries_max) return done{};
   d.add(retry_scheduled{});
@@ -260,6 +273,7 @@ result<done> handle(draft& d, const update_contact& c) {
   const bool was_awaited = awaits_contact(d.s, channel::email);
   report_removal(d, channel::email, d.s.contact.email, c.email);
   report_removal(d, channel::sms, d.s.contact.phone, c.phone);
+  if (c.email != d.s.contact.email) change_mail_status(d, mail_status::open);
   d.add(contact_updated{c});
   if (was_awaited) schedule_held(d, channel::email);
   return done{};
@@ -295,6 +309,18 @@ result<done> handle(draft& d, const stop_emails& c) {
   return done{};
 }
 
+result<done> handle(draft& d, const set_mail_status& c) {
+  TRY_VOID(require_format(d.ctx.format, 7));
+  if (c.email != d.s.contact.email) return entity_not_found();
+  change_mail_status(d, c.status);
+  return done{};
+}
+
+result<done> handle(draft& d, const resume_emails&) {
+  change_mail_status(d, mail_status::open);
+  return done{};
+}
+
 device_view view_of(const device& one) {
   return {.id = one.id, .endpoint = one.subscription.endpoint.value, .created_at = one.created_at};
 }
@@ -327,6 +353,7 @@ result<done> handle(draft& d, const erase_person&) {
 }
 
 entity_id expected_sender(const command& c, const context& ctx) {
+  if (std::holds_alternative<set_mail_status>(c)) return operator_caller;
   if (std::holds_alternative<receive_events>(c)) return event_log_of(owner_of(ctx));
   if (std::holds_alternative<send_held>(c) || std::holds_alternative<retry_message>(c) ||
       std::holds_alternative<receive_answer>(c) || std::holds_alternative<erase_person>(c))
@@ -336,11 +363,11 @@ entity_id expected_sender(const command& c, const context& ctx) {
 
 }  // namespace
 
-RESALEHUB_SENDERS(
-    sent<update_contact, mark_read, set_preferences, stop_emails, add_device, remove_device>{
-        sent_by::person},
-    sent<receive_events>{sent_by::entity<event_log_id>},
-    sent<send_held, retry_message, receive_answer, erase_person>{sent_by::self})
+RESALEHUB_SENDERS(sent<update_contact, mark_read, set_preferences, stop_emails, add_device,
+                       remove_device, resume_emails>{sent_by::person},
+                  sent<set_mail_status>{sent_by::operator_},
+                  sent<receive_events>{sent_by::entity<event_log_id>},
+                  sent<send_held, retry_message, receive_answer, erase_person>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   if (s.is_closed || ctx.caller != expected_sender(c, ctx)) return entity_not_found();
@@ -357,7 +384,8 @@ result<reply_value> ask(const state& s, const query&, const context& ctx) {
                  .preferences = s.preferences,
                  .devices = {},
                  .status = s.status,
-                 .time_zone = s.contact.time_zone};
+                 .time_zone = s.contact.time_zone,
+                 .mail_status = s.mail_status};
   for (const auto& one : s.devices) shown.devices.push_back(view_of(one));
   return reply_value{shown};
 }

@@ -22,6 +22,8 @@ inline constexpr std::uint64_t sms_per_day_max = 10;
 inline constexpr std::uint64_t retries_max = 1'000;
 /// The pauses between the attempts are 2 s, 8 s, 32 s and so on: two days in total.
 inline constexpr std::uint32_t attempts_max = 10;
+/// The longest pause before the next attempt that a provider can ask for.
+inline constexpr milliseconds requested_pause_max = std::chrono::days{1};
 
 /// Returns the index of a person's packed `notification`s, by `seq`.
 std::string notifications_index(const user_id& user);
@@ -45,6 +47,9 @@ RESALEHUB_DESCRIBE(push_subscription, endpoint, keys)
 // -- state ----------------------------------------------------------------------------------------
 
 BOOST_DEFINE_ENUM_CLASS(phase, active)
+
+/// Of the present address. Only an `open` one gets notifications by e-mail.
+BOOST_DEFINE_ENUM_CLASS(mail_status, open, bounced, complained)
 
 struct device {
   device_id id;
@@ -83,9 +88,10 @@ struct state {
   std::uint64_t sms_on_day = 0;
   bool is_closed = false;  ///< the account is deleted, so every command is refused
   std::uint64_t version = 0;
+  personal<inbox::mail_status> mail_status = {};
 };
 RESALEHUB_DESCRIBE(state, contact, preferences, devices, status, held, retries, sms_day, sms_on_day,
-                   is_closed, version)
+                   is_closed, version, mail_status)
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -101,6 +107,12 @@ struct set_preferences {
 struct stop_emails {
   std::string topic;  ///< empty: all topics
 };
+/// Sent by the operator. Refused with not_found if `email` is not the person's present address.
+struct set_mail_status {
+  personal<std::string> email;
+  mail_status status;
+};
+struct resume_emails {};  ///< Sent by the user, to make the mail status `open`.
 /// Sent by the user. An endpoint is stored only once.
 struct add_device {
   push_subscription subscription;
@@ -117,6 +129,7 @@ struct retry_message {  ///< Sent by a timer.
 RESALEHUB_DESCRIBE(mark_read, up_to)
 RESALEHUB_DESCRIBE(set_preferences, preferences)
 RESALEHUB_DESCRIBE(stop_emails, topic)
+RESALEHUB_DESCRIBE(set_mail_status, email, status)
 RESALEHUB_DESCRIBE(add_device, subscription)
 RESALEHUB_DESCRIBE(remove_device, id)
 RESALEHUB_DESCRIBE(send_held, channel)
@@ -153,9 +166,12 @@ struct sms_counted {
 struct retry_scheduled {};
 struct retry_started {};
 struct closed {};
+struct mail_status_set {
+  personal<mail_status> status;
+};
 using event = std::variant<notified, marked_read, contact_updated, preferences_set, device_added,
                            device_removed, notice_held, held_sent, sms_counted, retry_scheduled,
-                           retry_started, closed>;
+                           retry_started, closed, mail_status_set>;
 RESALEHUB_DESCRIBE(marked_read, mark)
 RESALEHUB_DESCRIBE(contact_updated, contact)
 RESALEHUB_DESCRIBE(preferences_set, preferences)
@@ -164,6 +180,7 @@ RESALEHUB_DESCRIBE(device_removed, id)
 RESALEHUB_DESCRIBE(notice_held, channel, notice)
 RESALEHUB_DESCRIBE(held_sent, channel)
 RESALEHUB_DESCRIBE(sms_counted, day)
+RESALEHUB_DESCRIBE(mail_status_set, status)
 
 // -- queries --------------------------------------------------------------------------------------
 
@@ -180,21 +197,23 @@ struct overview {
   std::vector<device_view> devices;
   read_status status;
   std::string time_zone = {};
+  inbox::mail_status mail_status = {};
 };
 /// Also the body of the live message "notification.read".
 struct unread_view {
   std::uint64_t unread;
 };
 RESALEHUB_DESCRIBE(device_view, id, endpoint, created_at)
-RESALEHUB_DESCRIBE(overview, locale, preferences, devices, status, time_zone)
+RESALEHUB_DESCRIBE(overview, locale, preferences, devices, status, time_zone, mail_status)
 RESALEHUB_DESCRIBE(unread_view, unread)
 
 RESALEHUB_PROTOCOL(
     messaging::inbox_id, void,
-    command_list<client_reply<unread_view, mark_read>, client_reply<preferences, set_preferences>,
-                 client_reply<device_view, add_device>,
-                 no_reply<receive_events, update_contact, stop_emails, remove_device, send_held,
-                          retry_message, receive_answer, erase_person>>,
+    command_list<
+        client_reply<unread_view, mark_read>, client_reply<preferences, set_preferences>,
+        client_reply<device_view, add_device>,
+        no_reply<receive_events, update_contact, stop_emails, remove_device, send_held,
+                 retry_message, receive_answer, erase_person, set_mail_status, resume_emails>>,
     query_list<internal_reply<overview, read>>)
 
 }  // namespace resalehub::inbox

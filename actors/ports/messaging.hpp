@@ -2,7 +2,8 @@
 /// The ports "email", "sms" and "push", which send a message to a person. A message names templates
 /// and has the values for them; the driver renders it (gateway/api/shared/message_renderer.hpp), so
 /// the log contains no rendered text. The port makes one attempt, and its answer is a `receipt`.
-/// Values and pure functions, any thread.
+/// Only a one-time code is repeated by the runtime, while it is valid. Values and pure functions,
+/// any thread.
 
 #include <optional>
 #include <string>
@@ -31,9 +32,13 @@ struct notice_fields {
   /// For the buyer only: `amount` with the buyer's fee. Texts show it in the place of `amount`.
   std::optional<money> buyer_price;
   std::optional<money> seller_gets;  ///< for the seller only
+  std::optional<std::string> cause;  ///< why money goes back; for an ICU `select`
+  /// For an offer of several pieces, whose `amount` is then the sum.
+  std::optional<std::string> pieces;
+  std::optional<money> piece_price;
 };
 RESALEHUB_DESCRIBE(notice_fields, amount, carrier, deadline_at, title, tracking_number, url,
-                   buyer_price, seller_gets)
+                   buyer_price, seller_gets, cause, pieces, piece_price)
 using notice_values = partial<notice_fields>;
 
 /// One piece of news, in no particular language.
@@ -86,7 +91,7 @@ enum class outcome {
   accepted,
   failed,   ///< a later attempt may succeed; after a timeout, this one may have succeeded
   refused,  ///< the provider will never accept this message
-  gone,     ///< the push subscription has ended
+  gone,     ///< the push subscription has ended, or the mailbox does not exist
 };
 BOOST_DESCRIBE_ENUM(outcome, accepted, failed, refused, gone)
 
@@ -94,8 +99,9 @@ struct receipt {
   messaging::outcome outcome;
   /// The message unless it was accepted, so that the sender need not store it.
   std::optional<outgoing_message> returned = {};
+  milliseconds retry_after_ms = {};  ///< the pause that the provider has asked for
 };
-RESALEHUB_DESCRIBE(receipt, outcome, returned)
+RESALEHUB_DESCRIBE(receipt, outcome, returned, retry_after_ms)
 
 /// Returns true for a plus sign and digits, as in E.164.
 bool is_phone_number(std::string_view number);

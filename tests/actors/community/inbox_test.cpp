@@ -68,7 +68,8 @@ TEST_CASE("an event is one message on each wanted channel with an address", "[no
   CHECK(std::set{messages[0].id, messages[1].id, messages[2].id}.size() == 3);
   CHECK(messages[0].notices.at(0).values ==
         R"({"amount":null,"carrier":null,"deadline_at":null,"title":"Tent",)"
-        R"("tracking_number":null,"url":null,"buyer_price":null,"seller_gets":null})");
+        R"("tracking_number":null,"url":null,"buyer_price":null,"seller_gets":null,)"
+        R"("cause":null,"pieces":null,"piece_price":null})");
   CHECK(outcome.effects<store_row>().size() == 1);
   CHECK(with({.channels = channel_table{{"disputes", {}}}})
             .when(log, news("dispute.opened"))
@@ -174,6 +175,61 @@ TEST_CASE("a failed message is repeated with its id for two days", "[notificatio
         0);
 }
 
+TEST_CASE("a provider can lengthen the pause before the next attempt, up to a day",
+          "[notifications]") {
+  const auto message = sent(with().when(log, news("order.placed"))).at(0);
+  const auto pause_after = [&](milliseconds requested) {
+    const receive_answer answer{.value =
+                                    packed(messaging::receipt{.outcome = messaging::outcome::failed,
+                                                              .returned = message,
+                                                              .retry_after_ms = requested})};
+    return with().when(self, answer).effects<set_timer>().at(0).at - noon;
+  };
+  CHECK(pause_after(1s) == 2s);
+  CHECK(pause_after(90s) == 90s);
+  CHECK(pause_after(1000h) == 24h);
+}
+
+TEST_CASE("an address that has bounced gets no e-mail until it is opened or replaced",
+          "[notifications]") {
+  const auto sale = news("order.placed");
+  const auto message = sent(with().when(log, sale)).at(0);
+  const auto bounce = receipt_for(message, messaging::outcome::gone);
+  const auto blocked = [&] { return given_inbox{with().after(self, bounce)}; };
+  CHECK(sent(blocked().when(log, sale).then_a<notified>()).empty());
+  CHECK(sent(blocked().when(self, retry_message{message})).empty());
+  CHECK(sent(blocked().after(ann, add_device{browser}).when(log, sale)).size() == 1);
+  CHECK(sent(blocked().after(ann, resume_emails{}).when(log, sale)).size() == 1);
+  CHECK(sent(blocked().after(ann, update_contact{contact.email, "en", 3}).when(log, sale)).empty());
+  auto moved = blocked();
+  moved.after(ann, update_contact{"new@example.org", "en", 3}).after(self, bounce);
+  CHECK(sent(moved.when(log, sale)).at(0).to == "new@example.org");
+}
+
+TEST_CASE("only the operator reports a complaint, and only about the present address",
+          "[notifications]") {
+  const set_mail_status complaint{.email = contact.email, .status = mail_status::complained};
+  with().when(ann, complaint).refused(code::not_found);
+  with()
+      .when(operator_caller, set_mail_status{"old@example.org", mail_status::bounced})
+      .refused(code::not_found);
+  CHECK(sent(with().after(operator_caller, complaint).when(log, news("order.placed"))).empty());
+}
+
+TEST_CASE("data format 6 stores no mail status", "[notifications]") {
+  const auto box = with();
+  const auto decide_in_format_6 = [&](const entity_id& caller, const command& c) {
+    auto ctx = box.context_of(caller);
+    ctx.format = 6;
+    return call_decide(box.state(), c, ctx);
+  };
+  const auto message = sent(box.when(log, news("order.placed"))).at(0);
+  const auto bounce = receipt_for(message, messaging::outcome::gone);
+  CHECK(decide_in_format_6(self, bounce).value().events.empty());
+  const set_mail_status report{.email = contact.email, .status = mail_status::bounced};
+  CHECK(decide_in_format_6(operator_caller, report).problem().code == code::invalid_transition);
+}
+
 TEST_CASE("the SMS of a day and the devices of a person are limited", "[notifications]") {
   auto box =
       with({.channels = channel_table{{"orders", {channel::sms}}}, .phone = "+4915112345678"});
@@ -212,7 +268,8 @@ TEST_CASE("golden bytes of inbox events decode", "[notifications]") {
       {closed{}, notified{}, marked_read{{2, noon}}, contact_updated{contact}, preferences_set{all},
        device_added{{nth<device_id>(1), browser, noon}}, device_removed{nth<device_id>(1)},
        notice_held{channel::email, {"order.placed", "{}", "/orders"}}, held_sent{channel::email},
-       sms_counted{20'454}, retry_scheduled{}, retry_started{}});
+       sms_counted{20'454}, retry_scheduled{}, retry_started{},
+       mail_status_set{mail_status::bounced}});
 }
 
 }  // namespace resalehub::inbox

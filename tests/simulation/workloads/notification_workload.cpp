@@ -1,8 +1,10 @@
 // The workload "notifications": sellers get questions from all partitions, while they turn their
 // digest on and off. Checks that each acknowledged question is once in the seller's inbox and once
-// in an e-mail, and that no other question is there twice.
+// in an e-mail, and that no other question is there twice. Sellers whose address has bounced get
+// no e-mail.
 
 #include <map>
+#include <set>
 
 #include "actors/catalog/question.hpp"
 #include "actors/community/inbox.hpp"
@@ -29,11 +31,29 @@ class notification_workload final : public client_workload {
     const auto name = std::to_string(client);
     const user_id owner{derive_slot("notified", name), derive_ulid("notified", name)};
     if (random_.chance(700'000)) return ask_question(client, owner);
+    if (random_.chance(200'000)) return bounce_and_ask(client);
     inbox::preferences chosen;
     if (random_.chance(500'000)) chosen.digest_at = "08:00";
     send(random_.chance(500'000) ? contact_of(owner)
                                  : to_inbox(owner, inbox::set_preferences{chosen}),
          [this, client](const client_response&) { schedule_next(client); });
+  }
+
+  void bounce_and_ask(std::uint32_t client) {
+    const auto name = std::to_string(client);
+    const user_id owner{derive_slot("bouncing", name), derive_ulid("bouncing", name)};
+    const inbox::set_mail_status bounce{.email = to_text(owner),
+                                        .status = inbox::mail_status::bounced};
+    const auto ask_if_blocked = [this, client, owner](const client_response& response) {
+      if (!response || !*response) return schedule_next(client);
+      bounced_.insert(owner);
+      ask_question(client, owner);
+    };
+    send(contact_of(owner), [this, owner, bounce, ask_if_blocked](const client_response&) {
+      send(command_of<inbox::command>(messaging::inbox_of(owner), operator_caller, bounce,
+                                      fresh_key()),
+           ask_if_blocked);
+    });
   }
 
   void ask_question(std::uint32_t client, const user_id& owner) {
@@ -91,7 +111,8 @@ class notification_workload final : public client_workload {
       for (const auto& one : mail.notices) mailed[one.link] += mail.to == to_text(owner);
     if (cluster_.first_violation()) return {};
     for (const auto& [link, is_acknowledged] : questions_[owner])
-      if (shown[link] != mailed[link] || shown[link] > 1 || (is_acknowledged && shown[link] == 0))
+      if (mailed[link] != (bounced_.contains(owner) ? 0 : shown[link]) || shown[link] > 1 ||
+          (is_acknowledged && shown[link] == 0))
         return "the question about " + link + " has " + std::to_string(shown[link]) +
                " notifications and " + std::to_string(mailed[link]) + " e-mails";
     return {};
@@ -99,6 +120,7 @@ class notification_workload final : public client_workload {
 
   /// For each seller and link, whether the question was acknowledged.
   std::map<user_id, std::map<std::string, bool>> questions_;
+  std::set<user_id> bounced_;
 };
 
 }  // namespace
