@@ -1,8 +1,10 @@
 #include "gateway/api/shared/message_renderer.hpp"
 
+#include "base/format_codec.hpp"
 #include "config/options.hpp"
 #include "gateway/api/shared/html.hpp"
 #include "gateway/api/shared/message_texts.hpp"
+#include "gateway/api/shared/sms_text.hpp"
 
 namespace resalehub {
 namespace {
@@ -95,13 +97,17 @@ mail_page render_mail_body(const std::string& site_url, const messaging::outgoin
   return page;
 }
 
-/// Sums have no-break spaces. The alphabet of SMS lacks them, and without it a part holds 70
-/// characters instead of 160.
-std::string with_plain_spaces(std::string text) {
-  for (const std::string_view space : {"\u00a0", "\u202f"})
-    for (auto at = text.find(space); at != std::string::npos; at = text.find(space, at))
-      text.replace(at, space.size(), " ");
-  return text;
+/// `link` is empty or a space and a URL.
+std::string render_sms(const messaging::outgoing_message& message, const std::string& subject,
+                       const std::string& link, message_texts& texts) {
+  const auto frame = [&](const std::string& line) {
+    return texts.market_name() + ": " + line + link;
+  };
+  const auto& notice = message.notices.at(0);
+  const auto fields = decode_any_format<messaging::notice_fields>(notice.values);
+  if (is_digest(message) || !fields || !fields->title) return in_sms_alphabet(frame(subject));
+  const auto title = title_for_sms(*fields->title, frame(subject));
+  return in_sms_alphabet(frame(texts.render(notice, {{"title", title}}).subject));
 }
 
 std::string public_listener_url(const options& set) {
@@ -148,8 +154,7 @@ rendered_message message_renderer::render(const messaging::outgoing_message& mes
     const auto page = render_mail_body(site_url, message, keys, texts, out);
     out.html = html_in_layout(*this, settings, texts, page);
   } else if (message.channel == messaging::channel::sms) {
-    out.text = with_plain_spaces(out.sender_name + ": " + out.subject +
-                                 (link.empty() ? "" : " " + out.url));
+    out.text = render_sms(message, out.subject, link.empty() ? "" : " " + out.url, texts);
   } else {
     out.text = shown.text;
   }

@@ -80,4 +80,21 @@ TEST_CASE_METHOD(sending_market, "an SMS has plain spaces in its sums", "[notifi
         "Vélo: Versement de 1 250,00 € effectué");
 }
 
+TEST_CASE_METHOD(sending_market, "an SMS fits into one part if its alphabet allows that",
+                 "[notifications]") {
+  document.name = "Shop";
+  document.languages[0].texts["mail.order.placed.subject"] = "Sold – “{title}”";
+  const auto sms = [&](const std::string& title) {
+    const messaging::notice sale{.name = "order.placed",
+                                 .values = R"({"title": ")" + title + "\"}",
+                                 .link = "/orders"};
+    return send({.channel = messaging::channel::sms, .notices = {sale}}).text;
+  };
+  CHECK(sms("Möwe’s crêpe") == "Shop: Sold - \"Möwe's crepe\" https://shop.example/orders");
+  CHECK(sms("Самокат") == "Shop: Sold – “Самокат” https://shop.example/orders");
+  const auto shortened = sms(std::string(140, 'x'));
+  CHECK(shortened.size() == 160);
+  CHECK(shortened.ends_with("x...\" https://shop.example/orders"));
+}
+
 }  // namespace resalehub::message_samples
