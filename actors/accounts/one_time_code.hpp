@@ -42,7 +42,7 @@ RESALEHUB_DESCRIBE(state, codes, failures, version)
 
 // -- commands: the reply is empty -----------------------------------------------------------------
 
-/// Refused with rate_limited or otp_locked. The message gets one attempt.
+/// Refused with rate_limited or otp_locked. The message is repeated while the code is valid.
 struct issue {
   code_id id;
   std::uint64_t hash;

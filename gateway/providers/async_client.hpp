@@ -1,8 +1,8 @@
 #pragma once
-/// Sends requests to other servers without blocking the caller; any thread may call `send`. One
-/// thread drives all connections of a client through libcurl's multi interface. Each external port
-/// has a client of its own, so a slow service delays no other one (libcurl blocks while a mail
-/// server accepts a message), and a customer's URL never reuses a connection to a private address.
+/// Sends HTTP requests without blocking the caller; any thread may call `send`. One thread drives
+/// all connections of a client through libcurl's multi interface. Each external port has a client
+/// of its own, so a slow service delays no other one, and a customer's URL never reuses a
+/// connection to a private address.
 
 #include <cstddef>
 #include <deque>

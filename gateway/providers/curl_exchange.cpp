@@ -30,18 +30,36 @@ curl_handle make_curl_multi_handle() {
   return {multi, [](void* handle) { curl_multi_cleanup(handle); }};
 }
 
+void set_curl_target(CURL* curl, const std::string& url, milliseconds timeout,
+                     const std::string& authority_file) {
+  curl_easy_setopt(curl, CURLOPT_URL, url.c_str());
+  curl_easy_setopt(curl, CURLOPT_PROXY, "");  // ignore environment variables such as http_proxy
+  // Pass at least 1 ms, because 0 would mean no timeout.
+  curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, std::max<long>(1, timeout.count()));
+  // Timeouts must not use SIGALRM in a program with threads.
+  curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
+  // Without this, a timeout blocks the thread until a slow name lookup has ended.
+  curl_easy_setopt(curl, CURLOPT_QUICK_EXIT, 1L);
+  // With a folder of authorities, libcurl parses the whole file again for each connection.
+  curl_easy_setopt(curl, CURLOPT_CAPATH, nullptr);
+  if (!authority_file.empty()) curl_easy_setopt(curl, CURLOPT_CAINFO, authority_file.c_str());
+}
+
+std::string curl_failure_reason(CURL* curl, CURLcode error, milliseconds timeout) {
+  if (error == CURLE_OPERATION_TIMEDOUT)
+    return "no complete response within " + std::to_string(timeout.count()) + " ms";
+  long system_error = 0;
+  curl_easy_getinfo(curl, CURLINFO_OS_ERRNO, &system_error);
+  if (error == CURLE_COULDNT_CONNECT && system_error != 0)
+    return std::generic_category().message(static_cast<int>(system_error));
+  return curl_easy_strerror(error);
+}
+
 curl_exchange::curl_exchange(CURL* curl, client_request request, address_policy addresses)
     : curl_(curl), request_(std::move(request)) {
-  curl_easy_setopt(curl_, CURLOPT_URL, request_.url.c_str());
-  curl_easy_setopt(curl_, CURLOPT_PROXY, "");  // ignore environment variables such as http_proxy
+  set_curl_target(curl_, request_.url, request_.timeout, request_.authority_file);
   curl_easy_setopt(curl_, CURLOPT_WRITEFUNCTION, &receive_body);
   curl_easy_setopt(curl_, CURLOPT_WRITEDATA, this);
-  // Pass at least 1 ms, because 0 would mean no timeout.
-  curl_easy_setopt(curl_, CURLOPT_TIMEOUT_MS, std::max<long>(1, request_.timeout.count()));
-  // Timeouts must not use SIGALRM in a program with threads.
-  curl_easy_setopt(curl_, CURLOPT_NOSIGNAL, 1L);
-  // Without this, a timeout blocks the thread until a slow name lookup has ended.
-  curl_easy_setopt(curl_, CURLOPT_QUICK_EXIT, 1L);
   if (addresses == address_policy::public_only) {
     curl_easy_setopt(curl_, CURLOPT_OPENSOCKETFUNCTION, &open_public_socket);
     curl_easy_setopt(curl_, CURLOPT_OPENSOCKETDATA, this);
@@ -52,22 +70,19 @@ curl_exchange::curl_exchange(CURL* curl, client_request request, address_policy 
     curl_easy_setopt(curl_, CURLOPT_USERNAME, request_.user.c_str());
     curl_easy_setopt(curl_, CURLOPT_PASSWORD, request_.password.c_str());
   }
-  // With a folder of authorities, libcurl parses the whole file again for each connection.
-  curl_easy_setopt(curl_, CURLOPT_CAPATH, nullptr);
-  if (!request_.authority_file.empty())
-    curl_easy_setopt(curl_, CURLOPT_CAINFO, request_.authority_file.c_str());
   if (!request_.certificate_file.empty()) {
     curl_easy_setopt(curl_, CURLOPT_SSLCERT, request_.certificate_file.c_str());
     curl_easy_setopt(curl_, CURLOPT_SSLKEY, request_.key_file.c_str());
   }
   if (!request_.checks_host_name) curl_easy_setopt(curl_, CURLOPT_SSL_VERIFYHOST, 0L);
-  if (request_.smtp) set_smtp_options();
-  else set_http_options();
+  set_http_options();
 }
 
 void curl_exchange::set_http_options() {
   curl_easy_setopt(curl_, CURLOPT_PROTOCOLS_STR, "http,https");
   curl_easy_setopt(curl_, CURLOPT_PATH_AS_IS, 1L);
+  // Some firewalls refuse requests without this field. One in `fields` replaces it.
+  curl_easy_setopt(curl_, CURLOPT_USERAGENT, "ResaleHub");
   // Send no Expect header: with it, curl waits a second for "100 Continue" before it sends a large
   // body.
   add_to_list("Expect:");
@@ -83,21 +98,6 @@ void curl_exchange::set_http_options() {
   curl_easy_setopt(curl_, CURLOPT_HEADERDATA, this);
 }
 
-void curl_exchange::set_smtp_options() {
-  curl_easy_setopt(curl_, CURLOPT_PROTOCOLS_STR, "smtp,smtps");
-  if (request_.smtp->requires_tls) curl_easy_setopt(curl_, CURLOPT_USE_SSL, long{CURLUSESSL_ALL});
-  curl_easy_setopt(curl_, CURLOPT_MAIL_FROM, request_.smtp->from.c_str());
-  add_to_list(request_.smtp->to);
-  curl_easy_setopt(curl_, CURLOPT_MAIL_RCPT, list_.get());
-  unsent_mail_text_ = request_.body;
-  curl_easy_setopt(curl_, CURLOPT_UPLOAD, 1L);
-  curl_easy_setopt(curl_, CURLOPT_READFUNCTION, &send_mail_text);
-  curl_easy_setopt(curl_, CURLOPT_READDATA, this);
-  // The timeout of the request does not cover the reply to QUIT; this one, in seconds, does.
-  curl_easy_setopt(curl_, CURLOPT_SERVER_RESPONSE_TIMEOUT,
-                   static_cast<long>(request_.timeout.count() / 1000 + 1));
-}
-
 void curl_exchange::add_to_list(const std::string& line) {
   list_.reset(curl_slist_append(list_.release(), line.c_str()));
 }
@@ -107,8 +107,7 @@ result<client_response> curl_exchange::finish(CURLcode error) {
   curl_easy_getinfo(curl_, CURLINFO_RESPONSE_CODE, &status);
   response_.status = static_cast<int>(status);
   const bool is_truncated = is_body_too_large_ && request_.truncates_response;
-  const bool is_refused_mail = request_.smtp && status >= 400;
-  if (error == CURLE_OK || is_truncated || is_refused_mail) return std::move(response_);
+  if (error == CURLE_OK || is_truncated) return std::move(response_);
   if (has_refused_address_ && !has_allowed_address_)
     return problem{code::forbidden, "the address is not on the public internet"};
   return problem{code::provider_error, failure_reason(error)};
@@ -118,13 +117,7 @@ std::string curl_exchange::failure_reason(CURLcode error) const {
   if (is_body_too_large_)
     return "the response is larger than " + std::to_string(request_.response_bytes_max) + " bytes";
   if (header_bytes_ > response_header_bytes_max) return "the header of the response is too large";
-  if (error == CURLE_OPERATION_TIMEDOUT)
-    return "no complete response within " + std::to_string(request_.timeout.count()) + " ms";
-  long system_error = 0;
-  curl_easy_getinfo(curl_, CURLINFO_OS_ERRNO, &system_error);
-  if (error == CURLE_COULDNT_CONNECT && system_error != 0)
-    return std::generic_category().message(static_cast<int>(system_error));
-  return curl_easy_strerror(error);
+  return curl_failure_reason(curl_, error, request_.timeout);
 }
 
 /// Checks the very address to which libcurl is about to connect. No spelling of a URL and no change
@@ -138,14 +131,6 @@ curl_socket_t curl_exchange::open_public_socket(void* exchange, curlsocktype,
   }
   self.has_allowed_address_ = true;
   return ::socket(address->family, address->socktype | SOCK_CLOEXEC, address->protocol);
-}
-
-std::size_t curl_exchange::send_mail_text(char* into, std::size_t, std::size_t count,
-                                          void* exchange) {
-  auto& unsent = static_cast<curl_exchange*>(exchange)->unsent_mail_text_;
-  const auto copied = unsent.copy(into, count);
-  unsent.remove_prefix(copied);
-  return copied;
 }
 
 std::size_t curl_exchange::receive_field(char* bytes, std::size_t, std::size_t count,

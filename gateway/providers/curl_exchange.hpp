@@ -1,6 +1,6 @@
 #pragma once
-/// One request and its response on a libcurl handle: sets the options and collects what arrives.
-/// The blocking and the asynchronous client both use it, on the thread that drives the handle.
+/// One HTTP request and its response on a libcurl handle: sets the options and collects what
+/// arrives. Both HTTP clients use it, on the thread that drives the handle.
 
 #include <curl/curl.h>
 
@@ -18,6 +18,12 @@ using curl_handle = std::unique_ptr<void, void (*)(void*)>;
 curl_handle make_curl_handle();
 curl_handle make_curl_multi_handle();
 
+/// Sets the options that HTTP and SMTP share. An empty `authority_file` trusts those of the system.
+void set_curl_target(CURL* curl, const std::string& url, milliseconds timeout,
+                     const std::string& authority_file);
+/// Returns why a request has failed, such as "Connection refused".
+std::string curl_failure_reason(CURL* curl, CURLcode error, milliseconds timeout);
+
 class curl_exchange {
  public:
   /// Prepares `curl`, which refers to this object until the request has ended.
@@ -30,21 +36,18 @@ class curl_exchange {
 
  private:
   void set_http_options();
-  void set_smtp_options();
   void add_to_list(const std::string& line);
   std::string failure_reason(CURLcode error) const;
 
   // Callbacks of libcurl. A receiving one ends the request by returning less than `count`.
   static curl_socket_t open_public_socket(void* exchange, curlsocktype, curl_sockaddr* address);
-  static std::size_t send_mail_text(char* into, std::size_t, std::size_t count, void* exchange);
   static std::size_t receive_field(char* bytes, std::size_t, std::size_t count, void* exchange);
   static std::size_t receive_body(char* bytes, std::size_t, std::size_t count, void* exchange);
 
   CURL* curl_;
   const client_request request_;
-  /// The HTTP header fields, or the recipient of an e-mail.
+  /// The header fields.
   std::unique_ptr<curl_slist, void (*)(curl_slist*)> list_{nullptr, &curl_slist_free_all};
-  std::string_view unsent_mail_text_;
   client_response response_{.status = 0, .body = {}};
   std::size_t header_bytes_ = 0;
   bool is_body_too_large_ = false;

@@ -3,67 +3,54 @@
 #include <algorithm>
 
 #include "actors/accounts/email_claim.hpp"
+#include "actors/accounts/one_time_code.hpp"
+#include "actors/community/notification_rules.hpp"
 #include "base/json.hpp"
 #include "base/log.hpp"
-#include "gateway/auth/base64url.hpp"
-#include "gateway/auth/web_push_crypto.hpp"
 #include "gateway/providers/mail_format.hpp"
+#include "gateway/providers/message_attempt.hpp"
+#include "gateway/providers/web_push.hpp"
 #include "gateway/routing/parameters.hpp"
 
 namespace resalehub {
 namespace {
 
-/// The message for the shop's service worker (web/public/service_worker.js).
-struct web_push_payload {
-  messaging::outgoing_id id;
-  std::string title;
-  std::string body;
-  std::string url;
-};
-struct vapid_claims {
-  std::string aud;
-  std::int64_t exp;
-  std::string sub;
-};
-RESALEHUB_DESCRIBE(web_push_payload, id, title, body, url)
-RESALEHUB_DESCRIBE(vapid_claims, aud, exp, sub)
+/// How long an SMS other than a code may wait at the provider.
+constexpr std::chrono::seconds sms_validity = std::chrono::hours{4};
 
-/// A wrong password counts as a failure and not as a refusal, because the operator can correct it.
-messaging::outcome outcome_of_attempt(messaging::channel channel,
-                                      const result<client_response>& response) {
-  using enum messaging::outcome;
-  const bool is_push = channel == messaging::channel::push;
-  if (!response) {
-    if (response.problem().retryable()) return failed;
-    return is_push && response.problem().code == code::forbidden ? gone : refused;
-  }
-  const auto status = response->status;
-  if (status / 100 == 2) return accepted;
-  if (channel == messaging::channel::email) return status >= 550 ? refused : failed;
-  if (is_push && (status == 404 || status == 410)) return gone;
-  return status >= 500 || status == 401 || status == 408 || status == 429 ? failed : refused;
+message_priority priority_of(const messaging::outgoing_message& message) {
+  if (message.notices.size() + message.unlisted > 1) return message_priority::bulk;
+  const auto& name = message.notices.at(0).name;
+  if (name.starts_with("code.")) return message_priority::code;
+  // One listing can cause these for many people.
+  const auto* rule = find_notification_rule(name);
+  const bool is_bulk = rule != nullptr && (rule->topic == "wishlist" || rule->topic == "searches");
+  return is_bulk ? message_priority::bulk : message_priority::news;
 }
 
-result<std::string> receipt_of_attempt(const messaging::outgoing_message& message,
-                                       const result<client_response>& response) {
-  // This was no attempt, so the outbox repeats the call.
-  if (!response && response.problem().code == code::overloaded) return response.problem();
-  const auto outcome = outcome_of_attempt(message.channel, response);
-  if (outcome == messaging::outcome::accepted)
-    return packed(messaging::receipt{.outcome = outcome});
-  log_event(log_level::warning, "message_not_sent",
-            {{"id", to_text(message.id)},
-             {"channel", name_of(message.channel)},
-             {"outcome", name_of(outcome)},
-             {"attempt", message.failed_attempts + 1},
-             {"reason", response ? std::to_string(response->status) : response.problem().detail}});
-  return packed(messaging::receipt{.outcome = outcome, .returned = message});
+bool is_one_time_code(const messaging::outgoing_message& message) {
+  return priority_of(message) == message_priority::code;
 }
 
-class messaging_driver final : public external_port {
+/// Apple refuses some placeholder addresses, but takes the URL of a site.
+std::string push_contact_of(const options& set) {
+  const bool has_site = set.messaging_site_url->starts_with("https://");
+  if (has_site && set.mail_from->ends_with(".example")) return *set.messaging_site_url;
+  return "mailto:" + *set.mail_from;
+}
+
+}  // namespace
+
+class messaging_drivers::driver final : public external_port {
  public:
-  explicit messaging_driver(const messaging_driver_parts& parts)
-      : parts_(parts), set_(parts.set), renderer_(*message_renderer::from_options(parts.set)) {}
+  /// `client` is null for e-mail.
+  driver(messaging_drivers& all, async_client* client, const secrets& keys)
+      : all_(all),
+        set_(all.set_),
+        client_(client),
+        keys_(keys),
+        renderer_(*message_renderer::from_options(set_)),
+        push_(keys.web_push, push_contact_of(set_), all.entropy_) {}
 
   void perform(const std::string&, const std::string& bytes, steady_instant,
                callback done) override {
@@ -71,42 +58,57 @@ class messaging_driver final : public external_port {
     if (!unpack(bytes, call))
       return done(problem{code::malformed_request, "the call is no message"});
     const auto& message = std::get<messaging::outgoing_message>(call);
-    auto request = make_request(message);
-    if (!request) return done(receipt_of_attempt(message, request.problem()));
-    parts_.client.send(*std::move(request),
-                       [message, done = std::move(done)](const result<client_response>& response) {
-                         done(receipt_of_attempt(message, response));
-                       });
+    if (validity_of(message).count() <= 0)
+      return done(answer_of(
+          message, {.outcome = messaging::outcome::refused, .reason = "the code has expired"}));
+    const auto rendered = renderer_.render(message, *all_.settings_.current(), keys_);
+    if (client_ == nullptr) send_mail(message, rendered, std::move(done));
+    else post(message, rendered, std::move(done));
   }
 
  private:
-  result<client_request> make_request(const messaging::outgoing_message& message) const {
-    const auto rendered = renderer_.render(message, *parts_.settings.current(), parts_.keys);
-    if (message.channel == messaging::channel::email) return make_mail_request(rendered);
-    if (message.channel == messaging::channel::sms) return make_sms_request(rendered);
-    return make_push_request(rendered, message.keys.value_or(messaging::push_keys{}));
+  std::chrono::seconds validity_of(const messaging::outgoing_message& message) const {
+    if (!is_one_time_code(message)) return sms_validity;
+    const auto age = std::max(milliseconds{}, all_.clock_.now() - message.at);
+    return std::chrono::ceil<std::chrono::seconds>(one_time_code::lifetime - age);
   }
 
-  client_request make_post(std::string url, std::string body) const {
-    return {.method = "POST",
-            .url = std::move(url),
-            .fields = {},
-            .body = std::move(body),
-            .timeout = *set_.messaging_timeout_ms,
-            .response_bytes_max = 4096,
-            .truncates_response = true};
+  /// In this and the next function, `overloaded` was no attempt, so the outbox repeats the call.
+  void send_mail(const messaging::outgoing_message& message, const rendered_message& mail,
+                 callback done) const {
+    auto finish = [this, message, done = std::move(done)](const result<smtp_reply>& reply) {
+      if (!reply) return done(reply.problem());
+      done(answer_of(message, judge_mail_reply(message, *reply)));
+    };
+    all_.mail_->send({.to = mail.to, .content = format_mail(mail, *set_.mail_from)},
+                     priority_of(message), std::move(finish));
   }
 
-  client_request make_mail_request(const rendered_message& mail) const {
-    auto request = make_post(*set_.mail_url, format_mail(mail, *set_.mail_from));
-    request.user = *set_.mail_user;
-    request.password = *set_.mail_password;
-    request.authority_file = *set_.mail_authority;
-    request.smtp = {.from = *set_.mail_from, .to = mail.to, .requires_tls = *set_.mail_starttls};
-    return request;
+  void post(const messaging::outgoing_message& message, const rendered_message& rendered,
+            callback done) {
+    auto finish = [this, message, done = std::move(done)](const result<client_response>& response) {
+      if (!response && response.problem().code == code::overloaded) return done(response.problem());
+      done(answer_of(message, judge_http_response(message, response, all_.clock_.now())));
+    };
+    client_request request{.method = "POST",
+                           .url = {},
+                           .fields = {},
+                           .body = {},
+                           .timeout = *set_.messaging_timeout_ms,
+                           .response_bytes_max = 4096,
+                           .truncates_response = true};
+    const web_push push{.message = rendered,
+                        .keys = message.keys.value_or(messaging::push_keys{}),
+                        .is_urgent = priority_of(message) != message_priority::bulk};
+    const auto filled = message.channel == messaging::channel::sms
+                            ? fill_sms_request(rendered, validity_of(message), request)
+                            : push_.fill_request(push, all_.clock_.now(), request);
+    if (filled) client_->send(std::move(request), std::move(finish));
+    else finish(filled.problem());
   }
 
-  result<client_request> make_sms_request(const rendered_message& sms) const {
+  result<done> fill_sms_request(const rendered_message& sms, std::chrono::seconds validity,
+                                client_request& request) const {
     const auto matches = [&](const std::string& prefix) { return sms.to.starts_with(prefix); };
     if (std::ranges::none_of(*set_.sms_prefixes, matches))
       return problem{code::forbidden, "sms.prefixes does not allow the number"};
@@ -116,7 +118,9 @@ class messaging_driver final : public external_port {
                               {"text", sms.text},
                               {"id", to_text(sms.id)}};
     for (auto& [name, value] : values) value = is_json ? to_json(value) : percent_encode(value);
-    auto request = make_post(*set_.sms_url, fill_placeholders(*set_.sms_body, values));
+    values["validity"] = std::to_string(validity.count());
+    request.url = *set_.sms_url;
+    request.body = fill_placeholders(*set_.sms_body, values);
     request.fields = {is_json ? "Content-Type: application/json"
                               : "Content-Type: application/x-www-form-urlencoded",
                       "Idempotency-Key: " + to_text(sms.id)};
@@ -124,42 +128,72 @@ class messaging_driver final : public external_port {
     request.password = *set_.sms_token;
     if (request.user.empty() && !request.password.empty())
       request.fields.push_back("Authorization: Bearer " + request.password);
-    return request;
+    return done{};
   }
 
-  result<client_request> make_push_request(const rendered_message& message,
-                                           const messaging::push_keys& keys) const {
-    const auto payload = to_json(web_push_payload{.id = message.id,
-                                                  .title = message.subject,
-                                                  .body = message.text,
-                                                  .url = message.url});
-    if (payload.size() > web_push_bytes_max)
-      return problem{code::payload_too_large, "the text is too long for a web push"};
-    web_push_secrets with{.browser_key = from_base64url(keys.p256dh.value).value_or(""),
-                          .auth = from_base64url(keys.auth.value).value_or(""),
-                          .private_key = {},
-                          .salt = std::string(16, '\0')};
-    parts_.entropy.fill_with_random_bytes(with.private_key.data(), with.private_key.size());
-    parts_.entropy.fill_with_random_bytes(with.salt.data(), with.salt.size());
-    auto body = with.auth.empty() ? std::nullopt : encrypt_web_push(payload, with);
-    if (!body) return problem{code::forbidden, "the keys of the subscription are invalid"};
-    const vapid_claims claims{
-        .aud = message.to.substr(0, message.to.find_first_of("/?#", message.to.find("//") + 2)),
-        .exp = (parts_.clock.now() + std::chrono::hours{12}).unix_ms / 1000,
-        .sub = "mailto:" + *set_.mail_from};
-    auto request = make_post(message.to, *std::move(body));
-    request.fields = {
-        "Authorization: " + vapid_authorization(parts_.keys.web_push, to_json(claims)),
-        "Content-Type: application/octet-stream", "Content-Encoding: aes128gcm", "TTL: 86400"};
-    return request;
+  result<std::string> answer_of(const messaging::outgoing_message& message,
+                                const message_attempt& attempt) const {
+    all_.attempts_
+        .at({std::string{name_of(message.channel)}, std::string{name_of(attempt.outcome)}})
+        .fetch_add(1, std::memory_order_relaxed);
+    if (attempt.outcome == messaging::outcome::accepted)
+      return packed(messaging::receipt{.outcome = attempt.outcome});
+    log_failure(message, attempt);
+    // The outbox repeats a call that ends with this problem, until `perform` finds the code
+    // expired. So no entity stores the address of a code.
+    if (attempt.outcome == messaging::outcome::failed && is_one_time_code(message))
+      return problem{code::provider_error, "the code was not sent"};
+    return packed(messaging::receipt{.outcome = attempt.outcome,
+                                     .returned = message,
+                                     .retry_after_ms = attempt.retry_after});
   }
 
-  const messaging_driver_parts parts_;
+  static void log_failure(const messaging::outgoing_message& message,
+                          const message_attempt& attempt) {
+    log_event(log_level::warning, "message_not_sent",
+              {{"id", to_text(message.id)},
+               {"channel", name_of(message.channel)},
+               {"outcome", name_of(attempt.outcome)},
+               {"attempt", message.failed_attempts + 1},
+               {"reason", attempt.reason}});
+  }
+
+  messaging_drivers& all_;
   const options& set_;
+  async_client* const client_;
+  const secrets keys_;
   const message_renderer renderer_;
+  web_push_writer push_;
 };
 
-}  // namespace
+messaging_drivers::messaging_drivers(const options& set, const clock_port& clock,
+                                     entropy_port& entropy, const settings_source& settings)
+    : set_(set), clock_(clock), entropy_(entropy), settings_(settings) {
+  // Prometheus sees the first failure as an increase only if the counter was there before.
+  using enum messaging::outcome;
+  for (const auto channel : messaging::port_channels)
+    for (const auto outcome : {accepted, failed, refused, gone})
+      attempts_.at({std::string{name_of(channel)}, std::string{name_of(outcome)}});
+}
+
+std::unique_ptr<external_port> messaging_drivers::make_mail_port(const secrets& keys) {
+  mail_.emplace(mail_client_options{.server = smtp_server_of(set_),
+                                    .connections_max = set_.mail_connections,
+                                    .queued_max = set_.providers_queue},
+                clock_);
+  return std::make_unique<driver>(*this, nullptr, keys);
+}
+
+std::unique_ptr<external_port> messaging_drivers::make_http_port(async_client& client,
+                                                                 const secrets& keys) {
+  return std::make_unique<driver>(*this, &client, keys);
+}
+
+void messaging_drivers::stop() {
+  if (mail_) mail_->stop();
+}
+
+// -- options --------------------------------------------------------------------------------------
 
 result<done> check_messaging_options(const options& set) {
   const auto invalid = [](const char* sentence) {
@@ -168,11 +202,18 @@ result<done> check_messaging_options(const options& set) {
   const auto is_empty_or_url = [](const std::string& url, const std::string& scheme) {
     return url.empty() || url.starts_with(scheme + "://") || url.starts_with(scheme + "s://");
   };
+  const auto is_mechanism = [](const std::string& name) {
+    constexpr std::string_view known[] = {"PLAIN",      "LOGIN", "CRAM-MD5",
+                                          "DIGEST-MD5", "NTLM",  "GSSAPI"};
+    return std::ranges::count(known, name) > 0;
+  };
   TRY_VOID(message_renderer::from_options(set));
   if (!is_empty_or_url(*set.mail_url, "smtp"))
     return invalid("mail.url must start with smtp:// or smtps://");
   if (!email_claim::normalize_email(*set.mail_from))
     return invalid("mail.from must be an e-mail address without a name");
+  if (set.mail_login->empty() || !std::ranges::all_of(*set.mail_login, is_mechanism))
+    return invalid("mail.login must list some of PLAIN, LOGIN, CRAM-MD5, DIGEST-MD5, NTLM, GSSAPI");
   if (!is_empty_or_url(*set.sms_url, "http"))
     return invalid("sms.url must start with https:// or http://");
   if (!set.sms_url->empty() && set.sms_prefixes->empty())
@@ -185,8 +226,20 @@ bool uses_messaging_sandbox(const options& set, messaging::channel channel) {
   return channel == messaging::channel::sms ? set.sms_url->empty() : *set.push_sandbox;
 }
 
-std::unique_ptr<external_port> make_messaging_driver(const messaging_driver_parts& parts) {
-  return std::make_unique<messaging_driver>(parts);
+smtp_server smtp_server_of(const options& set) {
+  // Without a path, libcurl greets with the machine's name up to its first dot, which strict
+  // servers refuse.
+  auto url = *set.mail_url;
+  if (url.find('/', url.find("//") + 2) == std::string::npos) url += '/';
+  if (url.ends_with('/')) url += set.mail_from->substr(set.mail_from->find('@') + 1);
+  return {.url = url,
+          .requires_tls = *set.mail_starttls,
+          .authority_file = *set.mail_authority,
+          .user = *set.mail_user,
+          .password = *set.mail_password,
+          .login_mechanisms = *set.mail_login,
+          .from = *set.mail_from,
+          .timeout = *set.messaging_timeout_ms};
 }
 
 }  // namespace resalehub

@@ -1,32 +1,55 @@
 #pragma once
 /// The real drivers of the messaging ports (actors/ports/messaging.hpp): SMTP, an HTTP request for
 /// an SMS, and web push. A driver renders the message on the calling actor's thread and makes one
-/// attempt. Everything that it refers to must outlive it.
+/// attempt. Main's thread makes the ports, and everything that they refer to must outlive them.
 
 #include <memory>
 
 #include "actors/entity/settings_source.hpp"
 #include "actors/ports/messaging.hpp"
 #include "actors/runtime/request.hpp"
+#include "config/metric.hpp"
 #include "config/options.hpp"
 #include "gateway/auth/secrets.hpp"
 #include "gateway/providers/async_client.hpp"
+#include "gateway/providers/mail_client.hpp"
 
 namespace resalehub {
-
-struct messaging_driver_parts {
-  const options& set;
-  const settings_source& settings;
-  const clock_port& clock;
-  entropy_port& entropy;
-  async_client& client;
-  secrets keys;
-};
 
 /// The detail of an error is a sentence for the operator.
 result<done> check_messaging_options(const options& set);
 bool uses_messaging_sandbox(const options& set, messaging::channel channel);
-/// Returns a driver for any of the three ports. The options must have been checked.
-std::unique_ptr<external_port> make_messaging_driver(const messaging_driver_parts& parts);
+/// The options must have been checked, here and for the ports.
+smtp_server smtp_server_of(const options& set);
+
+class messaging_drivers {
+ public:
+  messaging_drivers(const options& set, const clock_port& clock, entropy_port& entropy,
+                    const settings_source& settings);
+
+  const metric_list& metrics() const { return metrics_; }
+  /// Call it at most once.
+  std::unique_ptr<external_port> make_mail_port(const secrets& keys);
+  /// Returns a port for SMS or push.
+  std::unique_ptr<external_port> make_http_port(async_client& client, const secrets& keys);
+  /// Ends the attempts of the mail port.
+  void stop();
+
+ private:
+  class driver;
+
+  const options& set_;
+  const clock_port& clock_;
+  entropy_port& entropy_;
+  const settings_source& settings_;
+  metric_list metrics_;
+  labelled_counter attempts_{
+      metrics_,
+      "resalehub_message_attempts_total",
+      "Attempts to send an e-mail, an SMS or a push: accepted, failed (it is repeated), refused, "
+      "or gone (the mailbox or the subscription does not exist).",
+      {"channel", "outcome"}};
+  std::optional<mail_client> mail_;
+};
 
 }  // namespace resalehub
