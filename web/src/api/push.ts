@@ -1,7 +1,7 @@
 /** Web push in this browser. The service worker is registered only when the person turns push on. */
 import { api, bodyOf } from './client';
 
-export type PushStatus = 'unsupported' | 'denied' | 'off' | 'on';
+export type PushStatus = 'unsupported' | 'needsHomeScreen' | 'denied' | 'off' | 'on';
 
 const isSupported = () => 'serviceWorker' in navigator && 'PushManager' in window && 'Notification' in window;
 
@@ -15,7 +15,9 @@ async function deviceOf({ endpoint }: PushSubscription) {
 }
 
 export async function pushStatus(): Promise<PushStatus> {
-  if (!isSupported()) return 'unsupported';
+  // Safari on an iPhone or iPad has push only in a site that was opened from the home screen.
+  const isInSafariTab = 'standalone' in navigator && !navigator.standalone && navigator.maxTouchPoints > 0;
+  if (!isSupported()) return isInSafariTab ? 'needsHomeScreen' : 'unsupported';
   if (Notification.permission === 'denied') return 'denied';
   const subscription = await currentSubscription();
   return subscription && (await deviceOf(subscription)) ? 'on' : 'off';

@@ -9,6 +9,7 @@ import { api, bodyOf } from '../api/client';
 import { settingsQuery } from '../api/sign_in';
 import type { NotificationPreferences } from '../api/types';
 import { useTexts } from '../texts/language';
+import { EmailPrompt } from '../ui/email_prompt';
 import { Field, Form } from '../ui/forms/form';
 import { notify } from '../ui/notices';
 import { BackLink, Load, Page } from '../ui/page';
@@ -23,6 +24,7 @@ export default function NotificationSettings() {
   const query = useQuery({ queryKey: [path], queryFn: () => bodyOf(api.GET(path)), gcTime: 0 });
   return (
     <Page title={t.notifications.settings} width="narrow" above={<BackLink to="/account" name={t.nav.account} />}>
+      <EmailPrompt />
       <PushSwitch />
       <Load query={query}>{(saved) => <Preferences saved={saved} />}</Load>
     </Page>
