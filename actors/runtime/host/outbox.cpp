@@ -79,12 +79,13 @@ outbox::outbox(caf::actor_addr partition, const host_ports& ports, const host_li
 
 void outbox::enqueue(std::string key, queued_effect effect) {
   auto [at, is_new] = items_.try_emplace(std::move(key), pending_delivery{std::move(effect)});
-  if (is_new) queue_for(at->second.effect).ready.push_back(at->first);
+  if (is_new) queue_for(at->first, at->second.effect).ready.push_back(at->first);
 }
 
-outbox::delivery_queue& outbox::queue_for(const queued_effect& effect) {
+outbox::delivery_queue& outbox::queue_for(const std::string& key, const queued_effect& effect) {
   const auto* call = std::get_if<queued_call>(&effect);
-  return call != nullptr ? calls_[call->port] : sends_[std::get<queued_send>(effect).to.kind];
+  if (call == nullptr) return sends_[std::get<queued_send>(effect).to.kind];
+  return calls_[{call->port, keys::parse_outbox(key).entity.kind}];
 }
 
 void outbox::start_deliveries(steady_instant now) {
@@ -98,7 +99,7 @@ void outbox::start_deliveries(steady_instant now) {
 
 void outbox::mark_ready_to_send(const std::string& key) {
   if (const auto found = items_.find(key); found != items_.end())
-    queue_for(found->second.effect).ready.push_back(key);
+    queue_for(key, found->second.effect).ready.push_back(key);
 }
 
 void outbox::start_ready_deliveries(delivery_queue& queue, steady_instant now) {
@@ -114,7 +115,7 @@ void outbox::start_ready_deliveries(delivery_queue& queue, steady_instant now) {
 /// the answer to the sender as its command `receive_answer`.
 void outbox::start_attempt(const std::string& key, pending_delivery& entry, steady_instant now) {
   const auto ticket = next_ticket_++;
-  auto& queue = queue_for(entry.effect);
+  auto& queue = queue_for(key, entry.effect);
   ++queue.in_flight;
   in_flight_.emplace(ticket, in_flight_delivery{key, &queue});
   const auto deadline = now + limits_.delivery_deadline;

@@ -81,7 +81,7 @@ class outbox {
     std::string key;
     delivery_queue* queue;
   };
-  delivery_queue& queue_for(const queued_effect& effect);
+  delivery_queue& queue_for(const std::string& key, const queued_effect& effect);
   void mark_ready_to_send(const std::string& key);
   void start_ready_deliveries(delivery_queue& queue, steady_instant now);
   void start_attempt(const std::string& key, pending_delivery& entry, steady_instant now);
@@ -95,7 +95,8 @@ class outbox {
   std::unordered_map<std::string, pending_delivery> items_;
   /// Each entity kind and each port has a queue, so that a slow one delays only its own deliveries.
   std::map<kind_prefix, delivery_queue> sends_;
-  std::map<std::string, delivery_queue> calls_;
+  /// By port and kind of sender, so that a one-time code does not wait behind notifications.
+  std::map<std::pair<std::string, kind_prefix>, delivery_queue> calls_;
   std::multimap<steady_instant, std::string> retries_;
   /// The deliveries that wait for a response, by the ticket of their request or call.
   std::unordered_map<std::uint64_t, in_flight_delivery> in_flight_;

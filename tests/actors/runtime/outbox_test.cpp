@@ -19,11 +19,26 @@ TEST_CASE("calls that wait for one port do not delay those of another", "[outbox
   unanswering_port payments;
   const host_ports ports{.external_ports = {{"webhook", &webhooks}, {"payment", &payments}}};
   outbox tested({}, ports, {.outbox_in_flight = 2}, {});
-  for (const auto* key : {"1", "2", "3"}) tested.enqueue(key, queued_call{.port = "webhook"});
-  tested.enqueue("4", queued_call{.port = "payment"});
+  const entity_id sender{"pay", 5, ulid{1}};
+  for (const auto number : {1U, 2U, 3U})
+    tested.enqueue(keys::outbox_key(0, sender, number), queued_call{.port = "webhook"});
+  tested.enqueue(keys::outbox_key(0, sender, 4), queued_call{.port = "payment"});
   tested.start_deliveries({});
   CHECK(webhooks.calls == 2);
   CHECK(payments.calls == 1);
+}
+
+TEST_CASE("a one-time code does not wait behind the notifications of its partition", "[outbox]") {
+  unanswering_port mails;
+  const host_ports ports{.external_ports = {{"email", &mails}}};
+  outbox tested({}, ports, {.outbox_in_flight = 2}, {});
+  const entity_id person{"inb", 5, ulid{1}};
+  const entity_id codes{"otp", 5, ulid{2}};
+  for (const auto number : {1U, 2U, 3U, 4U})
+    tested.enqueue(keys::outbox_key(0, person, number), queued_call{.port = "email"});
+  tested.enqueue(keys::outbox_key(0, codes, 1), queued_call{.port = "email"});
+  tested.start_deliveries({});
+  CHECK(mails.calls == 3);
 }
 
 TEST_CASE("slots move twice while one attempt of a delivery is running", "[outbox]") {
