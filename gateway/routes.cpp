@@ -12,6 +12,7 @@ api_resource session_routes();
 api_resource public_settings_routes();
 api_resource market_picture_routes();
 api_resource going_live_routes();
+api_resource mail_status_routes();
 api_resource search_routes();
 api_resource api_key_routes();
 api_resource staff_routes();
@@ -53,9 +54,9 @@ const std::vector<api_resource>& api_resources() {
 #define ENTITY_KIND(kind, routes_function) routes_function,
 #include "actors/entity_kinds.inc"
 #undef ENTITY_KIND
-          public_settings_routes, market_picture_routes, going_live_routes, search_routes,
-          live_channel_routes, documentation_routes, monitoring_routes, cluster_admin_routes,
-          backup_routes, book_routes, fee_routes, sandbox_payment_routes})
+          mail_status_routes, public_settings_routes, market_picture_routes, going_live_routes,
+          search_routes, live_channel_routes, documentation_routes, monitoring_routes,
+          cluster_admin_routes, backup_routes, book_routes, fee_routes, sandbox_payment_routes})
       if (auto one = function(); !one.routes.empty()) out.push_back(std::move(one));
     for (auto& group : out) complete_routes(group);
     return out;

@@ -46,9 +46,11 @@ DEADLINE_SEEDS = 30  # with wrong clocks; the full check has 1,000 seeds
 BROKEN_VARIANTS = ["log_unsynced", "state_unsynced", "hard_state_dropped", "acknowledged_unsynced",
                    "answered_before_commit", "idempotency_records_ignored",
                    "cut_chain_forgotten"]
-BROKEN_MONEY_VARIANTS = ["refund_counted_twice", "earning_claimed_twice", "late_success_ignored",
-                         "webhook_lost"]
+BROKEN_MONEY_VARIANTS = ["transfer_repeated",
+                         "refund_counted_twice", "earning_claimed_twice", "late_success_ignored",
+                         "claims_ignored", "webhook_lost"]
 BROKEN_VARIANT_WORKLOADS = {"clock_unguarded": "deadlines", "reads_unconfirmed": "registers",
+                            "fee_posted_twice": "purchases", "immediate_capture_kept": "purchases",
                             "backup_misses_erasures": "backups,timers"}
 BROKEN_SEEDS_MAX = 100
 NOTHING_COLLECTED = 5  # pytest's exit status if no test matches
@@ -63,7 +65,7 @@ LONG_JOBS = ["simulation", "broken variants", "*/test_pages.py", "*/test_shop.py
 # in the place of one other job, which loads the machine less than that job would.
 WAITING_JOBS = ["*/test_clocks.py", "*/test_cluster_launch.py", "*/test_expiry.py",
                 "*/test_message_drivers.py", "*/test_outages.py", "*/test_retention.py",
-                "*/test_service.py", "*/test_slow_clients.py"]
+                "*/test_mail_driver.py", "*/test_service.py", "*/test_slow_clients.py"]
 
 
 @dataclasses.dataclass

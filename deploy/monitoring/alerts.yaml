@@ -63,6 +63,30 @@ groups:
         annotations:
           summary: Refunds and payouts wait since a restore.
           action: Compare the market with the payment provider, then run `ctl restore --confirm`.
+      - alert: BooksDiffer
+        expr: max(resalehub_books_differences) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: The ledger and the payment provider disagree.
+          action: GET /admin/books lists each difference with its transactions.
+      - alert: BooksNotCompared
+        expr: time() - (max(resalehub_books_compared_timestamp_seconds) != 0) > 2 * 86400
+        labels: { severity: warning }
+        annotations:
+          summary: The ledger has not been compared with the payment provider for two days.
+          action: POST /admin/books/compare answers with the reason.
+      - alert: PaymentsNeedAttention
+        expr: max(resalehub_payments_needing_attention) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: A bank disputes or questions a payment, or a refund is stuck.
+          action: GET /admin/payments, and the shop's page /staff/money, list them with their deadlines.
+      - alert: PayoutsStuck
+        expr: max(resalehub_payouts_stuck) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: A payout has failed, or has waited ten days for money at the provider.
+          action: GET /admin/payouts/stuck lists each with its cause.
       - alert: DiskAlmostFull
         expr: resalehub_disk_space_level > 0
         labels: { severity: critical }
@@ -153,6 +177,17 @@ groups:
         annotations:
           summary: Entities cannot reach other entities or an external service.
           action: Look for partitions without a leader (`ctl partitions`), and check the providers.
+      - alert: MessagesFail
+        expr: >-
+          sum by (channel) (increase(resalehub_message_attempts_total{outcome="failed"}[15m])) > 2 +
+          sum by (channel) (increase(resalehub_message_attempts_total{outcome="accepted"}[15m]))
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Most attempts on the channel {{ $labels.channel }} fail."
+          action: >-
+            The log lines `message_not_sent` have the provider's reason. `resalehub doctor
+            --providers` sends a test mail.
       - alert: EntityMemoryTooSmall
         expr: rate(resalehub_entity_evictions_total[5m]) > rate(resalehub_reads_total[5m])
         for: 15m

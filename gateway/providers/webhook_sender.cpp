@@ -1,38 +1,13 @@
 #include "gateway/providers/webhook_sender.hpp"
 
-#include <curl/curl.h>
-
-#include <algorithm>
-#include <charconv>
-
 #include "actors/ports/webhook.hpp"
 #include "gateway/auth/webhook_secret.hpp"
+#include "gateway/providers/response_reading.hpp"
 
 namespace resalehub {
 namespace {
 
 constexpr std::size_t webhook_response_bytes_max = 256;
-
-/// A receiver may send any bytes, but they are shown as JSON.
-std::string to_printable_ascii(std::string bytes) {
-  for (auto& c : bytes) {
-    if (c == '\r' || c == '\n' || c == '\t') c = ' ';
-    else if (c < ' ' || c > '~') c = '?';
-  }
-  return bytes;
-}
-
-/// Reads the header Retry-After, which has seconds or a date. Returns 0 if it has neither.
-std::int64_t requested_pause_ms(const client_response& response, instant now) {
-  const auto field = response.fields.find("retry-after");
-  if (field == response.fields.end()) return 0;
-  const auto& value = field->second;
-  std::uint32_t seconds = 0;
-  const auto* end = value.data() + value.size();
-  if (std::from_chars(value.data(), end, seconds).ptr == end) return std::int64_t{seconds} * 1000;
-  const std::int64_t date_s = curl_getdate(value.c_str(), nullptr);  // -1 if it is no date
-  return std::clamp<std::int64_t>(date_s - now.unix_ms / 1000, 0, UINT32_MAX) * 1000;
-}
 
 class webhook_sender final : public external_port {
  public:
@@ -82,7 +57,7 @@ class webhook_sender final : public external_port {
     if (response) {
       outcome.attempt.response_status = response->status;
       outcome.attempt.response_body = to_printable_ascii(response->body);
-      outcome.retry_after_ms = requested_pause_ms(*response, clock_.now());
+      outcome.retry_after_ms = requested_pause(*response, clock_.now()).count();
     } else {
       outcome.attempt.error = response.problem().detail;
     }

@@ -1,5 +1,5 @@
 #pragma once
-/// A request to another server over HTTP or SMTP, and its response. The clients in
+/// A request to another server over HTTP, and its response. The clients in
 /// gateway/providers/ send them. Values, any thread.
 
 #include <cstddef>
@@ -12,15 +12,9 @@
 
 namespace resalehub {
 
-struct smtp_envelope {
-  std::string from;
-  std::string to;
-  bool requires_tls;  ///< true: smtp:// must offer STARTTLS; false: smtp:// is not encrypted
-};
-
 struct client_request {
   std::string method;               ///< HTTP method, such as "GET"
-  std::string url;                  ///< the scheme is http or https; with `smtp`, smtp or smtps
+  std::string url;                  ///< the scheme is http or https
   std::vector<std::string> fields;  ///< HTTP header fields, such as "Accept: application/json"
   std::string body;
   /// Time limit for the whole request, from the name lookup to the last byte.
@@ -28,7 +22,7 @@ struct client_request {
   std::size_t response_bytes_max;  ///< the request fails if the response body is larger
   /// Return the first `response_bytes_max` bytes of a larger body instead of failing.
   bool truncates_response = false;
-  std::string user = {};  ///< for HTTP Basic or SMTP authentication; empty for none
+  std::string user = {};  ///< for HTTP Basic authentication; empty for none
   std::string password = {};
   /// PEM file with the certificate authorities to trust; empty for those of the system.
   std::string authority_file = {};
@@ -37,12 +31,10 @@ struct client_request {
   std::string key_file = {};
   /// False accepts any certificate of `authority_file`, which must then be a private authority.
   bool checks_host_name = true;
-  /// Sends `body` as an e-mail: its header and its text, with CRLF line ends.
-  std::optional<smtp_envelope> smtp = {};
 };
 
 struct client_response {
-  /// The HTTP status, or the last SMTP reply code. Redirects are returned, not followed.
+  /// The HTTP status. Redirects are returned, not followed.
   int status;
   std::string body;
   std::map<std::string, std::string> fields = {};  ///< HTTP header fields by lower-case name

@@ -11,7 +11,9 @@ ALERTS = DEPLOY / "monitoring/alerts.yaml"
 DASHBOARD = DEPLOY / "monitoring/dashboard.json"
 # An hour of values, in promtool's notation.
 ZERO, ONE, GROWING, GROWING_FAST = "0x60", "1x60", "0+1x60", "0+2000x60"
-USUAL_TRAFFIC = dict.fromkeys(['resalehub_http_requests_total{status="200"}',
+EMAIL_ATTEMPTS = 'resalehub_message_attempts_total{channel="email",outcome="%s"}'
+USUAL_TRAFFIC = dict.fromkeys([EMAIL_ATTEMPTS % "accepted",
+                               'resalehub_http_requests_total{status="200"}',
                                "resalehub_deliveries_total", "resalehub_reads_total"], "0+1000x60")
 LAST_BACKUP = "resalehub_backup_last_success_timestamp_seconds"
 # Further series that the test case of an alert needs. Time starts at 0.
@@ -25,6 +27,10 @@ CASES = {
     "ClockJumped": ("resalehub_clock_jump_held", ZERO, ONE),
     "BackupTooOld": (LAST_BACKUP, "0+60x60", ZERO),
     "NoBackups": ("resalehub_backup_interval_seconds", "60x60", ZERO),
+    "BooksDiffer": ("resalehub_books_differences", ZERO, ONE),
+    "BooksNotCompared": ("resalehub_books_compared_timestamp_seconds", "0+60x60", "-200000x60"),
+    "PaymentsNeedAttention": ("resalehub_payments_needing_attention", ZERO, ONE),
+    "PayoutsStuck": ("resalehub_payouts_stuck", ZERO, ONE),
     "MoneyPaused": ("resalehub_money_paused", ZERO, ONE),
     "CertificateExpires": ('resalehub_certificate_days_left{file="n1.pem"}', "21x60", "20x60"),
     "DiskAlmostFull": ("resalehub_disk_space_level", ZERO, ONE),
@@ -38,6 +44,7 @@ CASES = {
     "PartitionOverloaded": ("resalehub_entity_requests_queued_max", ONE, "4000x60"),
     "RequestsExpire": ("resalehub_entity_requests_expired_total", ONE, GROWING),
     "DeliveriesFail": ("resalehub_delivery_retries_total", GROWING, GROWING_FAST),
+    "MessagesFail": (EMAIL_ATTEMPTS % "failed", GROWING, GROWING_FAST),
     "EntityMemoryTooSmall": ("resalehub_entity_evictions_total", GROWING, GROWING_FAST),
     "EntityFailed": ("resalehub_entity_failures_total", ONE, GROWING),
     "VersionsIncompatible": ("resalehub_peer_messages_malformed_total", ONE, GROWING),
