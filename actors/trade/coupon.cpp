@@ -103,9 +103,10 @@ void apply_event(state& s, const counted& e) { coupon_counter::apply(s.uses, e.c
 
 }  // namespace
 
-RESALEHUB_SENDERS(sent<create, disable>{sent_by::person | sent_by::operator_},
-                  sent<coupon_counter::hold, listing::release, listing::convert>{
-                      sent_by::entity<checkout_id>})
+RESALEHUB_SENDERS(
+    sent<create, disable>{sent_by::person | sent_by::operator_},
+    sent<coupon_counter::hold, listing::release, listing::convert, coupon_counter::give_back>{
+        sent_by::entity<checkout_id>})
 
 RESALEHUB_DECIDE_BY_HANDLE()
 

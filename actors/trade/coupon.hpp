@@ -96,7 +96,7 @@ struct read_terms {};
 struct view {
   coupon::terms terms;
   phase status;
-  std::int64_t used;      ///< by paid checkouts
+  std::int64_t used;      ///< by paid checkouts, unless their orders were cancelled
   std::int64_t reserved;  ///< by checkouts that are not paid yet
   instant created_at;
   std::uint64_t version;
@@ -106,7 +106,8 @@ RESALEHUB_DESCRIBE(view, terms, status, used, reserved, created_at, version, all
 
 RESALEHUB_PROTOCOL(coupon_id, view,
                    command_list<client_reply<view, create, disable>,
-                                no_reply<coupon_counter::hold, listing::release, listing::convert>>,
+                                no_reply<coupon_counter::hold, listing::release, listing::convert,
+                                         coupon_counter::give_back>>,
                    query_list<client_reply<view, read>, internal_reply<terms, read_terms>>)
 
 }  // namespace resalehub::coupon

@@ -32,6 +32,7 @@ constexpr auto table = make_state_machine<phase>({
     {phase::active, action<hold>, role::saga, phase::active},
     {phase::active, action<release>, role::saga, phase::active},
     {phase::active, action<convert>, role::saga, phase::active},
+    {phase::active, action<give_back>, role::saga, phase::active},
 });
 
 problem limit_reached_problem(const state& s, const user_id& buyer, const context& ctx) {
@@ -57,6 +58,10 @@ result<decision<event>> handle(const state& s, const hold& c, const context& ctx
           use_reserved{.checkout = checkout, .reservation = {.round = c.round, .buyer = c.buyer}}}};
 }
 
+result<decision<event>> handle(const state&, const give_back&, const context&) {
+  return decision<event>{.events = {use_given_back{}}};
+}
+
 template <class ReleaseOrConvert>
 result<decision<event>> handle(const state& s, const ReleaseOrConvert& c, const context& ctx) {
   decision<event> d;
@@ -72,10 +77,11 @@ void apply_event(state& s, const use_ended& e) {
   s.holds.erase(e.checkout);
   if (e.is_paid) ++s.used;
 }
+void apply_event(state& s, const use_given_back&) { --s.used; }
 
 }  // namespace
 
-RESALEHUB_SENDERS(sent<hold, release, convert>{sent_by::entity<checkout_id>})
+RESALEHUB_SENDERS(sent<hold, release, convert, give_back>{sent_by::entity<checkout_id>})
 
 RESALEHUB_DECIDE_BY_HANDLE()
 
@@ -85,9 +91,10 @@ result<reply_value> ask(const state& s, const query&, const context&) {
   return reply_value{s.used};
 }
 
-static const retention_rule retention{.time = &retention_times::checkouts,
-                                      .events = event_names<use_reserved, use_ended>(),
-                                      .first_decisions_min = decisions_worth_a_snapshot};
+static const retention_rule retention{
+    .time = &retention_times::checkouts,
+    .events = event_names<use_reserved, use_ended, use_given_back>(),
+    .first_decisions_min = decisions_worth_a_snapshot};
 RESALEHUB_ENTITY_KIND("coupon_counter", .transitions = table.describe(),
                       .personal_data = personal_data_use::none, .retention = &retention)
 

@@ -3,6 +3,7 @@
 /// converts or releases it exactly like the stock of a listing, so reserved and paid uses together
 /// never exceed the limit. The coupon contains the counter for all buyers. The counter of one buyer
 /// is an entity in that buyer's slot, so that the coupon does not grow with the number of buyers.
+/// A further one counts the uses by an e-mail address (coupon_uses.hpp).
 
 #include <map>
 #include <variant>
@@ -51,6 +52,9 @@ struct hold {
 };
 using listing::convert;
 using listing::release;
+/// Sent once, when all orders that a paid use has discounted are cancelled. If it overtakes the
+/// `convert`, `used` is too low by one until that arrives, and the reservation makes up for it.
+struct give_back {};
 RESALEHUB_DESCRIBE(hold, round, buyer, limit)
 
 // -- events ---------------------------------------------------------------------------------------
@@ -63,7 +67,8 @@ struct use_ended {
   checkout_id checkout;
   bool is_paid;
 };
-using event = std::variant<use_reserved, use_ended>;
+struct use_given_back {};
+using event = std::variant<use_reserved, use_ended, use_given_back>;
 RESALEHUB_DESCRIBE(use_reserved, checkout, reservation)
 RESALEHUB_DESCRIBE(use_ended, checkout, is_paid)
 
@@ -72,7 +77,8 @@ struct read_used {};
 
 // The coupon calls these rules for its own counter.
 
-RESALEHUB_PROTOCOL(coupon_counter_id, void, command_list<no_reply<hold, release, convert>>,
+RESALEHUB_PROTOCOL(coupon_counter_id, void,
+                   command_list<no_reply<hold, release, convert, give_back>>,
                    query_list<internal_reply<std::int64_t, read_used>>)
 
 }  // namespace resalehub::coupon_counter

@@ -1,7 +1,10 @@
 // Sellers manage their coupons on the public listener. The same handlers serve the marketplace's
 // coupons on the admin listener.
 
-#include "actors/trade/coupon.hpp"
+#include "gateway/api/trade/coupons.hpp"
+
+#include "actors/accounts/user.hpp"
+#include "base/text.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
@@ -52,6 +55,19 @@ std::vector<route> make_coupon_routes(std::string_view all, std::string_view one
 }
 
 }  // namespace
+
+task<result<std::optional<std::string>>> fetch_email_key(
+    const request_context& context, const std::vector<coupon::terms>& coupons) {
+  std::optional<std::string> key;
+  bool is_limited = false;
+  for (const auto& one : coupons) is_limited |= one.rules.uses_per_person_max.has_value();
+  if (!is_limited || !has_order_refunds(context.services().ports.entities.cluster_format()))
+    co_return key;
+  CO_TRY(account, co_await context.call(context.user(), user::read{}));
+  const auto& email = account.profile.email.value;
+  if (!email.empty()) key = to_hex(mac_of(context.services().keys.code, "coupon " + email));
+  co_return key;
+}
 
 api_resource coupon_routes() {
   api_resource coupons{

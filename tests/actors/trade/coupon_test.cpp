@@ -1,5 +1,6 @@
 #include "actors/trade/coupon.hpp"
 
+#include "actors/trade/coupon_uses.hpp"
 #include "tests/support/every_entity.hpp"
 #include "tests/support/transitions.hpp"
 
@@ -53,6 +54,30 @@ TEST_CASE("a coupon that has ended can only be used by checkouts that hold it", 
   CHECK(ended.when(first, listing::convert{1}).state().uses.used == 1);
 }
 
+TEST_CASE("a use comes back with the last order that the coupon has discounted", "[coupon]") {
+  const auto cyd = nth<user_id>(3);
+  const money ten{1000, *currency::from_text("EUR")};
+  checkout::state bought{};
+  bought.purchase.buyer = bob;
+  bought.purchase.total = ten;
+  bought.purchase.lines = {{1, {nth<listing_id>(1), ann, "Cup", 1, ten}},
+                           {2, {nth<listing_id>(2), cyd, "Pot", 1, ten}}};
+  bought.purchase.coupons = {{{.code = "ANN", .percent_off = 10}, ann},
+                             {{.code = "ALL", .percent_off = 10, .uses_per_person_max = 1}}};
+  bought.purchase.email_key = "key";
+  bought.orders = {{nth<order_id>(1), ann}, {nth<order_id>(2), cyd}};
+
+  const auto of_ann = checkout::give_back_coupons(bought, nth<order_id>(1), {});
+  REQUIRE(of_ann.size() == 1);
+  CHECK(std::get<send>(of_ann[0]).to == derive_id("ANN", {}));
+  CHECK(checkout::give_back_coupons(bought, nth<order_id>(2), {}).empty());
+  bought.cancelled_orders = {nth<order_id>(1)};
+  CHECK(checkout::give_back_coupons(bought, nth<order_id>(2), {}).size() == 3);
+
+  auto overtaken = active().after(first, use_in(1)).after(first, coupon_counter::give_back{});
+  CHECK(overtaken.after(first, listing::convert{1}).state().uses.used == 0);
+}
+
 TEST_CASE("a coupon takes every transition and no other", "[coupon]") {
   check_transitions<given_coupon>({absent()}, [](const state&) {
     return std::vector<tried_command<command>>{{role::owner, ann, once},
@@ -63,8 +88,9 @@ TEST_CASE("a coupon takes every transition and no other", "[coupon]") {
 TEST_CASE("golden bytes of coupon events decode", "[coupon]") {
   const coupon_counter::use_ended paid{first, true};
   check_golden<event>("coupon", {created{{once.body, ann}, noon}, disabled{}, counted{paid}});
-  check_golden<coupon_counter::event>("coupon_counter",
-                                      {coupon_counter::use_reserved{first, {1, bob}}, paid});
+  check_golden<coupon_counter::event>(
+      "coupon_counter",
+      {coupon_counter::use_reserved{first, {1, bob}}, paid, coupon_counter::use_given_back{}});
 }
 
 }  // namespace resalehub::coupon

@@ -2,6 +2,7 @@
 
 from concurrent.futures import ThreadPoolExecutor
 
+from harness.payouts import wait_for
 from harness.story import euros
 
 
@@ -32,3 +33,19 @@ def test_only_the_sellers_own_coupon_lowers_the_earning(market, seller, buyer):
         return seller.api.get(f"/v1/orders/{order}").expect(200)["earning"]["amount"]
 
     assert earning() == earning("GIFT") == 2 * earning("OWN") > 0
+
+
+def test_a_cancelled_order_gives_its_coupon_back(seller, buyer):
+    coupon = {"code": "ONCE", "percent_off": 10, "uses_max": 1, "uses_per_person_max": 1}
+    seller.api.post("/v1/me/seller/coupons", coupon).expect(201)
+    listing = seller.sell(quantity=3)
+    [order] = buyer.pay(check_out(buyer, listing, "ONCE"))["order_ids"]
+    seller.api.post(f"/v1/orders/{order}/cancel").expect(200)
+
+    def try_to_buy():
+        body = {"listing_id": listing["id"], "quantity": 1, "coupon_codes": ["ONCE"]}
+        started = buyer.api.post_with_key("/v1/checkouts", body)
+        return buyer.try_to_pay(started.json).status if started.status == 201 else started.status
+
+    wait_for(try_to_buy, 200)
+    assert try_to_buy() == 409

@@ -1,0 +1,47 @@
+#include "actors/trade/coupon_uses.hpp"
+
+#include <algorithm>
+
+namespace resalehub::checkout {
+
+entity_id counter_of(const coupon_limit& limit, const purchase& contents, market_parts parts) {
+  const auto shared = coupon::derive_id(limit.code, parts);
+  if (!limit.is_per_person) return shared;
+  if (!limit.is_per_email) return coupon_counter::derive_id(limit.code, contents.buyer);
+  return coupon_counter::coupon_counter_id{
+      shared.slot, derive_ulid("coupon_counter", limit.code, contents.email_key.value())};
+}
+
+namespace {
+
+/// Returns the orders that the coupon has discounted and that were not cancelled.
+std::vector<order_id> orders_using(const coupon::terms& used, const state& s) {
+  const auto is_discounted = [&](const pricing::line_price& one) {
+    return used.seller_id ? used.seller_id == one.line.item.seller_id
+                          : one.marketplace_discount > 0;
+  };
+  const auto prices = price_of(s.purchase);
+  std::vector<order_id> found;
+  for (const auto& [placed, seller] : s.orders)
+    if (!s.cancelled_orders.contains(placed) &&
+        std::ranges::any_of(prices.orders.at(seller).lines, is_discounted))
+      found.push_back(placed);
+  return found;
+}
+
+}  // namespace
+
+std::vector<effect> give_back_coupons(const state& s, const order_id& cancelled,
+                                      market_parts parts) {
+  std::vector<effect> effects;
+  for (const auto& used : s.purchase.coupons) {
+    if (orders_using(used, s) != std::vector{cancelled}) continue;
+    for (const auto& [line, limit] : coupon_limits_of(s.purchase))
+      if (limit.code == used.rules.code.value)
+        effects.emplace_back(send_to<coupon_counter::command>(counter_of(limit, s.purchase, parts),
+                                                              coupon_counter::give_back{}));
+  }
+  return effects;
+}
+
+}  // namespace resalehub::checkout
