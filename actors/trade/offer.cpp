@@ -22,6 +22,7 @@ constexpr auto table = make_state_machine<phase>({
     {phase::pending_seller, action<withdraw>, role::buyer, phase::withdrawn},
     {phase::pending_seller, action<expire>, role::system, phase::expired},
     {phase::pending_seller, action<supersede>, role::saga, phase::superseded},
+    {phase::pending_seller, action<end_trade>, role::saga, phase::withdrawn},
     {phase::pending_buyer, action<accept>, role::buyer, phase::accepting},
     {phase::pending_buyer, action<counter>, role::buyer, phase::pending_seller},
     {phase::pending_buyer, action<reject>, role::buyer, phase::rejected},
@@ -29,13 +30,16 @@ constexpr auto table = make_state_machine<phase>({
     {phase::pending_buyer, action<withdraw>, role::seller, phase::withdrawn},
     {phase::pending_buyer, action<expire>, role::system, phase::expired},
     {phase::pending_buyer, action<supersede>, role::saga, phase::superseded},
+    {phase::pending_buyer, action<end_trade>, role::saga, phase::withdrawn},
     {phase::accepting, action<accepted>, role::system, phase::accepted},
     {phase::accepting, action<returned_to_seller>, role::system, phase::pending_seller},
     {phase::accepting, action<returned_to_buyer>, role::system, phase::pending_buyer},
     {phase::accepting, action<expire>, role::system, phase::expired},
     {phase::accepting, action<supersede>, role::saga, phase::superseded},
+    {phase::accepting, action<end_trade>, role::saga, phase::withdrawn},
     {phase::accepted, action<withdraw>, role::buyer, phase::withdrawn},
     {phase::accepted, action<expire>, role::system, phase::expired},
+    {phase::accepted, action<end_trade>, role::saga, phase::withdrawn},
     {phase::accepted, action<hold>, role::saga, phase::checking_out},
     {phase::checking_out, action<hold>, role::saga, phase::checking_out},
     {phase::checking_out, action<release>, role::saga, phase::accepted},
@@ -51,7 +55,8 @@ role role_of(const state& s, const entity_id& caller) {
   if (caller == s.subject.buyer) return role::buyer;
   if (caller == s.subject.listing.seller_id) return role::seller;
   if (caller == s.subject.id) return role::system;
-  const bool is_saga = checkout_id::has_same_kind(caller) || caller == s.subject.listing.listing_id;
+  const bool is_saga = sent_by::entity<checkout_id, departure::departure_id>.includes(caller) ||
+                       caller == s.subject.listing.listing_id;
   return is_saga ? role::saga : role::anyone;
 }
 
@@ -180,6 +185,13 @@ decision_result handle(const state& s, const withdraw& c, const context& ctx) {
   return end_by_party(s, c, phase::withdrawn, ctx);
 }
 
+decision_result handle(const state& s, const end_trade& c, const context& ctx) {
+  const auto who = role_of(s, departure::person_of(ctx.caller));
+  if (!is_party(who)) return entity_not_found();
+  const auto to = table.next(s.phase, c, role::saga);
+  return to ? end_offer(s, *to, who) : decision<event>{};
+}
+
 // -- decide: the timer and the listing ------------------------------------------------------------
 
 decision_result handle(const state& s, const expire& c, const context&) {
@@ -260,6 +272,7 @@ bool may_send(const command& c, role who) {
 RESALEHUB_SENDERS(sent<make, counter, accept, reject, withdraw>{sent_by::person},
                   sent<hold, release, convert>{sent_by::entity<checkout_id>},
                   sent<supersede>{sent_by::entity<listing_id>},
+                  sent<end_trade>{sent_by::entity<departure::departure_id>},
                   sent<expire, receive_answer>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
@@ -381,7 +394,7 @@ constexpr auto offer_events = make_event_types<event_data>(
         {"offer.countered", "One side proposed another price."},
         {"offer.accepted", "Both sides agreed on a price, and the items are reserved."},
         {"offer.rejected", "One side declined the proposal of the other."},
-        {"offer.withdrawn", "One side took its offer back."},
+        {"offer.withdrawn", "One side took its offer back, or can no longer trade."},
         {"offer.expired", "An offer was not answered, or not paid, in time."},
         {"offer.superseded", "The listing is sold or closed, or a newer offer replaced this one."},
     },

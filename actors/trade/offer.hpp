@@ -12,6 +12,7 @@
 #include <variant>
 #include <vector>
 
+#include "actors/accounts/departure_commands.hpp"
 #include "actors/catalog/listing.hpp"
 #include "actors/entity/state_machine.hpp"
 #include "actors/trade/sale_line.hpp"
@@ -113,6 +114,7 @@ struct withdraw {};
 struct expire {
   instant at;  ///< the value of `expires_at` for which the timer was set
 };
+using departure::end_trade;  ///< Withdraws the offer for a buyer or seller who cannot act.
 using listing::convert;
 using listing::hold;
 using listing::release;
@@ -221,7 +223,7 @@ inline void fill_later_members(view& shown) {
 RESALEHUB_PROTOCOL(
     offer_id, view,
     command_list<client_reply<view, make, counter, accept, reject, withdraw>,
-                 no_reply<expire, supersede, hold, release, convert, receive_answer>>,
+                 no_reply<expire, supersede, hold, release, convert, receive_answer, end_trade>>,
     query_list<client_reply<view, read>, internal_reply<listing::quote, read_quote>,
                internal_reply<kept_fees, read_fees>>)
 

@@ -71,6 +71,12 @@ TEST_CASE("an offer releases stock that a late retry has reserved", "[offer]") {
       agreed().after(purchase, hold_in(1)).after(purchase, convert{1}).when(self, held(1))));
 }
 
+TEST_CASE("an offer is withdrawn for a side that can no longer trade", "[offer]") {
+  agreed().when(nth<departure::departure_id>(3), end_trade{}).refused(code::not_found);
+  const auto d = agreed().when(nth<departure::departure_id>(1), end_trade{});
+  CHECK(releases_stock(d.then(ended{phase::withdrawn, role::seller})));
+}
+
 TEST_CASE("an offer does not expire while a checkout holds it", "[offer]") {
   const expire due{noon + 24h};
   auto paying = agreed().after(purchase, hold_in(2));
@@ -117,6 +123,7 @@ TEST_CASE("an offer takes every transition and no other", "[offer]") {
             {role::system, self, held(s.attempt)},
             {role::system, self, not_held(s.attempt)},
             {role::saga, bike.listing_id, supersede{}},
+            {role::saga, nth<departure::departure_id>(2), end_trade{}},
             {role::saga, purchase, hold_in(s.checkout_round + 1)},
             {role::saga, purchase, release{s.checkout_round}},
             {role::saga, purchase, convert{s.checkout_round}}};

@@ -1,11 +1,13 @@
 // The workload "bargains": buyers compete for a limited coupon and negotiate for a small stock;
-// their payments succeed, fail or never happen. Checks that no limit is exceeded, that an offer is
-// bought at most once, and that in the end exactly the paid uses and items are gone.
+// their payments succeed, fail or never happen. Some cancel their orders, and some are banned.
+// Checks that no limit is exceeded, that an offer is bought at most once, that a ban cancels the
+// earlier orders, and that in the end exactly the uses and items of the other orders are gone.
 
 #include <deque>
 
 #include "actors/trade/checkout.hpp"
 #include "actors/trade/offer.hpp"
+#include "actors/trade/order.hpp"
 #include "base/json.hpp"
 #include "tests/simulation/workloads/client_workload.hpp"
 #include "tests/simulation/workloads/workloads.hpp"
@@ -55,14 +57,42 @@ class bargain_workload final : public client_workload {
     auto first = std::move(requests.front());
     requests.pop_front();
     send(
-        std::move(first), [=, this](const client_response&) { send_in_turn(requests, then, how); },
+        first,
+        [=, this](const client_response& response) {
+          if (checkout_id::has_same_kind(first.to)) note_orders(user_id{first.by}, response);
+          send_in_turn(requests, then, how);
+        },
         how);
+  }
+
+  void note_orders(const user_id& who, const client_response& response) {
+    if (!response || !*response) return;
+    const auto view = decode_any_format<checkout::view>((*response)->bytes);
+    if (!view || view->status != checkout::phase::completed) return;
+    for (const auto& id : view->order_ids) {
+      orders_[who].insert(id);
+      if (random_.chance(300'000))
+        send(command_of<order::command>(id, who, order::cancel{}, fresh_key()),
+             [](const client_response&) {});
+    }
+  }
+
+  void ban(const user_id& who, std::uint32_t client) {
+    const departure::report_standing banned{1, account_standing::banned};
+    send(command_of<std::variant<departure::report_standing>>(
+             departure::departure_id{who.slot, who.unique}, who, banned, fresh_key()),
+         [this, client, earlier = orders_[who]](const client_response& response) {
+           if (response && *response) ended_by_ban_ = earlier;
+           schedule_next(client);
+         });
   }
 
   void act(std::uint32_t client) override {
     const auto who = buyer(random_.between(1, buyers));
+    if (!orders_[who].empty() && random_.chance(100'000) && !std::exchange(has_banned_, true))
+      return ban(who, client);
     std::deque<resalehub::request_envelope> requests;
-    checkout::start wanted{.lines = {{quote_, 1}}};
+    checkout::start wanted{.lines = {{quote_, 1}}, .email_key = to_text(who)};
     if (random_.chance(700'000)) wanted.coupons = {terms_};
     if (random_.chance(500'000)) {
       auto& id = latest_offers_[who];
@@ -106,12 +136,17 @@ class bargain_workload final : public client_workload {
       const auto view = decode_any_format<checkout::view>(
           read(query_of<checkout::query>(id, who, checkout::read{})));
       if (!view || view->status != checkout::phase::completed) continue;
+      if (view->offer_id && !bought_offers.insert(*view->offer_id).second)
+        return "an offer was bought twice";
+      const auto placed = decode_any_format<order::view>(
+          read(query_of<order::query>(view->order_ids.at(0), who, order::read{})));
+      if (!placed) return "an order cannot be read";
+      if (placed->status == order::phase::cancelled) continue;
+      if (ended_by_ban_.contains(placed->id)) return "an order has outlived its buyer's ban";
       ++sold;
       used += std::ssize(view->coupons);
       used_by[who] += std::ssize(view->coupons);
       if (used > uses_max || used_by[who] > uses_per_person_max) return "a limit is exceeded";
-      if (view->offer_id && !bought_offers.insert(*view->offer_id).second)
-        return "an offer was bought twice";
     }
     for (std::int64_t number = 1; number <= buyers; ++number) {
       const auto who = buyer(number);
@@ -129,6 +164,7 @@ class bargain_workload final : public client_workload {
     if (!left || sold > stock || left->available != stock - sold)
       return "the listing lacks other items than the " + std::to_string(sold) + " paid ones";
     cluster_.counts()["coupon uses"] += static_cast<std::uint64_t>(used);
+    cluster_.counts()["orders before a ban"] += ended_by_ban_.size();
     cluster_.counts()["offers bought"] += bought_offers.size();
     return {};
   }
@@ -144,6 +180,9 @@ class bargain_workload final : public client_workload {
                              seller_};
   std::map<user_id, offer_id> latest_offers_;
   std::map<checkout_id, user_id> checkouts_;
+  std::map<user_id, std::set<order_id>> orders_;
+  bool has_banned_ = false;
+  std::set<order_id> ended_by_ban_;
 };
 
 }  // namespace
