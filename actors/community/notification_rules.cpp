@@ -42,15 +42,21 @@ constexpr notification_rule rules[] = {
     {"order.received", audience::counterparty, "orders", "/orders/{id}"},
     {"order.completed", audience::seller, "updates", "/orders/{id}"},
     {"order.cancelled", audience::counterparty, "orders", "/orders/{id}"},
-    {"order.refund_requested", audience::seller, "updates", "/orders/{id}"},
+    {"order.refund_requested", audience::seller, "payments", "/orders/{id}"},
+    {"order.refunded_by_provider", audience::seller, "payments", "/orders/{id}"},
+    {"order.refund_reversed", audience::seller, "payments", "/orders/{id}"},
+    {"order.charged_back", audience::seller, "payments", "/orders/{id}"},
+    {"order.chargeback_reversed", audience::seller, "payments", "/orders/{id}"},
     {"order.refunded", audience::seller, "payments", "/orders/{id}"},
     {"order.chargeback_opened", audience::seller, "payments", "/orders/{id}"},
+    {"order.inquiry_opened", audience::seller, "payments", "/orders/{id}"},
     {"order.return_requested", audience::seller, "orders", "/orders/{id}"},
     {"order.return_rejected", audience::counterparty, "orders", "/orders/{id}"},
     {"order.return_approved", audience::counterparty, "orders", "/orders/{id}"},
     {"order.return_cancelled", audience::counterparty, "orders", "/orders/{id}"},
     {"order.return_shipped", audience::seller, "orders", "/orders/{id}"},
     {"order.returned", audience::counterparty, "orders", "/orders/{id}"},
+    {"order.return_incomplete", audience::buyer, "orders", "/orders/{id}"},
     {"payment.action_required", audience::buyer, "updates", "/checkouts/{checkout_id}"},
     {"payment.failed", audience::buyer, "payments", "/checkouts/{checkout_id}"},
     {"payment.chargeback_updated", audience::buyer, "updates", "/checkouts/{checkout_id}"},
@@ -90,7 +96,10 @@ constexpr notification_rule rules[] = {
     {"payout.paid", audience::seller, "payouts", "/sell/payouts"},
     {"payout.failed", audience::seller, "payouts", "/sell/payouts"},
     {"payout.cancelled", audience::seller, "payouts", "/sell/payouts"},
+    {"payout.kept", audience::seller, "payouts", "/sell/payouts"},
     {"payout.returned", audience::seller, "payouts", "/sell/payouts"},
+    {"balance.written_off", audience::seller, "payouts", "/sell/payouts"},
+    {"payout_account.link_created", audience::seller, "payouts", "/sell/payouts"},
     {"payout_account.updated", audience::seller, "payouts", "/sell/payouts"},
     {"question.approved", audience::seller, "questions", "/listings/{listing_id}"},
     {"question.answered", audience::buyer, "questions", "/listings/{listing_id}"},
@@ -111,7 +120,7 @@ constexpr notification_rule rules[] = {
     {"webhook_endpoint.disabled", audience::everybody, "account", "/sell/integration/{id}"},
 };
 
-/// The fields of an event's data that decide on the audience and the link.
+/// The fields of an event's data that decide on the audience, the link and the sums.
 struct event_subject {
   std::optional<user_id> seller_id;
   std::optional<std::string> by;
@@ -119,8 +128,10 @@ struct event_subject {
   std::optional<resalehub::order_id> order_id;
   std::optional<resalehub::listing_id> listing_id;
   std::optional<saved_searches::search_id> saved_search_id;
+  std::optional<std::int64_t> quantity;
 };
-RESALEHUB_DESCRIBE(event_subject, seller_id, by, checkout_id, order_id, listing_id, saved_search_id)
+RESALEHUB_DESCRIBE(event_subject, seller_id, by, checkout_id, order_id, listing_id, saved_search_id,
+                   quantity)
 
 bool is_in_audience(audience to, const event_subject& subject, const user_id& account) {
   const bool is_seller = subject.seller_id == account;
@@ -142,6 +153,16 @@ std::string link_of(std::string_view pattern, const feed_event& event,
   return id.is_none() ? link : link + "/" + to_text(id);
 }
 
+/// The events of an offer have the prices of one piece. Its notices name the sums.
+void sum_up_pieces(messaging::notice_values& shown, std::int64_t quantity) {
+  using messaging::notice_fields;
+  auto& fields = shown.values;
+  shown.set(&notice_fields::pieces, std::to_string(quantity));
+  shown.set(&notice_fields::piece_price, fields.buyer_price ? fields.buyer_price : fields.amount);
+  for (auto* each : {&fields.amount, &fields.buyer_price, &fields.seller_gets})
+    if (*each) *each = multiply(**each, quantity);
+}
+
 }  // namespace
 
 std::span<const notification_rule> notification_rules() { return rules; }
@@ -159,6 +180,8 @@ std::optional<messaging::notice> notice_of(const feed_event& event, const user_i
   if (!subject || !values || !is_in_audience(rule->to, *subject, account)) return std::nullopt;
   if (subject->seller_id == account) values->values.buyer_price.reset();
   else values->values.seller_gets.reset();
+  if (event.type.starts_with("offer.") && subject->quantity > 1)
+    sum_up_pieces(*values, *subject->quantity);
   return messaging::notice{
       .name = event.type,
       .values = is_json_object(event.data) ? to_json(values->values) : packed(*values),

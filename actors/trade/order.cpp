@@ -10,8 +10,10 @@
 #include "actors/entity/typed_entity.hpp"
 #include "actors/money/earning.hpp"
 #include "actors/money/payment.hpp"
+#include "actors/trade/checkout.hpp"
 #include "actors/trade/dispute.hpp"
 #include "actors/trade/order_amounts.hpp"
+#include "actors/trade/order_shares.hpp"
 #include "base/json.hpp"
 #include "base/variant.hpp"
 
@@ -32,6 +34,7 @@ constexpr auto table = make_state_machine<phase>({
     {phase::paid, action<cancel>, role::seller, phase::cancelled},
     {phase::paid, action<cancel>, role::staff, phase::cancelled},
     {phase::paid, action<expire>, role::system, phase::cancelled},
+    {phase::paid, action<end_trade>, role::saga, phase::cancelled},
     {phase::paid, action<refund>, role::seller, phase::paid},
     {phase::paid, action<refund>, role::staff, phase::paid},
     {phase::paid, action<fully_refunded>, role::system, phase::refunded},
@@ -42,6 +45,7 @@ constexpr auto table = make_state_machine<phase>({
     {phase::accepted, action<cancel>, role::seller, phase::cancelled},
     {phase::accepted, action<cancel>, role::staff, phase::cancelled},
     {phase::accepted, action<expire>, role::system, phase::cancelled},
+    {phase::accepted, action<end_trade>, role::saga, phase::cancelled},
     // Replaces a cancellation if the seller owes a replacement for only some of the items.
     {phase::accepted, action<advanced>, role::system, phase::received},
     {phase::accepted, action<refund>, role::seller, phase::accepted},
@@ -68,6 +72,9 @@ constexpr auto table = make_state_machine<phase>({
     {phase::delivered, action<fully_refunded>, role::system, phase::refunded},
 
     {phase::received, action<request_return>, role::buyer, phase::return_requested},
+    {phase::received, action<waive_return>, role::buyer, phase::completed},
+    // Follows the receipt of a return of which some items are missing.
+    {phase::received, action<advanced>, role::system, phase::return_rejected},
     {phase::received, action<expire>, role::system, phase::completed},
     {phase::received, action<refund>, role::seller, phase::received},
     {phase::received, action<refund>, role::staff, phase::received},
@@ -80,13 +87,17 @@ constexpr auto table = make_state_machine<phase>({
 
     {phase::closed, action<refund>, role::staff, phase::closed},
 
+    {phase::refunded, action<sale_restored>, role::system, phase::closed},
+
     {phase::return_requested, action<approve_return>, role::seller, phase::returning},
     {phase::return_requested, action<reject_return>, role::seller, phase::return_rejected},
     {phase::return_requested, action<cancel_return>, role::buyer, phase::received},
+    {phase::return_requested, action<end_trade>, role::saga, phase::received},
     {phase::return_requested, action<expire>, role::system, phase::returning},
     {phase::return_requested, action<fully_refunded>, role::system, phase::refunded},
 
     {phase::return_rejected, action<cancel_return>, role::buyer, phase::received},
+    {phase::return_rejected, action<end_trade>, role::saga, phase::received},
     {phase::return_rejected, action<open_dispute>, role::buyer, phase::disputed},
     {phase::return_rejected, action<open_dispute>, role::staff, phase::disputed},
     {phase::return_rejected, action<expire>, role::system, phase::received},
@@ -95,6 +106,7 @@ constexpr auto table = make_state_machine<phase>({
     {phase::returning, action<ship_return>, role::buyer, phase::return_shipped},
     {phase::returning, action<receive_return>, role::seller, phase::received},
     {phase::returning, action<cancel_return>, role::buyer, phase::received},
+    {phase::returning, action<end_trade>, role::saga, phase::received},
     {phase::returning, action<expire>, role::system, phase::received},
     {phase::returning, action<fully_refunded>, role::system, phase::refunded},
 
@@ -125,9 +137,20 @@ std::optional<instant> first_time_of(const state& s, milestone type) {
   return std::nullopt;
 }
 
+std::int64_t count_of(const state& s, milestone type) {
+  return std::ranges::count(s.history, type, &history_entry::type);
+}
+
 bool awaits_seller(const state& s) { return s.phase == phase::paid || s.phase == phase::accepted; }
 bool awaits_replacement(const state& s) { return awaits_seller(s) && !s.disputes.empty(); }
 bool was_sent(const state& s) { return s.shipment || first_time_of(s, milestone::received); }
+bool is_return_unsent(const state& s) {
+  return s.phase == phase::return_requested || s.phase == phase::return_rejected ||
+         s.phase == phase::returning;
+}
+bool has_ended_unsent(const state& s) {
+  return (s.phase == phase::cancelled || s.phase == phase::refunded) && !was_sent(s);
+}
 std::int64_t disputed_amount(const state& s) { return refundable(s) - s.undisputed_amount; }
 
 /// Returns the actions of the table whose further conditions hold.
@@ -137,17 +160,31 @@ std::vector<std::string> allowed_actions(const state& s, role who) {
   else if (awaits_seller(s)) std::erase(names, action<confirm_receipt>);
   if (s.pickup_code.empty() || s.wrong_codes.size() == pickup_tries_max)
     std::erase(names, action<hand_over>);
-  if (s.latest_return) std::erase(names, action<request_return>);
+  // A further return must not undo the outcome of a dispute.
+  if (s.latest_return &&
+      (!s.disputes.empty() || count_of(s, milestone::return_requested) == returns_max))
+    std::erase(names, action<request_return>);
   if (s.disputes.size() == disputes_max) std::erase(names, action<open_dispute>);
-  if (s.reported.is_chargeback_open || refundable(s) == 0) std::erase(names, action<refund>);
+  if (s.reported.is_chargeback_open || is_fully_refunded(s)) std::erase(names, action<refund>);
   return names;
 }
 
 // -- deadlines ------------------------------------------------------------------------------------
 
-/// Sets the deadline and the reminder of the phase that has begun at this time.
-void start_deadline(state& s, instant at) {
+/// An order can be received without that milestone, through a return or a dispute. A further return
+/// does not start the period again.
+instant start_of_return_period(const state& s, instant now) {
+  if (const auto received_at = first_time_of(s, milestone::received)) return *received_at;
+  if (count_of(s, milestone::return_requested) < 2) return now;
+  return std::min(first_time_of(s, milestone::return_cancelled).value_or(now),
+                  first_time_of(s, milestone::returned).value_or(now));
+}
+
+/// Sets the deadline and the reminder of the phase that has begun with this entry.
+void start_deadline(state& s, const history_entry& entry) {
   const auto& terms = s.details.terms;
+  const auto at = entry.occurred_at;
+  const auto previous = s.deadline.value_or(at);
   s.deadline = s.reminder = std::nullopt;
   switch (s.phase) {
     case phase::paid:
@@ -163,10 +200,11 @@ void start_deadline(state& s, instant at) {
     case phase::received:
       // A return can end at its deadline, after the time for returns. The new deadline must differ
       // from that one, because only a changed deadline sets a timer.
-      s.deadline = std::max(at + milliseconds{1},
-                            first_time_of(s, milestone::received).value_or(at) + terms.return_ms);
+      s.deadline = std::max(at + milliseconds{1}, start_of_return_period(s, at) + terms.return_ms);
       break;
-    case phase::completed:
+    case phase::completed:  // `waive_return` does not shorten the time for reviews
+      s.deadline = (entry.by == role::buyer ? std::max(at, previous) : at) + terms.return_ms / 2;
+      break;
     case phase::return_requested:
     case phase::return_rejected: s.deadline = at + terms.return_ms / 2; break;
     case phase::returning: s.deadline = at + terms.ship_ms; break;
@@ -196,7 +234,7 @@ void enter_phase(state& s, phase to, const history_entry& entry) {
   s.phase = to;
   s.history.push_back(entry);
   if (!awaits_seller(s)) s.pickup_code.clear();
-  if (entry.type != milestone::accepted) start_deadline(s, entry.occurred_at);
+  if (entry.type != milestone::accepted) start_deadline(s, entry);
 }
 
 void apply_event(state& s, const placed& e) {
@@ -247,6 +285,18 @@ void apply_event(state& s, const items_refunded& e) {
 void apply_event(state& s, const refund_requested& e) { s.history.push_back(e.entry); }
 void apply_event(state& s, const payment_reported& e) { s.reported = e.report; }
 void apply_event(state& s, const chargeback_opened&) { s.reported.is_chargeback_open = true; }
+void apply_event(state& s, const inquiry_opened&) { s.reported.is_under_inquiry = true; }
+void apply_event(state& s, const parts_counted&) { s.counts_parts = true; }
+void apply_event(state& s, const shipping_refunded& e) { s.refunded_shipping += e.amount; }
+void apply_event(state& s, const money_moved& e) { s.history.push_back(e.entry); }
+void apply_event(state& s, const ended_by_chargeback& e) { s.charged_back_items = e.items; }
+void apply_event(state& s, const sale_restored&) {
+  for (const auto& [number, quantity] : s.charged_back_items.value_or(quantities{}))
+    s.refunded_items[number] -= quantity;
+  s.charged_back_items.reset();
+  s.phase = phase::closed;
+}
+void apply_event(state& s, const claim_changed& e) { s.claim = e.claim; }
 
 }  // namespace
 
@@ -274,20 +324,35 @@ struct draft : decision_draft<state, event, apply> {
   }
 };
 
-void refund_amount(draft& d, std::int64_t amount, const char* reason) {
-  if (amount <= 0) return;
-  const payment::request_refund request{.id = d.ctx.make_id<refund_id>(d.s.id.slot, d.s.version),
-                                        .amount = {amount, d.s.details.total.currency},
-                                        .reason = reason};
+/// Must precede every event by which money or items go back.
+void start_counting_parts(draft& d) {
+  const bool is_untouched =
+      d.s.refunded_items.empty() && returned_amount(d.s) == 0 && pending_refunds(d.s) == 0;
+  if (!d.s.counts_parts && is_untouched && has_order_refunds(d.ctx.format)) d.add(parts_counted{});
+}
+
+history_entry refund_entry(const draft& d, std::int64_t amount, refund_cause cause) {
   auto entry = d.entry(milestone::refund_requested);
-  entry.refund_id = request.id;
-  entry.amount = request.amount;
-  d.add(refund_requested{entry});
-  d.made.effects.push_back(send_to<payment::command>(d.s.details.payment.value(), request));
+  entry.amount = money{amount, d.s.details.total.currency};
+  if (has_order_refunds(d.ctx.format)) entry.cause = cause;
+  return entry;
+}
+
+void refund_amount(draft& d, std::int64_t amount, refund_cause cause) {
+  if (amount <= 0) return;
+  start_counting_parts(d);
+  auto entry = refund_entry(d, amount, cause);
+  entry.refund_id = d.ctx.make_id<refund_id>(d.s.id.slot, d.s.version);
+  d.add(refund_requested{.entry = entry});
+  d.made.effects.push_back(send_to<payment::command>(
+      d.s.details.payment.value(), payment::request_refund{.id = *entry.refund_id,
+                                                           .amount = *entry.amount,
+                                                           .reason = std::string{name_of(cause)}}));
 }
 
 void mark_refunded(draft& d, const quantities& items, bool restock) {
   if (items.empty()) return;
+  start_counting_parts(d);
   d.add(items_refunded{.items = items, .restocked = restock});
   for (const auto& line : d.s.details.lines)
     if (restock && items.contains(line.number))
@@ -295,14 +360,20 @@ void mark_refunded(draft& d, const quantities& items, bool restock) {
           send_to<listing::command>(line.item.listing_id, listing::restock{items.at(line.number)}));
 }
 
-void refund_items(draft& d, const quantities& items, bool restock, const char* reason) {
-  refund_amount(d, refund_for_items(d.s, items), reason);
+/// If the buyer gets nothing because the marketplace's coupon has paid for the items, the history
+/// still gets an entry: the earning falls.
+void refund_items(draft& d, const quantities& items, std::int64_t amount, bool restock,
+                  refund_cause cause) {
+  const auto earning_before = earning_after_refunds(d.s);
+  refund_amount(d, amount, cause);
   mark_refunded(d, items, restock);
+  if (amount <= 0 && d.s.counts_parts && earning_after_refunds(d.s) != earning_before)
+    d.add(refund_requested{.entry = refund_entry(d, 0, cause)});
 }
 
 void refund_disputed_items(draft& d) {
-  refund_amount(d, disputed_amount(d.s), "dispute");
-  mark_refunded(d, d.s.disputed_items, false);
+  const auto items = d.s.disputed_items;
+  refund_items(d, items, disputed_amount(d.s), false, refund_cause::dispute);
 }
 
 // -- decide: delivery -----------------------------------------------------------------------------
@@ -327,6 +398,8 @@ refusal handle(draft& d, const accept&) { return d.advance(milestone::accepted);
 refusal handle(draft& d, const mark_delivered&) { return d.advance(milestone::delivered); }
 refusal handle(draft& d, const confirm_receipt&) { return d.advance(milestone::received); }
 
+refusal handle(draft& d, const waive_return&) { return d.advance(milestone::completed); }
+
 refusal handle(draft& d, const ship& c) {
   d.add(shipment_recorded{c.body});
   return d.advance(milestone::shipped);
@@ -348,14 +421,25 @@ refusal handle(draft& d, const cancel&) {
     return {};
   }
   d.advance(milestone::cancelled);
-  refund_items(d, unrefunded_items(d.s), !was_sent(d.s), "cancelled");
+  refund_items(d, unrefunded_items(d.s), refundable(d.s), !was_sent(d.s), refund_cause::cancelled);
+  return {};
+}
+
+/// Does what the person could have done. All other steps that they owe end at their deadlines.
+refusal handle(draft& d, const end_trade&) {
+  const auto gone = role_of(d.s, departure::person_of(d.ctx.caller));
+  if (!gone) return entity_not_found();
+  if (d.s.phase == phase::paid || (d.s.phase == phase::accepted && gone == role::seller))
+    return handle(d, cancel{});
+  if (gone == role::buyer && is_return_unsent(d.s)) return d.advance(milestone::return_cancelled);
   return {};
 }
 
 // -- decide: returns and refunds ------------------------------------------------------------------
 
 refusal handle(draft& d, const request_return& c) {
-  TRY(items, choose_items(d.s, c.body.lines));
+  if (d.s.latest_return) TRY_VOID(require_format(d.ctx.format, 7));
+  TRY(items, choose_items(unrefunded_items(d.s), c.body.lines));
   d.add(return_changed{{.items = std::move(items), .reason = c.body.reason.value}});
   return d.advance(milestone::return_requested);
 }
@@ -377,44 +461,78 @@ refusal handle(draft& d, const ship_return& c) {
   return d.advance(milestone::return_shipped);
 }
 
+/// Items that have not arrived stay in the return, which counts as rejected for them. So the buyer
+/// can dispute the seller's count.
 refusal handle(draft& d, const receive_return& c) {
+  auto rest = *d.s.latest_return;
+  TRY(arrived, choose_items(rest.items, c.body.lines));
   d.advance(milestone::returned);
-  refund_items(d, d.s.latest_return->items, c.body.restock, "returned");
+  refund_items(d, arrived, refund_for_items(d.s, arrived), c.body.restock, refund_cause::returned);
+  for (const auto& [number, quantity] : arrived) rest.items[number] -= quantity;
+  std::erase_if(rest.items, [](const auto& one) { return one.second == 0; });
+  if (rest.items.empty() || is_fully_refunded(d.s)) return {};
+  d.add(return_changed{std::move(rest)});
+  d.add(advanced{.action = std::string{d.action},
+                 .to = table.next_phase(d.s.phase, action<advanced>, role::system).value(),
+                 .entry = d.entry(milestone::return_incomplete)});
   return {};
 }
 
-refusal handle(draft& d, const refund& c) {
-  const money left{refundable(d.s), d.s.details.total.currency};
-  if (c.body.amount && c.body.lines)
-    return invalid_field("/amount", code::validation_failed, "send either an amount or lines");
-  TRY(items, choose_items(d.s, c.body.lines));
-  const auto wanted =
-      c.body.amount ? c.body.amount->value : money{refund_for_items(d.s, items), left.currency};
-  if (wanted.currency != left.currency)
+struct refund_parts {
+  quantities items = {};
+  std::int64_t shipping = 0;
+  std::int64_t amount = 0;  ///< for both, or a price reduction
+};
+
+result<refund_parts> parts_of(const state& s, const refund_body& body) {
+  if (body.amount && (body.lines || body.shipping))
+    return invalid_field("/amount", code::validation_failed,
+                         "send either an amount, or lines and shipping");
+  const auto& named = body.amount ? body.amount : body.shipping;
+  if (named && named->value.currency != s.details.total.currency)
     return problem{code::currency_mismatch, "the order was paid in another currency"};
-  if (wanted.amount > left.amount)
+  if (named && named->value.amount == 0)
+    return invalid_field(body.amount ? "/amount" : "/shipping", code::out_of_range,
+                         "a refund must be more than zero");
+  if (body.amount) return refund_parts{.amount = body.amount->value.amount};
+  refund_parts parts;
+  if (body.shipping) parts.amount = parts.shipping = body.shipping->value.amount;
+  if (parts.shipping > refundable_shipping(s))
+    return invalid_field("/shipping", code::out_of_range,
+                         "less than this is left of the delivery fee");
+  if (body.shipping && !body.lines) return parts;
+  TRY(items, choose_items(unrefunded_items(s), body.lines));
+  parts.amount = std::min(parts.amount + refund_for_items(s, items), refundable(s));
+  parts.items = std::move(items);
+  return parts;
+}
+
+refusal handle(draft& d, const refund& c) {
+  TRY(parts, parts_of(d.s, c.body));
+  const money left{refundable(d.s), d.s.details.total.currency};
+  if (parts.amount > left.amount)
     return problem{code::refund_exceeds_captured, "less than this is left to refund"}.with(
         "refundable", left);
-  if (wanted.amount == 0)
-    return invalid_field("/amount", code::out_of_range, "a refund must be more than zero");
-  const auto so_far =
-      std::count_if(d.s.history.begin(), d.s.history.end(),
-                    [](const history_entry& one) { return one.refund_id.has_value(); });
-  if (so_far >= refunds_max && wanted != left)
+  if (parts.amount == 0) TRY_VOID(require_format(d.ctx.format, 7));
+  const bool is_all =
+      parts.items == unrefunded_items(d.s) || (left.amount > 0 && parts.amount == left.amount);
+  if (count_of(d.s, milestone::refund_requested) >= refunds_max && !is_all)
     return problem{code::limit_exceeded, "this order cannot have more partial refunds"}.with(
         "max", refunds_max);
 
-  const auto* reason = d.who == role::seller ? "by_seller" : "by_operator";
-  refund_amount(d, wanted.amount, reason);
-  if (c.body.lines || wanted == left)
-    mark_refunded(d, items, c.body.restock.value_or(!was_sent(d.s)));
-  const payment::refund_view created{.id = *d.s.history.back().refund_id,
-                                     .payment_id = *d.s.details.payment,
-                                     .order_id = d.s.id,
-                                     .status = payment::refund_phase::requested,
-                                     .amount = wanted,
-                                     .reason = reason,
-                                     .created_at = d.ctx.now};
+  const auto cause = d.who == role::seller ? refund_cause::by_seller : refund_cause::by_operator;
+  const bool restock = c.body.restock.value_or(!was_sent(d.s));
+  refund_items(d, parts.items, parts.amount, restock, cause);
+  if (parts.shipping > 0 && d.s.counts_parts) d.add(shipping_refunded{parts.shipping});
+  if (is_fully_refunded(d.s)) mark_refunded(d, unrefunded_items(d.s), restock);
+  const payment::refund_view created{
+      .id = parts.amount > 0 ? d.s.history.back().refund_id.value() : refund_id{},
+      .payment_id = d.s.details.payment.value_or(payment_id{}),
+      .order_id = d.s.id,
+      .status = payment::refund_phase::requested,
+      .amount = {parts.amount, left.currency},
+      .reason = std::string{name_of(cause)},
+      .created_at = d.ctx.now};
   d.made.reply = {.content = reply_value{created}, .created = true};
   return {};
 }
@@ -439,6 +557,9 @@ refusal handle(draft& d, const open_dispute& c) {
       return invalid_field("/reason", code::out_of_range, "the parcel is not late yet")
           .with("late_at", to_rfc3339(late_at));
   }
+  // Every review gets its whole time, which must therefore not exceed the limit of the dispute.
+  auto terms = c.terms;
+  terms.review_ms = std::min(terms.review_ms, terms.limit_ms);
   d.add(dispute_linked{d.ctx.make_id<dispute_id>(d.s.id.slot)});
   const dispute::open opening{.details = {.id = d.s.disputes.back(),
                                           .order_id = d.s.id,
@@ -449,7 +570,7 @@ refusal handle(draft& d, const open_dispute& c) {
                                           .claim = c.claim,
                                           .opened_by = d.who,
                                           .opened_at = d.ctx.now},
-                              .terms = c.terms,
+                              .terms = terms,
                               .report = report_for_dispute(d.s),
                               .conversation = c.conversation};
   d.made.effects.push_back(send_to<dispute::command>(opening.details.id, opening));
@@ -460,7 +581,8 @@ refusal handle(draft& d, const open_dispute& c) {
 
 refusal handle(draft& d, const end_dispute& c) {
   d.advance(milestone::dispute_ended);
-  if (c.reduced_price) refund_amount(d, disputed_amount(d.s) - *c.reduced_price, "dispute");
+  if (c.reduced_price)
+    refund_amount(d, disputed_amount(d.s) - *c.reduced_price, refund_cause::dispute);
   return {};
 }
 refusal handle(draft& d, const demand_refund&) {
@@ -477,16 +599,57 @@ refusal handle(draft& d, const demand_replacement&) {
   return d.advance(milestone::dispute_ended);
 }
 
+/// Adds an entry for each change of the payment that the order has not asked for.
+void record_moved_money(draft& d, const report_payment& before) {
+  const auto now = d.s.reported;
+  const auto record = [&](milestone type, std::int64_t amount) {
+    if (amount <= 0 || d.s.history.size() >= history_entries_max) return;
+    auto entry = d.entry(type);
+    entry.amount = money{amount, d.s.details.total.currency};
+    d.add(money_moved{entry});
+  };
+  record(milestone::charged_back, now.charged_back - before.charged_back);
+  record(milestone::chargeback_reversed, before.charged_back - now.charged_back);
+  // A report from before data format 7 does not tell the provider's refunds apart.
+  record(milestone::refunded_by_provider,
+         std::min(now.refunded_by_provider - before.refunded_by_provider,
+                  now.refunded - before.refunded));
+  record(milestone::refund_reversed, before.refunded - now.refunded);
+}
+
+/// Returns what the buyer was promised and is no longer getting. The payment lowers a refund by
+/// money that has gone back in another way, and that money may come back or move to another order.
+std::int64_t unpaid_refunds(const state& s) {
+  if (s.phase == phase::cancelled || s.phase == phase::refunded) return refundable(s);
+  if (!s.counts_parts) return 0;
+  std::int64_t requested = 0;
+  for (const auto& entry : s.history)
+    if (entry.refund_id && entry.cause != refund_cause::remainder)
+      requested += entry.amount->amount;
+  const auto promised = std::max(requested, paid_for_refunded_parts(s));
+  return std::min(promised - returned_amount(s) - pending_refunds(s), refundable(s));
+}
+
 refusal handle(draft& d, const report_payment& c) {
-  if (c.version <= d.s.reported.version) return {};
-  if (c.is_chargeback_open && !d.s.reported.is_chargeback_open) d.add(chargeback_opened{});
+  const auto before = d.s.reported;
+  if (c.version <= before.version) return {};
+  if (c.is_chargeback_open && !before.is_chargeback_open) d.add(chargeback_opened{});
+  if (c.is_under_inquiry && !before.is_under_inquiry && !is_fully_refunded(d.s) &&
+      has_order_refunds(d.ctx.format))
+    d.add(inquiry_opened{});
+  if (c.refunded + c.refunding + c.charged_back > 0) start_counting_parts(d);
   d.add(payment_reported{c});
+  if (d.s.charged_back_items && c.charged_back < before.charged_back) d.add(sale_restored{});
+  const bool is_sale_kept = d.s.phase == phase::shipped || d.s.phase == phase::delivered ||
+                            d.s.phase == phase::received || d.s.phase == phase::completed;
+  if (is_sale_kept && d.s.counts_parts && c.charged_back > before.charged_back &&
+      is_fully_refunded(d.s))
+    d.add(ended_by_chargeback{unrefunded_items(d.s)});
+  if (has_order_refunds(d.ctx.format)) record_moved_money(d, before);
   if (d.s.phase == phase::disputed)
     d.made.effects.push_back(
         send_to<dispute::command>(d.s.disputes.back(), report_for_dispute(d.s)));
-  // A cancelled or refunded order must return its whole total. The payment may have lowered the
-  // refund because of an amount that it has since moved to another order (docs/market/payments.md).
-  if (sale_of(d.s).is_undone) refund_amount(d, refundable(d.s), "remainder");
+  refund_amount(d, unpaid_refunds(d.s), refund_cause::remainder);
   return {};
 }
 
@@ -518,7 +681,7 @@ std::optional<role> sender_role(const state& s, const command& c, const context&
   if (ctx.caller == ctx.self) return role::system;
   if (is_one_of<report_payment>(c) && s.details.payment != payment_id{ctx.caller})
     return std::nullopt;
-  if (is_one_of<place, report_payment>(c) || is_dispute_outcome(c)) return role::saga;
+  if (is_one_of<place, report_payment, end_trade>(c) || is_dispute_outcome(c)) return role::saga;
   return role_of(s, ctx.caller);
 }
 
@@ -529,15 +692,48 @@ bool is_retry(const state& s, const command& c) {
   if (const auto* one = std::get_if<ship>(&c)) return one->body == s.shipment;
   if (const auto* one = std::get_if<ship_return>(&c)) return one->body == s.latest_return->shipment;
   if (const auto* one = std::get_if<request_return>(&c)) {
-    const auto items = choose_items(s, one->body.lines);
+    const auto items = choose_items(unrefunded_items(s), one->body.lines);
     return items && *items == s.latest_return->items;
   }
   return true;
 }
 
+/// A chargeback names no order, so the payment must know which of its orders has a complaint.
+void update_claim(draft& d) {
+  const auto& s = d.s;
+  if (!s.details.payment || (s.disputes.empty() && !s.latest_return)) return;
+  payment::note_claim claim{.order_version = s.version + 1, .is_open = true};
+  if (s.phase == phase::disputed || awaits_replacement(s)) {
+    claim.amount = std::max<std::int64_t>(disputed_amount(s), 0);
+  } else if (is_return_unsent(s) || s.phase == phase::return_shipped) {
+    claim.amount = refund_for_items(s, s.latest_return->items);
+  } else {
+    claim.is_open = false;
+    if (!s.disputes.empty() || count_of(s, milestone::return_rejected) > 0 ||
+        count_of(s, milestone::return_incomplete) > 0)
+      claim.amount = s.details.total.amount;
+  }
+  if (s.claim && s.claim->amount == claim.amount && s.claim->is_open == claim.is_open) return;
+  d.add(claim_changed{claim});
+  d.made.effects.push_back(send_to<payment::command>(*s.details.payment, claim));
+}
+
+/// Completes a decision from data format 7 on.
+void report_consequences(const state& before, draft& d) {
+  for (auto& e : d.made.events)
+    if (auto* requested = std::get_if<refund_requested>(&e))
+      requested->earning = earning_after_refunds(d.s);
+  update_claim(d);
+  if (!d.s.details.discounts.empty() && has_ended_unsent(d.s) && !has_ended_unsent(before))
+    d.made.effects.push_back(send_to<std::variant<checkout::report_cancelled>>(
+        d.s.checkout, checkout::report_cancelled{}));
+}
+
 earning::order_stage stage_of(const state& s) {
   using enum earning::order_stage;
-  if (s.reported.is_chargeback_open || pending_refunds(s) > 0) return contested;
+  if (s.reported.is_chargeback_open || s.reported.is_under_inquiry || pending_refunds(s) > 0)
+    return contested;
+  if (s.phase == phase::received && s.details.terms.holds_until_completed) return open;
   if (awaits_seller(s) || s.phase == phase::shipped || s.phase == phase::delivered) return open;
   const bool is_kept =
       s.phase == phase::received || s.phase == phase::completed || s.phase == phase::closed;
@@ -574,7 +770,8 @@ void add_effects_of_change(const state& before, const state& s, const context& c
   ledger::post_sale(effects, ctx, old_sale, sale);
   if (sale != old_sale || stage_of(s) != stage_of(before))
     effects.push_back(earning::report_from_order(ctx, sale, stage_of(s), s.details.placed_at,
-                                                 s.details.terms.hold_ms));
+                                                 s.details.terms.hold_ms,
+                                                 s.details.terms.first_sales));
   effects.push_back(update_for(s, s.details.buyer, role::buyer));
   effects.push_back(update_for(s, s.details.seller, role::seller));
   effects.push_back(push{.channel = "order:" + to_text(s.id),
@@ -585,16 +782,16 @@ void add_effects_of_change(const state& before, const state& s, const context& c
 
 }  // namespace
 
-RESALEHUB_SENDERS(sent<accept, ship, hand_over, confirm_receipt, request_return, approve_return,
-                       reject_return, cancel_return, ship_return, receive_return>{sent_by::person},
-                  sent<mark_delivered, cancel, refund>{sent_by::person | sent_by::operator_ |
-                                                       sent_by::entity<approval_id>},
-                  sent<open_dispute>{sent_by::person | sent_by::operator_},
-                  sent<place>{sent_by::entity<checkout_id>},
-                  sent<report_payment>{sent_by::entity<payment_id>},
-                  sent<end_dispute, demand_refund, demand_return, demand_replacement>{
-                      sent_by::entity<dispute_id>},
-                  sent<remind, expire>{sent_by::self})
+RESALEHUB_SENDERS(
+    sent<accept, ship, hand_over, confirm_receipt, request_return, approve_return, reject_return,
+         cancel_return, ship_return, receive_return, waive_return>{sent_by::person},
+    sent<mark_delivered, cancel, refund>{sent_by::person | sent_by::operator_ |
+                                         sent_by::entity<approval_id>},
+    sent<open_dispute>{sent_by::person | sent_by::operator_},
+    sent<place>{sent_by::entity<checkout_id>}, sent<report_payment>{sent_by::entity<payment_id>},
+    sent<end_dispute, demand_refund, demand_return, demand_replacement>{
+        sent_by::entity<dispute_id>},
+    sent<end_trade>{sent_by::entity<departure::departure_id>}, sent<remind, expire>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   const auto who = sender_role(s, c, ctx);
@@ -618,6 +815,7 @@ result<decision<event>> decide(const state& s, const command& c, const context& 
     mark_refunded(d, unrefunded_items(d.s), !was_sent(d.s));
     d.add(fully_refunded{ctx.now});
   }
+  if (has_order_refunds(ctx.format)) report_consequences(s, d);
   add_effects_of_change(s, d.s, ctx, d.made.effects);
   return std::move(d.made);
 }
@@ -652,6 +850,8 @@ state amounts_of(const state& s) {
   amounts.phase = s.phase;
   amounts.refunded_items = s.refunded_items;
   amounts.reported = s.reported;
+  amounts.counts_parts = s.counts_parts;
+  amounts.refunded_shipping = s.refunded_shipping;
   return amounts;
 }
 
@@ -675,7 +875,8 @@ view view_of(const state& s, const entity_id& viewer) {
            .fulfilment = {.method = sold.delivery, .address = sold.address, .shipment = s.shipment},
            .placed_at = sold.placed_at,
            .version = s.version,
-           .allowed_actions = allowed_actions(s, who)};
+           .allowed_actions = allowed_actions(s, who),
+           .holds_until_completed = sold.terms.holds_until_completed};
   if (who != role::buyer) {
     const auto shares = ledger::shares_of(sale_of(s));
     out.commission = money{shares.commission, sold.total.currency};
@@ -726,19 +927,30 @@ constexpr auto types = make_event_types<event_data>(
         {"order.delivered", "An order was delivered."},
         {"order.receipt_reminded", "An order will soon count as received."},
         {"order.received", "The buyer has received an order."},
-        {"order.completed", "The time for a return has ended."},
+        {"order.completed", "The time for a return has ended, or the buyer has given it up."},
         {"order.closed", "An order is closed."},
         {"order.cancelled", "An order was cancelled."},
-        {"order.refund_requested", "The buyer is to get money back."},
         {"order.refunded", "An order has ended with a full refund."},
         {"order.disputed", "An order waits for the outcome of a dispute."},
         {"order.dispute_ended", "The dispute about an order has ended."},
         {"order.chargeback_opened", "The buyer's bank disputes the payment of an order."},
+        {"order.inquiry_opened",
+         "The buyer's bank asks about the payment, or warns of fraud. Only the seller gets this."},
         {"order.return_requested", "The buyer asked to return items."},
         {"order.return_rejected", "The seller rejected a return."},
         {"order.return_approved", "The buyer may send items back."},
         {"order.return_cancelled", "The buyer keeps the items of a return."},
         {"order.returned", "The seller has the returned items."},
+        {"order.return_incomplete", "The seller has received only some items of a return."},
+    },
+    example_values);
+constexpr auto money_types = make_event_types<money_data>(
+    {
+        {"order.refund_requested", "The buyer is to get money back."},
+        {"order.refunded_by_provider", "A refund was made at the payment provider."},
+        {"order.refund_reversed", "A refund has not reached the buyer after all."},
+        {"order.charged_back", "The buyer's bank took back money of an order."},
+        {"order.chargeback_reversed", "Money that the buyer's bank had taken has come back."},
     },
     example_values);
 constexpr auto shipment_types = make_event_types<shipment_data>(
@@ -749,8 +961,8 @@ constexpr auto shipment_types = make_event_types<shipment_data>(
     example_values);
 
 void add_feed_events(const state& s, const event& e, feed_writer& feed) {
-  if (!is_one_of<placed, advanced, fully_refunded, reminded, refund_requested, chargeback_opened>(
-          e))
+  if (!is_one_of<placed, advanced, fully_refunded, reminded, refund_requested, chargeback_opened,
+                 inquiry_opened, money_moved>(e))
     return;
   const auto& entry = s.history.back();
   const auto name = "order." + std::string{name_of(entry.type)};
@@ -761,12 +973,22 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
                   .amount = entry.amount.value_or(s.details.total),
                   .by = entry.by,
                   .deadline_at = s.deadline};
-  if (is_one_of<chargeback_opened>(e)) {  // it has no entry in the history
+  if (is_one_of<chargeback_opened, inquiry_opened>(e)) {  // these have no entry in the history
     data.amount = s.details.total;
     data.by = role::buyer;
+    // The buyer must not learn of a fraud warning.
+    if (is_one_of<inquiry_opened>(e))
+      return feed.add(types["order.inquiry_opened"], data, std::vector{s.details.seller});
     return feed.add(types["order.chargeback_opened"], data, accounts);
   }
-  if (entry.type == milestone::shipped || entry.type == milestone::return_shipped) {
+  if (entry.amount) {
+    const auto* requested = std::get_if<refund_requested>(&e);
+    feed.add(event_name<money_data>{name},
+             {.order = data,
+              .cause = entry.cause,
+              .seller_gets = requested ? requested->earning : earning_after_refunds(s)},
+             accounts);
+  } else if (entry.type == milestone::shipped || entry.type == milestone::return_shipped) {
     const auto& sent = entry.type == milestone::shipped ? *s.shipment : *s.latest_return->shipment;
     feed.add(event_name<shipment_data>{name},
              {.order = data,
@@ -797,7 +1019,8 @@ bool has_open_money(const state& s) {
 }
 
 RESALEHUB_ENTITY_KIND("order", .transitions = table.describe(),
-                      .event_types = describe_events(placed_types, types, shipment_types),
+                      .event_types = describe_events(placed_types, types, money_types,
+                                                     shipment_types),
                       .hidden = {"pickup_code"}, .personal_data = personal_data_use::exported_view,
                       .timers_move_money = true,
                       .indexes = {{"orders", row_slot::id_ends_key},

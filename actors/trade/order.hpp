@@ -14,6 +14,7 @@
 #include <variant>
 #include <vector>
 
+#include "actors/accounts/departure_commands.hpp"
 #include "actors/accounts/user.hpp"
 #include "actors/catalog/shipping.hpp"
 #include "actors/entity/entity.hpp"
@@ -33,6 +34,9 @@ inline constexpr std::size_t pickup_tries_max = 5;
 /// Limit of the partial refunds that the seller and operators start.
 inline constexpr std::int64_t refunds_max = 20;
 inline constexpr std::size_t disputes_max = 3;
+inline constexpr std::int64_t returns_max = 5;
+/// Beyond this length, the history gets no entries for what banks and the provider have done.
+inline constexpr std::size_t history_entries_max = 200;
 
 /// Returns the name of the index that lists a buyer's orders, newest first. Its rows have no value.
 /// The orders of a seller are in `earning::sales_index`.
@@ -89,21 +93,23 @@ struct rejection_body {
 };
 struct receive_return_body {
   bool restock;
+  std::optional<std::vector<chosen_line>> lines = {};  ///< what has arrived; empty: everything
 };
-/// Names an amount or lines. With neither, it refunds all that is left.
+/// Names an amount, or lines and shipping. With none of them, it refunds all that is left.
 struct refund_body {
   id_text order_id;
   std::optional<price> amount = {};
   std::optional<std::vector<chosen_line>> lines = {};
-  std::optional<bool> restock = {};  ///< empty: only if the items were never sent
+  std::optional<bool> restock = {};    ///< empty: only if the items were never sent
+  std::optional<price> shipping = {};  ///< a part of the delivery fee
 };
 RESALEHUB_DESCRIBE(parcel, carrier, tracking_number)
 RESALEHUB_DESCRIBE(hand_over_body, code)
 RESALEHUB_DESCRIBE(chosen_line, line_id, quantity)
 RESALEHUB_DESCRIBE(return_body, reason, lines)
 RESALEHUB_DESCRIBE(rejection_body, reason)
-RESALEHUB_DESCRIBE(receive_return_body, restock)
-RESALEHUB_DESCRIBE(refund_body, order_id, amount, lines, restock)
+RESALEHUB_DESCRIBE(receive_return_body, restock, lines)
+RESALEHUB_DESCRIBE(refund_body, order_id, amount, lines, restock, shipping)
 
 // -- state ----------------------------------------------------------------------------------------
 
@@ -115,16 +121,24 @@ BOOST_DEFINE_ENUM_CLASS(phase, absent, paid, accepted, shipped, delivered, recei
 BOOST_DEFINE_ENUM_CLASS(milestone, placed, accepted, shipped, delivered, received, completed,
                         closed, cancelled, refunded, disputed, dispute_ended, return_requested,
                         return_rejected, return_approved, return_shipped, return_cancelled,
-                        returned, refund_requested, ship_reminded, receipt_reminded)
+                        returned, refund_requested, ship_reminded, receipt_reminded,
+                        return_incomplete, charged_back, chargeback_reversed, refunded_by_provider,
+                        refund_reversed)
+
+/// Why the order has asked for a refund. Its name is the `reason` of the refund.
+BOOST_DEFINE_ENUM_CLASS(refund_cause, cancelled, returned, dispute, by_seller, by_operator,
+                        remainder)
 
 struct history_entry {
   milestone type;
   role by;
   instant occurred_at;
   std::optional<resalehub::refund_id> refund_id = {};
-  std::optional<money> amount = {};  ///< of the refund
+  std::optional<money> amount = {};  ///< of the refund or the chargeback
+  std::optional<refund_cause> cause = {};
+  static constexpr std::string_view packed_only_if_set[] = {"cause"};
 };
-RESALEHUB_DESCRIBE(history_entry, type, by, occurred_at, refund_id, amount)
+RESALEHUB_DESCRIBE(history_entry, type, by, occurred_at, refund_id, amount, cause)
 
 using quantities = std::map<std::uint32_t, std::int64_t>;  ///< by the number of the line
 
@@ -147,7 +161,7 @@ struct state {
   std::string last_action;             ///< the action that has led to the phase
   std::optional<instant> deadline;     ///< when the phase ends by itself
   std::optional<instant> reminder;     ///< when the side that has to act is reminded
-  std::vector<history_entry> history;  ///< bounded by `refunds_max` and `disputes_max`
+  std::vector<history_entry> history;  ///< bounded by the limits above
   std::optional<parcel> shipment;
   std::string pickup_code;            ///< empty if there is none, or if it was used
   std::set<std::string> wrong_codes;  ///< a set, so that a retry does not use up another try
@@ -158,10 +172,17 @@ struct state {
   quantities refunded_items;
   report_payment reported;
   std::uint64_t version = 0;
+  bool counts_parts = false;                     ///< see `parts_counted`
+  std::int64_t refunded_shipping = 0;            ///< by refunds that have named the delivery fee
+  std::optional<quantities> charged_back_items;  ///< see `ended_by_chargeback`
+  std::optional<payment::note_claim> claim;      ///< the latest that was sent to the payment
+  static constexpr std::string_view packed_only_if_set[] = {"counts_parts", "charged_back_items",
+                                                            "claim"};
 };
 RESALEHUB_DESCRIBE(state, id, checkout, details, phase, last_action, deadline, reminder, history,
                    shipment, pickup_code, wrong_codes, latest_return, disputes, disputed_items,
-                   undisputed_amount, refunded_items, reported, version)
+                   undisputed_amount, refunded_items, reported, version, counts_parts,
+                   refunded_shipping, charged_back_items, claim)
 
 /// Returns the money of the order as the ledger has it.
 ledger::sale sale_of(const state& s);
@@ -178,6 +199,7 @@ struct hand_over {
 };
 struct mark_delivered {};
 struct confirm_receipt {};
+struct waive_return {};  ///< The buyer gives up the rest of the return period.
 struct cancel {};
 struct request_return {
   return_body body;
@@ -193,7 +215,8 @@ struct ship_return {
 struct receive_return {
   receive_return_body body;
 };
-struct refund {  ///< The reply is the new refund as JSON.
+/// The reply is the new refund. If the buyer has paid nothing for the items, it has no id.
+struct refund {
   refund_body body;
 };
 struct open_dispute {  ///< The reply is the `dispute::view` of the new dispute.
@@ -215,6 +238,7 @@ struct end_dispute {
 struct demand_refund {};       ///< Sent by the dispute: the disputed items are refunded.
 struct demand_return {};       ///< Sent by the dispute: the buyer is refunded after a return.
 struct demand_replacement {};  ///< Sent by the dispute: the seller sends the items again.
+using departure::end_trade;    ///< Ends what a banned or deleted person would have to do.
 struct remind {
   instant due;  ///< a timer for another time than the current one changes nothing
 };
@@ -275,15 +299,36 @@ struct items_refunded {
 };
 struct refund_requested {
   history_entry entry;
+  std::optional<money> earning = {};  ///< that is left when all refunds are paid
+  static constexpr std::string_view packed_only_if_set[] = {"earning"};
 };
 struct payment_reported {
   report_payment report;
 };
 struct chargeback_opened {};
+struct inquiry_opened {};  ///< see `report_payment::is_under_inquiry`
+/// Precedes the first money or item that goes back, from data format 7 on. An order without it
+/// keeps the calculation by which its earlier refunds were posted (order_shares.hpp).
+struct parts_counted {};
+struct shipping_refunded {
+  std::int64_t amount;
+};
+struct money_moved {  ///< A bank or the provider has changed what the buyer has got back.
+  history_entry entry;
+};
+/// Only a chargeback makes these delivered items count as refunded.
+struct ended_by_chargeback {
+  quantities items;
+};
+struct sale_restored {};  ///< That chargeback was reversed, so its items count as sold again.
+struct claim_changed {
+  payment::note_claim claim;
+};
 using event =
     std::variant<placed, advanced, fully_refunded, reminded, shipment_recorded, wrong_code_entered,
                  return_changed, dispute_linked, items_refunded, refund_requested, payment_reported,
-                 pickup_code_renewed, chargeback_opened>;
+                 pickup_code_renewed, chargeback_opened, parts_counted, shipping_refunded,
+                 money_moved, ended_by_chargeback, sale_restored, claim_changed, inquiry_opened>;
 RESALEHUB_DESCRIBE(placed, id, checkout, details, pickup_code)
 RESALEHUB_DESCRIBE(advanced, action, to, entry)
 RESALEHUB_DESCRIBE(fully_refunded, at)
@@ -294,7 +339,11 @@ RESALEHUB_DESCRIBE(pickup_code_renewed, pickup_code)
 RESALEHUB_DESCRIBE(return_changed, latest)
 RESALEHUB_DESCRIBE(dispute_linked, dispute)
 RESALEHUB_DESCRIBE(items_refunded, items, restocked)
-RESALEHUB_DESCRIBE(refund_requested, entry)
+RESALEHUB_DESCRIBE(refund_requested, entry, earning)
+RESALEHUB_DESCRIBE(shipping_refunded, amount)
+RESALEHUB_DESCRIBE(money_moved, entry)
+RESALEHUB_DESCRIBE(ended_by_chargeback, items)
+RESALEHUB_DESCRIBE(claim_changed, claim)
 RESALEHUB_DESCRIBE(payment_reported, report)
 
 // -- queries --------------------------------------------------------------------------------------
@@ -302,7 +351,7 @@ RESALEHUB_DESCRIBE(payment_reported, report)
 struct read {};
 struct read_history {};
 /// Sent by staff, from data format 7 on. The reply is the `state` with only the members that
-/// order_amounts.hpp needs for the sale, so it has no personal data.
+/// order_shares.hpp needs for the sale, so it has no personal data.
 struct read_amounts {};
 
 // -- answers --------------------------------------------------------------------------------------
@@ -329,6 +378,7 @@ struct totals_view {
   money refunded;  ///< has reached the buyer, by refunds and chargebacks
   money refundable;
   money buyer_fee;
+  money refundable_shipping = {};  ///< a part of `refundable`
 };
 struct fulfilment_view {
   shipping_method method;
@@ -369,6 +419,7 @@ struct view {
   instant placed_at;
   std::uint64_t version;
   std::vector<std::string> allowed_actions;
+  bool holds_until_completed = false;  ///< the seller is not paid during the return period
 };
 /// Body of the live message "order.updated".
 struct order_updated {
@@ -381,7 +432,7 @@ struct event_data {
   user_id buyer_id;
   user_id seller_id;
   std::string title;  ///< of the first line
-  money amount;       ///< of the refund in order.refund_requested, otherwise of the order
+  money amount;       ///< of the refund or chargeback in `money_data`, otherwise of the order
   role by;
   std::optional<instant> deadline_at;
 };
@@ -389,6 +440,13 @@ struct event_data {
 struct placed_data {
   event_data order;
   /// The earning, with the delivery fee. Empty in events of earlier versions.
+  std::optional<money> seller_gets;
+};
+/// Data of the public events about refunds and chargebacks.
+struct money_data {
+  event_data order;
+  std::optional<refund_cause> cause;  ///< of order.refund_requested
+  /// The earning when all refunds are paid. Like `cause`, empty in events of earlier versions.
   std::optional<money> seller_gets;
 };
 /// Data of the public events about a parcel.
@@ -399,20 +457,24 @@ struct shipment_data {
 };
 RESALEHUB_DESCRIBE(sold_line, id, item, seller, line_total, buyer_unit_price, buyer_line_total,
                    paid, refunded_quantity, return_quantity)
-RESALEHUB_DESCRIBE(totals_view, items, discount, shipping, total, refunded, refundable, buyer_fee)
+RESALEHUB_DESCRIBE(totals_view, items, discount, shipping, total, refunded, refundable, buyer_fee,
+                   refundable_shipping)
 RESALEHUB_DESCRIBE(fulfilment_view, method, address, shipment, pickup_code, pickup_tries_left)
 RESALEHUB_DESCRIBE(return_view, reason, rejection, shipment)
 RESALEHUB_DESCRIBE(timer_view, type, due_at)
 RESALEHUB_DESCRIBE(view, id, order_group_id, checkout_id, payment_id, buyer_id, buyer, seller_id,
                    seller, status, payment_status, lines, totals, commission, earning, fulfilment,
-                   return_, dispute_id, timers, placed_at, version, allowed_actions)
+                   return_, dispute_id, timers, placed_at, version, allowed_actions,
+                   holds_until_completed)
 RESALEHUB_DESCRIBE(order_updated, order_id, status, allowed_actions)
 RESALEHUB_DESCRIBE_GROUP(event_data, buyer_id, seller_id, title, amount, by, deadline_at)
 RESALEHUB_DESCRIBE(placed_data, order, seller_gets)
+RESALEHUB_DESCRIBE(money_data, order, cause, seller_gets)
 RESALEHUB_DESCRIBE(shipment_data, order, carrier, tracking_number)
 
 inline void fill_later_members(totals_view& totals) {
   totals.buyer_fee.currency = totals.total.currency;
+  totals.refundable_shipping.currency = totals.total.currency;
 }
 inline void fill_later_members(sold_line& line) {
   if (line.buyer_unit_price != money{}) return;
@@ -427,11 +489,11 @@ RESALEHUB_PROTOCOL(
     order_id, view,
     command_list<client_reply<view, accept, ship, hand_over, mark_delivered, confirm_receipt,
                               cancel, request_return, approve_return, reject_return, cancel_return,
-                              ship_return, receive_return>,
+                              ship_return, receive_return, waive_return>,
                  client_reply<payment::refund_view, refund>,
                  client_reply<dispute::view, open_dispute>,
                  no_reply<place, report_payment, end_dispute, demand_refund, demand_return,
-                          demand_replacement, remind, expire>>,
+                          demand_replacement, remind, expire, end_trade>>,
     query_list<client_reply<view, read>, internal_reply<std::vector<history_entry>, read_history>,
                internal_reply<state, read_amounts>>)
 

@@ -17,9 +17,8 @@ quantities unrefunded_items(const state& s) {
   return items;
 }
 
-result<quantities> choose_items(const state& s,
+result<quantities> choose_items(quantities left,
                                 const std::optional<std::vector<chosen_line>>& lines) {
-  auto left = unrefunded_items(s);
   if (!lines) return left;
   if (lines->empty()) return invalid_field("/lines", code::out_of_range, "name at least one line");
   quantities chosen;
@@ -28,15 +27,14 @@ result<quantities> choose_items(const state& s,
       return std::to_string(one.first) == line.line_id.value;
     });
     if (found == left.end() || line.quantity.value > found->second)
-      return invalid_field("/lines", code::out_of_range,
-                           "these items are not in the order, or were refunded already");
+      return invalid_field(
+          "/lines", code::out_of_range,
+          "these items are not in the order or its return, or were refunded already");
     found->second -= line.quantity.value;
     chosen[found->first] += line.quantity.value;
   }
   return chosen;
 }
-
-namespace {
 
 line_discount discount_on(const details& sold, const sale_line& line) {
   const auto found = sold.discounts.find(line.number);
@@ -47,7 +45,11 @@ std::int64_t returned_amount(const state& s) {
   return std::min(s.reported.refunded + s.reported.charged_back, s.details.total.amount);
 }
 
-}  // namespace
+std::int64_t buyer_fee_of(const std::vector<sale_line>& lines) {
+  std::int64_t fee = 0;
+  for (const auto& line : lines) fee += unit_buyer_fee(line) * line.item.quantity;
+  return fee;
+}
 
 std::int64_t paid_for_line(const details& sold, const sale_line& line) {
   const auto [by_seller, by_marketplace] = discount_on(sold, line);
@@ -73,6 +75,18 @@ std::int64_t refundable(const state& s) {
                                 s.details.total.amount - returned_amount(s) - pending_refunds(s));
 }
 
+std::int64_t refundable_shipping(const state& s) {
+  return std::min(s.details.delivery_fee - s.refunded_shipping, refundable(s));
+}
+
+std::int64_t paid_for_refunded_parts(const state& s) {
+  auto sum = s.refunded_shipping;
+  for (const auto& line : s.details.lines)
+    sum += paid_for_line(s.details, line) * quantity_of(s.refunded_items, line.number) /
+           line.item.quantity;
+  return sum;
+}
+
 std::int64_t refund_for_items(const state& s, const quantities& items) {
   if (items == unrefunded_items(s)) return refundable(s);
   std::int64_t sum = 0;
@@ -87,75 +101,18 @@ std::int64_t refund_for_items(const state& s, const quantities& items) {
 }
 
 bool is_fully_refunded(const state& s) {
-  return s.details.total.amount == 0 ? unrefunded_items(s).empty() : refundable(s) == 0;
-}
-
-namespace {
-
-std::int64_t seller_fee_of(const details& sold, const std::vector<sale_line>& lines) {
-  const market::fee_formula commission{.percent_bp = sold.terms.commission_bp};
-  std::vector<market::sold_pieces> pieces;
-  pieces.reserve(lines.size());
-  for (const auto& line : lines)
-    pieces.push_back({.formula = line.fees ? line.fees->seller : commission,
-                      .quantity = line.item.quantity,
-                      .amount = line.item.unit_price.amount * line.item.quantity -
-                                discount_on(sold, line).seller});
-  return market::seller_fee(pieces);
-}
-
-std::int64_t buyer_fee_of(const std::vector<sale_line>& lines) {
-  std::int64_t fee = 0;
-  for (const auto& line : lines) fee += unit_buyer_fee(line) * line.item.quantity;
-  return fee;
-}
-
-/// Returns how much of the buyer's fee of `lines` has gone back. Returned money counts first for
-/// the refunded pieces, so each of them returns its own fee. Any further money, such as a goodwill
-/// refund or a chargeback, returns its share of the other pieces' fee.
-std::int64_t returned_buyer_fee(const state& s, const std::vector<sale_line>& lines) {
-  std::int64_t fee_of_refunded = 0;
-  for (const auto& line : lines)
-    fee_of_refunded += unit_buyer_fee(line) * quantity_of(s.refunded_items, line.number);
-  const auto fee_of_others = buyer_fee_of(lines) - fee_of_refunded;
-  if (fee_of_refunded == 0 && fee_of_others == 0) return 0;
-
-  std::int64_t paid_for_refunded = 0;
-  for (const auto& line : s.details.lines)
-    paid_for_refunded += paid_for_line(s.details, line) *
-                         quantity_of(s.refunded_items, line.number) / line.item.quantity;
-  const auto for_refunded = std::min(returned_amount(s), paid_for_refunded);
-  const auto for_others = returned_amount(s) - for_refunded;
-  const auto share = [](std::int64_t fee, std::int64_t part, std::int64_t whole) {
-    return part == whole ? fee : ledger::split(fee, {part, whole - part})[0];
-  };
-  const auto fee = share(fee_of_refunded, for_refunded, paid_for_refunded);
-  if (for_others == 0) return fee;
-  return fee + share(fee_of_others, for_others, s.details.total.amount - paid_for_refunded);
-}
-
-}  // namespace
-
-ledger::sale sale_with_fees_of(const state& s, const std::vector<sale_line>& lines) {
   const auto& sold = s.details;
-  std::int64_t marketplace_discount = 0;
-  for (const auto& [number, discount] : sold.discounts)
-    marketplace_discount += discount.marketplace;
-  const auto fee = buyer_fee_of(lines);
-  const auto returned_fee = returned_buyer_fee(s, lines);
-  return {.payment = sold.payment.value_or(payment_id{}),
-          .seller = sold.seller,
-          .paid = {sold.total.amount - buyer_fee_of(sold.lines) + fee, sold.total.currency},
-          .marketplace_discount = marketplace_discount,
-          .commission = seller_fee_of(sold, lines),
-          .returned = returned_amount(s) - returned_buyer_fee(s, sold.lines) + returned_fee,
-          .is_undone = s.phase == phase::cancelled || s.phase == phase::refunded,
-          .buyer_fee = fee,
-          .returned_buyer_fee = returned_fee};
-}
-
-ledger::sale sale_of(const state& s) {
-  return s.phase == phase::absent ? ledger::sale{} : sale_with_fees_of(s, s.details.lines);
+  if (refundable(s) > 0) return false;
+  const auto kept = unrefunded_items(s);
+  if (sold.total.amount == 0) return kept.empty();
+  if (!s.counts_parts || s.reported.charged_back > 0) return true;
+  bool has_coupon = false;
+  for (const auto& line : sold.lines) {
+    if (!kept.contains(line.number)) continue;
+    if (paid_for_line(sold, line) > 0) return true;
+    has_coupon |= discount_on(sold, line).marketplace > 0;
+  }
+  return !has_coupon;
 }
 
 payment_phase payment_status_of(const state& s) {
@@ -177,7 +134,8 @@ totals_view totals_of(const state& s) {
           .total = sold.total,
           .refunded = {returned_amount(s), unit},
           .refundable = {refundable(s), unit},
-          .buyer_fee = {fee, unit}};
+          .buyer_fee = {fee, unit},
+          .refundable_shipping = {refundable_shipping(s), unit}};
 }
 
 }  // namespace resalehub::order

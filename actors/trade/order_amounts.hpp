@@ -8,25 +8,30 @@ namespace resalehub::order {
 
 std::int64_t quantity_of(const quantities& items, std::uint32_t line_number);
 quantities unrefunded_items(const state& s);
-/// Checks the lines of a request against the unrefunded items. Without lines, returns all of these.
-result<quantities> choose_items(const state& s,
+/// Checks the lines of a request against the items `left`. Without lines, returns all of these.
+result<quantities> choose_items(quantities left,
                                 const std::optional<std::vector<chosen_line>>& lines);
 
+line_discount discount_on(const details& sold, const sale_line& line);
+std::int64_t buyer_fee_of(const std::vector<sale_line>& lines);
 /// Returns the price of a line with the buyer's fee, less the coupons.
 std::int64_t paid_for_line(const details& sold, const sale_line& line);
 /// Returns what the lines and the delivery cost, which must be the order's total.
 std::int64_t total_by_lines(const details& sold);
+/// Returns what has reached the buyer by refunds and chargebacks.
+std::int64_t returned_amount(const state& s);
 /// Returns the sum of the refunds that were requested and have not reached the buyer yet.
 std::int64_t pending_refunds(const state& s);
 std::int64_t refundable(const state& s);
+std::int64_t refundable_shipping(const state& s);
+/// Returns what was paid for the refunded items, and the refunded part of the delivery fee.
+std::int64_t paid_for_refunded_parts(const state& s);
 /// Returns what was paid for unrefunded items, but at most `refundable`. The last items of an order
 /// get all that is left, which includes the delivery fee.
 std::int64_t refund_for_items(const state& s, const quantities& items);
+/// Returns true if the sale is undone. Items that the marketplace's coupon has paid in full stay
+/// sold when only the delivery fee is refunded.
 bool is_fully_refunded(const state& s);
-
-/// Returns the sale as it would be with the fees of `lines`, which otherwise equal the order's. The
-/// same pieces and the same share of the rest count as refunded.
-ledger::sale sale_with_fees_of(const state& s, const std::vector<sale_line>& lines);
 
 payment_phase payment_status_of(const state& s);
 totals_view totals_of(const state& s);

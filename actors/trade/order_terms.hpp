@@ -4,7 +4,11 @@
 /// Values, any thread.
 
 #include <cstdint>
+#include <optional>
+#include <string_view>
 
+#include "actors/accounts/payout_hold.hpp"
+#include "base/data_format.hpp"
 #include "base/described.hpp"
 #include "base/time.hpp"
 
@@ -17,8 +21,22 @@ struct terms {
   milliseconds receive_ms = std::chrono::days{14};
   milliseconds return_ms = std::chrono::days{14};
   milliseconds hold_ms = {};
+  /// `hold_ms` counts from the end of the return period, and not from the receipt.
+  bool holds_until_completed = false;
+  std::optional<balance::first_sales_hold> first_sales = {};
+  static constexpr std::string_view packed_only_if_set[] = {"holds_until_completed", "first_sales"};
+
+  /// Returns the terms without the holds that a node of an older data format would not end.
+  terms in_format(std::uint32_t format) const {
+    if (has_timed_payouts(format)) return *this;
+    auto older = *this;
+    older.holds_until_completed = false;
+    older.first_sales.reset();
+    return older;
+  }
 };
-RESALEHUB_DESCRIBE(terms, commission_bp, ship_ms, receive_ms, return_ms, hold_ms)
+RESALEHUB_DESCRIBE(terms, commission_bp, ship_ms, receive_ms, return_ms, hold_ms,
+                   holds_until_completed, first_sales)
 
 struct dispute_terms {
   milliseconds response_ms;

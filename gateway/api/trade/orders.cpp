@@ -60,10 +60,30 @@ handler_result hand_over_order(request_context& context, const order::hand_over_
       "tries_left", static_cast<std::int64_t>(*tries_left));
 }
 
+/// A node of an older version would ignore a new field, and refund everything.
+std::optional<problem> require_order_refunds(const request_context& context) {
+  return require_format(context.services().ports.entities.cluster_format(), 7);
+}
+
+handler_result waive_order_return(request_context& context) {
+  CO_TRY_VOID(require_order_refunds(context));
+  const order::waive_return command;
+  co_return co_await context.relay_to_path(command);
+}
+
+handler_result receive_order_return(request_context& context,
+                                    const order::receive_return_body& body) {
+  if (body.lines) CO_TRY_VOID(require_order_refunds(context));
+  const order::receive_return command{body};
+  co_return co_await context.relay_to_path(command);
+}
+
 handler_result refund_order(request_context& context, const order::refund_body& body) {
   CO_TRY(id, parse_id<order_id>(body.order_id));
+  if (body.shipping) CO_TRY_VOID(require_order_refunds(context));
   auto request = context.request_to(id, order::refund{body});
   auto response = co_await context.send(std::move(request));
+  if (response && response->reply.id.is_none()) co_return no_content();
   if (response) response->version = 0;  // no ETag: the version is that of the order
   co_return to_http_response(std::move(response));
 }
@@ -72,11 +92,15 @@ route order_refund_route(std::string_view pattern) {
   return {.at = {http_method::post, pattern},
           .summary = "Refunds an order or a part of it.",
           .description =
-              "For the seller and operators. Send `amount`, or `lines` to refund what was paid for "
-              "them, or neither to refund all that is left.",
+              "For the seller and operators. Send `lines` to refund what was paid for them, "
+              "`shipping` to refund a part of the delivery fee, or both. `amount` instead lowers "
+              "the price of the items. With none of them, all that is left is refunded.",
           .key = idempotency_key_rule::required,
           .handler = with_body<refund_order>,
-          .responses = {json_response_spec<payment::refund_view>(201)},
+          .responses = {json_response_spec<payment::refund_view>(201),
+                        {.status = 204,
+                         .description =
+                             "The items count as refunded. The buyer had paid nothing for them."}},
           .problems = {code::not_found, code::invalid_transition, code::currency_mismatch,
                        code::refund_exceeds_captured, code::limit_exceeded, code::order_in_dispute},
           .example_values = R"({"status": "requested", "reason": "by_seller"})"};
@@ -168,9 +192,20 @@ api_resource order_routes() {
               step("/v1/orders/{id}/cancel-return", "Keeps the items that you wanted to return.")),
           api::command<order::ship_return, order::parcel>(
               step("/v1/orders/{id}/ship-return", "Reports that you have sent the items back.")),
-          api::command<order::receive_return, order::receive_return_body>(
-              step("/v1/orders/{id}/receive-return",
-                   "Confirms that you have the items back, and refunds them.")),
+          {.at = {post, "/v1/orders/{id}/receive-return"},
+           .summary = "Confirms that you have the items back, and refunds them.",
+           .description = "If only some have arrived, name these in `lines`. The buyer can then "
+                          "open a dispute about the others.",
+           .handler = with_body<receive_order_return>,
+           .responses = {json_response_spec<order::view>()},
+           .problems = {code::invalid_transition}},
+          {.at = {post, "/v1/orders/{id}/waive-return"},
+           .summary = "Confirms that everything is fine, and gives up the return period.",
+           .description = "The order is completed. With `holds_until_completed`, the seller is not "
+                          "paid before that.",
+           .handler = waive_order_return,
+           .responses = {json_response_spec<order::view>()},
+           .problems = {code::invalid_transition}},
           order_refund_route("/v1/refunds"),
           api::query<order::read>({.at = {get, "/v1/admin/orders/{id}"},
                                    .summary = "Returns any order.",

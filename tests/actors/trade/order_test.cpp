@@ -28,6 +28,8 @@ const auto purchase = nth<checkout_id>(1);
 const auto charge = nth<payment_id>(1);
 const auto ann = nth<user_id>(1);  // sells
 const auto bob = nth<user_id>(2);  // buys
+const auto ann_gone = nth<departure::departure_id>(1);
+const auto bob_gone = nth<departure::departure_id>(2);
 const parcel box{"DHL", "0034"};
 const open_dispute complaint{.claim = {.reason = dispute::reason::damaged}, .terms = {}};
 
@@ -61,11 +63,25 @@ details sold_with_fees() {
   return sale;
 }
 
+/// Lamps with a commission of 10 %, of whose price the marketplace pays `coupon`.
+details sold_lamps(std::int64_t each, std::int64_t coupon, std::int64_t shipping,
+                   std::int64_t count = 1) {
+  auto sale = sold();
+  sale.lines = {{1, {nth<listing_id>(1), ann, "Lamp", count, cents(each)}}};
+  sale.discounts = {{1, {.marketplace = coupon}}};
+  sale.delivery_fee = shipping;
+  sale.total = cents(each * count - coupon + shipping);
+  if (sale.total.amount == 0) sale.payment.reset();
+  return sale;
+}
+
 given_order absent() { return {self}; }
 given_order paid() { return absent().after(purchase, place{sold()}); }
 given_order to_pick_up() { return absent().after(purchase, place{sold(shipping_method::pickup)}); }
 given_order shipped() { return paid().after(ann, ship{box}); }
-given_order received() { return shipped().after(bob, confirm_receipt{}); }
+given_order received(const details& sale = sold()) {
+  return absent().after(purchase, place{sale}).after(ann, ship{box}).after(bob, confirm_receipt{});
+}
 
 /// Returns the commands of one type that a decision sends.
 template <class Sent>
@@ -94,10 +110,14 @@ void settle_refunds(given_order& one) {
     report.refunded += entry.amount->amount;
     report.refunds.insert(*entry.refund_id);
   }
-  one.after(charge, report);
+  if (one.state().details.payment) one.after(charge, report);
 }
 ledger::sale_shares shares_in(const given_order& one) {
   return ledger::shares_of(sale_of(one.state()));
+}
+std::int64_t earning_after(given_order one, const refund_body& body) {
+  settle_refunds(one.after(ann, refund{body}));
+  return shares_in(one).earning;
 }
 fee_comparison preview_of(const given_order& one, std::vector<market::fee_rule> rules) {
   fee_preview preview{std::move(rules)};
@@ -112,13 +132,15 @@ std::vector<tried_command<command>> all_commands(const state& s) {
                                           {role::saga, quarrel, demand_refund{}},
                                           {role::saga, quarrel, demand_return{}},
                                           {role::saga, quarrel, demand_replacement{}},
+                                          {role::saga, ann_gone, end_trade{}},
+                                          {role::saga, bob_gone, end_trade{}},
                                           {role::system, self, remind{s.reminder.value_or(noon)}},
                                           {role::system, self, expire{s.deadline.value_or(noon)}}};
   for (const auto& c : std::vector<command>{
            accept{}, ship{box}, hand_over{{s.pickup_code}}, mark_delivered{}, confirm_receipt{},
            cancel{}, request_return{{"Too small", one_cup}}, approve_return{},
            reject_return{{"Used"}}, cancel_return{}, ship_return{box}, receive_return{{true}},
-           refund{{.lines = one_cup}}, complaint})
+           refund{{.lines = one_cup}}, complaint, waive_return{}})
     all.insert(all.end(),
                {{role::buyer, bob, c}, {role::seller, ann, c}, {role::staff, operator_caller, c}});
   return all;
@@ -155,11 +177,16 @@ TEST_CASE("an order takes every transition of its table and no other", "[order]"
   const auto with_chargeback = [](const state& s) {
     auto all = all_commands(s);
     all.push_back({role::saga, charge, report_payment{.version = 1, .charged_back = 3500}});
+    all.push_back({role::saga, charge, report_payment{.version = 2}});
+    all.push_back({role::seller, ann, receive_return{{true, one_cup}}});
     return all;
   };
-  check_transitions<given_order>({absent(), to_pick_up(), to_pick_up().after(ann, accept{})},
-                                 with_chargeback,
-                                 {"disputed refund", "received cancel", "refunded receive_return"});
+  const auto returning =
+      received().after(bob, request_return{{"Ugly"}}).after(ann, approve_return{});
+  check_transitions<given_order>(
+      {absent(), to_pick_up(), to_pick_up().after(ann, accept{}), returning}, with_chargeback,
+      {"disputed refund", "received cancel", "refunded receive_return",
+       "return_rejected receive_return"});
 }
 
 TEST_CASE("the seller is reminded, and an order that is not shipped is cancelled", "[order]") {
@@ -202,7 +229,8 @@ TEST_CASE("a refund freezes the earning until it is settled, then lowers it", "[
   auto one = received().after(ann, fifth);
   const auto report = sent<earning::report>(one.when(charge, settled)).at(0);
   CHECK(report.stage == earning::order_stage::received);
-  CHECK(report.amount == cents(3245 * 4 / 5));
+  // The marketplace gives back 700 / 3000 of its commission of 305, less its coupon of 50.
+  CHECK(report.amount == cents(3245 - 700 + 60));
   one.after(charge, settled).when(charge, report_payment{.version = 4}).then();
   CHECK(refundable(one.state()) == 2800);
 }
@@ -235,7 +263,7 @@ TEST_CASE("the pick-up code has limited tries, and a retry uses none", "[order]"
 TEST_CASE("a parcel can be disputed as missing only when it is late", "[order]") {
   const open_dispute missing{.claim = {.reason = dispute::reason::not_received}, .terms = {}};
   shipped().at(noon + days{6}).when(bob, missing).refused(code::validation_failed);
-  shipped().at(noon + days{7}).when(bob, missing).then_a<dispute_linked, advanced>();
+  shipped().at(noon + days{7}).when(bob, missing).then_a<dispute_linked, advanced, claim_changed>();
   auto replaced = shipped().at(noon + days{7}).after(bob, missing);
   replaced.after(replaced.state().disputes.back(), demand_replacement{}).after(ann, ship{box});
   replaced.when(bob, missing).refused(code::validation_failed);
@@ -345,8 +373,8 @@ TEST_CASE("a refunded piece returns its own buyer's fee, which the marketplace p
   CHECK(shares_in(one).buyer_fee == 180);
   settle_refunds(one.after(ann, refund{{.lines = std::vector<chosen_line>{{"2", 1}}}}));
   CHECK(shares_in(one).buyer_fee == 180);
-  // A third of the 1347 that are left.
-  settle_refunds(one.after(ann, refund{{.amount = cents(449)}}));
+  // A third of the two cups, which are worth 881 with their fees and the marketplace's coupon.
+  settle_refunds(one.after(ann, refund{{.amount = cents(294)}}));
   CHECK(shares_in(one).buyer_fee == 120);
   settle_refunds(one.after(ann, refund{}));
   CHECK((shares_in(one).fees() == 0 && shares_in(one).earning == 0));
@@ -374,7 +402,7 @@ TEST_CASE("the preview applies other rules to the pieces that the buyer has kept
   settle_refunds(one.after(ann, refund{{.lines = one_cup}}));
   const auto other = preview_of(one, {{.payer = market::fee_payer::buyer, .percent_bp = 1000}});
   CHECK(other.sales == 3500 - 333);
-  CHECK((other.earned == fee_income{.seller_fees = 47, .buyer_fees = 180}));
+  CHECK((other.earned == fee_income{.seller_fees = 35, .buyer_fees = 180}));
   CHECK((other.would_earn == fee_income{.seller_fees = 0, .buyer_fees = 2 * 40 + 200}));
 }
 
@@ -386,6 +414,7 @@ TEST_CASE("no sequence of commands unbalances the fees or the preview", "[order]
       auto all = all_commands(one.state());
       all.push_back({role::seller, ann,
                      refund{{.amount = cents(1 + static_cast<std::int64_t>(random() % 900))}}});
+      all.push_back({role::seller, ann, refund{{.shipping = cents(170)}}});
       const auto& tried = all[random() % all.size()];
       if (one.when(tried.caller, tried.command).state().version == one.state().version) continue;
       one.after(tried.caller, tried.command);
@@ -400,6 +429,198 @@ TEST_CASE("no sequence of commands unbalances the fees or the preview", "[order]
   }
 }
 
+TEST_CASE("a refund of the delivery fee costs the seller just that", "[order][fees]") {
+  const refund_body half{.shipping = cents(250)};
+  CHECK(earning_after(received(sold_lamps(10'000, 10'000, 500)), half) == 9250);
+  CHECK(earning_after(received(sold_lamps(10'000, 9000, 1000)), half) == 9750);
+  CHECK(earning_after(received(sold_lamps(10'000, 0, 500)), half) == 9250);
+
+  auto one = received(sold_lamps(10'000, 10'000, 500));
+  one.when(ann, refund{{.shipping = cents(501)}}).refused(code::validation_failed);
+  one.when(ann, refund{{.amount = cents(1), .shipping = cents(1)}})
+      .refused(code::validation_failed);
+  settle_refunds(one.after(ann, refund{half}).after(ann, refund{{.amount = cents(250)}}));
+  CHECK(one.state().phase == phase::received);
+  CHECK(shares_in(one).earning == 9000);
+}
+
+TEST_CASE("a price reduction costs the seller at most its amount", "[order][fees]") {
+  const auto earning = [](const details& sale, std::int64_t amount) {
+    return earning_after(received(sale), {.amount = cents(amount)});
+  };
+  CHECK(earning(sold_lamps(10'000, 0, 2000), 5000) == 6500);
+  CHECK(earning(sold_lamps(10'000, 9000, 1000), 1000) == 9000);
+  CHECK(earning(sold_lamps(2000, 1000, 500), 500) == 1800);
+  CHECK(earning(sold_lamps(10'000, 9000, 1000), 2000) == 0);
+}
+
+TEST_CASE("pieces that a coupon has paid in full can be refunded", "[order][fees]") {
+  auto one = received(sold_lamps(4000, 8000, 0, 2));
+  const auto d = one.when(operator_caller, refund{{.lines = one_cup}});
+  CHECK(sent<earning::report>(d).at(0).amount == cents(3600));
+  CHECK(d.state().history.back().cause == refund_cause::by_operator);
+  CHECK(one.after(operator_caller, refund{}).state().phase == phase::refunded);
+  CHECK((shares_in(one).earning == 0 && shares_in(one).marketplace_discount == 0));
+}
+
+TEST_CASE("after a refund of pieces, the shares are those of a sale of the others",
+          "[order][fees]") {
+  for (const std::int64_t coupon : {0, 100, 399, 400}) {
+    const auto cups = [&](std::int64_t count) {
+      auto sale = sold_lamps(400, coupon * count, 500, count);
+      sale.lines[0].fees = market::bike_fees;
+      sale.total.amount += 90 * count;
+      return received(sale);
+    };
+    auto one = cups(3);
+    for (const std::int64_t kept : {2, 1}) {
+      settle_refunds(one.after(ann, refund{{.lines = one_cup}}));
+      CHECK((shares_in(one) == shares_in(cups(kept))));
+    }
+  }
+}
+
+TEST_CASE("an order with a refund of an earlier version keeps its calculation", "[order][fees]") {
+  given_order one{
+      self,
+      {placed{self, purchase, sold()}, payment_reported{{.version = 1, .refunded = 700}}}};
+  CHECK(shares_in(one).earning == 3245 * 4 / 5);
+  one.after(charge, report_payment{.version = 2, .refunded = 1400});
+  CHECK(shares_in(one).earning == 3245 * 3 / 5);
+}
+
+TEST_CASE("an order stores and sends nothing new before data format 7", "[order]") {
+  const auto one = shipped();
+  auto ctx = one.context_of(ann);
+  ctx.format = 6;
+  const order_outcome d{one.state(),
+                        call_decide(one.state(), command{refund{{.amount = cents(1)}}}, ctx)};
+  CHECK(!d.then_a<refund_requested>().state().history.back().cause);
+  ctx.caller = charge;
+  const command lost = report_payment{.version = 1, .charged_back = 100};
+  order_outcome{one.state(), call_decide(one.state(), lost, ctx)}.then_a<payment_reported>();
+  ctx.caller = bob;
+  order_outcome{one.state(), call_decide(one.state(), command{complaint}, ctx)}
+      .then_a<dispute_linked, advanced>();
+}
+
+TEST_CASE("an order tells its payment what the buyer complains about", "[order]") {
+  const auto claim_of = [](const order_outcome& d) {
+    const auto claim = sent<payment::note_claim>(d).at(0);
+    return std::pair{claim.amount, claim.is_open};
+  };
+  const request_return cup{{"Too small", one_cup}};
+  CHECK((claim_of(received().when(bob, cup)) == std::pair<std::int64_t, bool>{333, true}));
+  CHECK(claim_of(received().after(bob, cup).when(bob, cancel_return{})).first == 0);
+  auto one = shipped().after(bob, complaint);
+  CHECK((claim_of(one.when(one.state().disputes.back(), end_dispute{})) ==
+         std::pair<std::int64_t, bool>{3500, false}));
+}
+
+TEST_CASE("the history has what banks and the provider have moved", "[order]") {
+  auto one = received();
+  const auto entry_after = [&](const report_payment& report) {
+    const auto last = one.after(charge, report).state().history.back();
+    return std::string{name_of(last.type)} + ' ' + std::to_string(last.amount.value().amount);
+  };
+  CHECK(entry_after({.version = 1, .charged_back = 400}) == "charged_back 400");
+  CHECK(entry_after({.version = 2}) == "chargeback_reversed 400");
+  CHECK(entry_after({.version = 3, .refunded = 300, .refunded_by_provider = 300}) ==
+        "refunded_by_provider 300");
+  CHECK(entry_after({.version = 4, .refunding = 300}) == "refund_reversed 300");
+}
+
+TEST_CASE("a late win restores a sale, unless the buyer was owed the money", "[order]") {
+  const report_payment lost{.version = 1, .charged_back = 3500};
+  const report_payment won{.version = 2};
+  const auto kept = received().after(charge, lost).when(charge, won);
+  CHECK(kept.state().phase == phase::closed);
+  CHECK(sent<earning::report>(kept).at(0).amount == cents(3245));
+  CHECK(refunded_by(kept) == 0);
+  CHECK(refunded_by(paid().after(charge, lost).when(charge, won)) == 3500);
+
+  auto one = received().after(ann, refund{{.amount = cents(700)}});
+  const std::set replaced{*one.state().history.back().refund_id};
+  one.after(charge, report_payment{.version = 1, .charged_back = 900, .refunds = replaced});
+  CHECK(refunded_by(one.when(charge, report_payment{.version = 2, .refunds = replaced})) == 700);
+}
+
+TEST_CASE("a return refunds what has arrived, and the buyer can dispute the rest", "[order]") {
+  auto one = received().after(bob, request_return{{"Ugly", std::vector<chosen_line>{{"1", 3}}}});
+  one.after(ann, approve_return{}).after(bob, ship_return{box});
+  const auto arrived = [](const char* line, std::int64_t count) {
+    return receive_return{{true, std::vector<chosen_line>{{line, count}}}};
+  };
+  one.when(ann, arrived("2", 1)).refused(code::validation_failed);
+  CHECK(one.when(ann, arrived("1", 3)).state().phase == phase::received);
+  const auto d = one.when(ann, arrived("1", 2));
+  CHECK((refunded_by(d) == 666 && restocked_by(d) == 2));
+  one.after(ann, arrived("1", 2)).when(ann, arrived("1", 2)).then();
+  CHECK(sent<dispute::open>(one.when(bob, complaint)).at(0).details.amount == cents(334));
+}
+
+TEST_CASE("further returns are limited, and do not extend the return period", "[order]") {
+  const request_return cup{{"Too small", one_cup}};
+  auto one = shipped().after(ann, mark_delivered{});
+  for (std::int64_t n = 0; n < returns_max; ++n) {
+    one.at(noon + days{n}).after(bob, cup).after(bob, cancel_return{});
+    CHECK(one.state().deadline == noon + days{14});
+  }
+  one.when(bob, cup).refused(code::invalid_transition);
+}
+
+TEST_CASE("giving up the return period completes the order, and keeps the time for reviews",
+          "[order]") {
+  shipped().when(bob, waive_return{}).refused(code::invalid_transition);
+  auto one = received().at(noon + days{1}).after(bob, waive_return{});
+  CHECK(one.state().phase == phase::completed);
+  CHECK(one.state().deadline == noon + days{21});
+  one.when(bob, request_return{{"Too small"}}).refused(code::invalid_transition);
+}
+
+TEST_CASE("a held earning waits until the buyer can no longer return the items", "[order]") {
+  auto sale = sold();
+  sale.terms.holds_until_completed = true;
+  auto one = absent().after(purchase, place{sale}).after(ann, ship{box});
+  CHECK(sent<earning::report>(one.when(bob, confirm_receipt{})).empty());
+  one.after(bob, confirm_receipt{});
+  const auto stage_after = [&](const entity_id& caller, const command& c) {
+    return sent<earning::report>(one.when(caller, c)).at(0).stage;
+  };
+  CHECK(stage_after(bob, waive_return{}) == earning::order_stage::received);
+  CHECK(stage_after(self, expire{*one.state().deadline}) == earning::order_stage::received);
+  one.after(bob, request_return{{"Too small"}});
+  CHECK(stage_after(bob, cancel_return{}) == earning::order_stage::open);
+}
+
+TEST_CASE("an inquiry freezes the earning, and still allows a refund", "[order]") {
+  const report_payment asked{.version = 1, .is_under_inquiry = true};
+  auto one = received();
+  const auto d = one.when(charge, asked).then_a<inquiry_opened, payment_reported>();
+  CHECK(sent<earning::report>(d).at(0).stage == earning::order_stage::contested);
+  CHECK(refunded_by(one.after(charge, asked).when(ann, refund{})) == 3500);
+  CHECK(sent<earning::report>(one.when(charge, report_payment{.version = 2})).at(0).stage ==
+        earning::order_stage::received);
+}
+
+TEST_CASE("an order ends what a person who is gone would have to do", "[order]") {
+  paid().when(nth<departure::departure_id>(3), end_trade{}).refused(code::not_found);
+  const auto accepted = paid().after(ann, accept{});
+  CHECK(refunded_by(accepted.when(ann_gone, end_trade{})) == 3500);
+  CHECK(refunded_by(paid().when(bob_gone, end_trade{})) == 3500);
+  accepted.when(bob_gone, end_trade{}).then();
+  shipped().when(ann_gone, end_trade{}).then();
+  const auto returning = received().after(bob, request_return{{"Too small"}});
+  returning.when(ann_gone, end_trade{}).then();
+  CHECK(returning.when(bob_gone, end_trade{}).state().phase == phase::received);
+}
+
+TEST_CASE("the review of a dispute is no longer than its limit", "[order]") {
+  auto hurried = complaint;
+  hurried.terms = {days{3}, days{5}, days{7}, days{2}};
+  CHECK(sent<dispute::open>(shipped().when(bob, hurried)).at(0).terms.review_ms == days{2});
+}
+
 TEST_CASE("every milestone of an order is a declared public event", "[order]") {
   std::set<std::string_view> declared;
   for (const auto& type : find_entity_kind(order_id::kind)->event_types) declared.insert(type.name);
@@ -410,14 +631,30 @@ TEST_CASE("every milestone of an order is a declared public event", "[order]") {
 TEST_CASE("golden bytes of order events decode", "[order]") {
   const history_entry entry{milestone::refund_requested, role::seller, noon, nth<refund_id>(1),
                             cents(5)};
-  check_golden<event>(
-      "order", {placed{self, purchase, sold(), "123456"}, placed{self, purchase, sold_with_fees()},
-                advanced{"ship", phase::shipped, entry}, fully_refunded{noon}, reminded{entry},
-                shipment_recorded{box}, wrong_code_entered{"000000"},
-                return_changed{{{{1, 2}}, "Too small", "Used", box}},
-                dispute_linked{nth<dispute_id>(1)}, items_refunded{{{1, 2}}, true},
-                refund_requested{entry}, payment_reported{{1, 2, 3, 4, true, {nth<refund_id>(1)}}},
-                pickup_code_renewed{"123456"}, chargeback_opened{}});
+  auto with_cause = entry;
+  with_cause.cause = refund_cause::returned;
+  check_golden<event>("order", {placed{self, purchase, sold(), "123456"},
+                                placed{self, purchase, sold_with_fees()},
+                                advanced{"ship", phase::shipped, entry},
+                                fully_refunded{noon},
+                                reminded{entry},
+                                shipment_recorded{box},
+                                wrong_code_entered{"000000"},
+                                return_changed{{{{1, 2}}, "Too small", "Used", box}},
+                                dispute_linked{nth<dispute_id>(1)},
+                                items_refunded{{{1, 2}}, true},
+                                refund_requested{entry},
+                                payment_reported{{1, 2, 3, 4, true, {nth<refund_id>(1)}}},
+                                pickup_code_renewed{"123456"},
+                                chargeback_opened{},
+                                refund_requested{with_cause, cents(7)},
+                                parts_counted{},
+                                shipping_refunded{5},
+                                money_moved{entry},
+                                ended_by_chargeback{{{1, 2}}},
+                                sale_restored{},
+                                claim_changed{{1, 2, true}},
+                                inquiry_opened{}});
 }
 
 }  // namespace resalehub::order
