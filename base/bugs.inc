@@ -58,4 +58,8 @@ RESALEHUB_BUG(reservation_released_twice, "a released reservation can be release
 RESALEHUB_BUG(refund_counted_twice, "a refund that the provider has started counts each time it is reported")
 RESALEHUB_BUG(late_success_ignored, "money that arrives for a failed or voided payment is ignored")
 RESALEHUB_BUG(webhook_lost, "a webhook of the payment provider is stored but not passed on")
+RESALEHUB_BUG(claims_ignored, "a lost chargeback is spread over all orders, although only one has a complaint")
+RESALEHUB_BUG(fee_posted_twice, "each comparison of the books posts all fees of the provider again")
+RESALEHUB_BUG(immediate_capture_kept, "money that the provider reports in its answer to a cancellation is not refunded")
+RESALEHUB_BUG(transfer_repeated, "a payout that has waited for its transfer to arrive makes the transfer again")
 RESALEHUB_BUG(earning_claimed_twice, "a payout leaves the earnings that it claims in the balance")

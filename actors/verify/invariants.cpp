@@ -72,6 +72,8 @@ class market_checker final : public checker {
         case account_kind::commission:
           sums_.add_term({one.source, posted_commission, unit}, amount);
           break;
+        case account_kind::provider_fees:
+        case account_kind::owner: break;
         case account_kind::seller:
           if (user_id::has_same_kind(owner))
             sums_.add_term({balance::derive_id(user_id{owner}), seller_balance, unit}, amount);
@@ -114,7 +116,9 @@ class market_checker final : public checker {
                               .payments = sums[account_kind::payment],
                               .sellers = sums[account_kind::seller],
                               .payouts = sums[account_kind::payout],
-                              .commission = sums[account_kind::commission]});
+                              .commission = sums[account_kind::commission],
+                              .provider_fees = sums[account_kind::provider_fees],
+                              .owner = sums[account_kind::owner]});
     return found;
   }
 
@@ -161,8 +165,10 @@ class market_checker final : public checker {
 
     sums_.add_claim({id, captured_share, to_text(sale.payment)}, sale.paid.amount,
                     {id, sale.payment});
-    if (const auto& payment = s.details.payment)
+    if (const auto& payment = s.details.payment) {
       sums_.add_term({id, share_has_order, to_text(*payment) + to_text(s.checkout)}, 1);
+      add_refunds_of_order(id, s);
+    }
 
     // A seller may or may not restock a refunded item.
     for (const auto& line : s.details.lines) {
@@ -177,8 +183,7 @@ class market_checker final : public checker {
   void add_payment(const payment_id& id, const payment::state& s) {
     const auto totals = payment::totals_of(s);
     const auto unit = s.details.amount.currency.text();
-    sums_.add_claim({id, posted_at_provider, unit},
-                    totals.captured - totals.refunded - totals.charged_back);
+    sums_.add_claim({id, posted_at_provider, unit}, totals.at_provider());
     if (s.phase != payment::phase::captured) {
       if (totals.captured == 0) return;
       std::int64_t kept = 0;
@@ -197,7 +202,47 @@ class market_checker final : public checker {
       sums_.add_claim({ordered, share_has_order, to_text(id) + to_text(s.checkout)}, 1,
                       {id, s.checkout, ordered});
     }
-    sums_.add_claim({id, money_without_order, unit}, 0, std::move(named));
+    sums_.add_claim({id, money_without_order, unit}, -totals.withheld, std::move(named));
+    add_refunds_of_payment(id, s);
+  }
+
+  void add_refunds_of_order(const order_id& id, const order::state& s) {
+    const std::vector<entity_id> named{id, *s.details.payment};
+    sums_.add_claim({id, borne_refunds}, s.reported.refunded, named);
+    sums_.add_claim({id, borne_chargebacks}, s.reported.charged_back, named);
+    if (s.claim) sums_.add_claim({id, noted_claim}, s.claim->amount, named);
+    for (const auto& entry : s.history)
+      if (entry.refund_id) sums_.add_term({id, refund_requested, to_text(*entry.refund_id)}, 1);
+  }
+
+  void add_refunds_of_payment(const payment_id& id, const payment::state& s) {
+    for (const auto& [ordered, claim] : s.claims)
+      sums_.add_term({ordered, noted_claim}, claim.amount);
+    for (const auto& one : s.divisions) check_division(id, one);
+    if (s.refunds.empty() && s.chargebacks.empty()) return;
+    const auto positions = payment::positions_of(s);
+    for (std::size_t n = 0; n < positions.size(); ++n) {
+      const auto ordered = s.details.shares[n].order.value_or(order_id{});
+      const auto& one = positions[n];
+      sums_.add_term({ordered, borne_refunds}, one.refunded + one.refunded_by_provider);
+      sums_.add_term({ordered, borne_chargebacks}, one.charged_back);
+    }
+    for (const auto& one : s.refunds)
+      if (one.order && one.provider_reference.empty())
+        sums_.add_claim({*one.order, refund_requested, to_text(one.id)}, 1, {*one.order, id});
+  }
+
+  /// No order may bear more than concerned it while another one bears less.
+  void check_division(const payment_id& id, const payment::division& divided) {
+    std::int64_t excess = 0;
+    std::int64_t spared = 0;
+    for (std::size_t n = 0; n < std::min(divided.parts.size(), divided.concerned.size()); ++n) {
+      excess += std::max<std::int64_t>(divided.parts[n] - divided.concerned[n], 0);
+      spared += std::max<std::int64_t>(divided.concerned[n] - divided.parts[n], 0);
+    }
+    expect(invariant::refunds_attributed, id,
+           "the part of " + divided.reference + " that another order bears",
+           std::min(excess, spared), 0);
   }
 
   void add_earning(const earning_id& id, const earning::state& s) {
@@ -212,7 +257,7 @@ class market_checker final : public checker {
 
   void add_payout(const payout_id& id, const payout::state& s) {
     const auto [amount, unit] = s.details.amount;
-    const auto paid = s.phase == payout::phase::paid ? amount : 0;
+    const auto paid = s.is_transfer_posted || s.phase == payout::phase::paid ? amount : 0;
     const auto carried = s.carried_to ? amount : 0;
     sums_.add_term({id, payout_exists}, 1);
     sums_.add_claim({id, payout_items}, amount);

@@ -12,7 +12,7 @@ namespace resalehub::verify {
 
 BOOST_DEFINE_ENUM_CLASS(invariant, ledger_balanced, money_accounted, stock_accounted, orders_paid,
                         earnings_claimed_once, messages_dense, ratings_counted, projections_current,
-                        events_delivered, timers_punctual)
+                        events_delivered, timers_punctual, refunds_attributed)
 
 struct mismatch {
   verify::invariant invariant;
@@ -30,8 +30,11 @@ struct trial_balance {
   std::int64_t sellers = 0;
   std::int64_t payouts = 0;
   std::int64_t commission = 0;
+  std::int64_t provider_fees = 0;
+  std::int64_t owner = 0;
 };
-RESALEHUB_DESCRIBE(trial_balance, currency, provider, payments, sellers, payouts, commission)
+RESALEHUB_DESCRIBE(trial_balance, currency, provider, payments, sellers, payouts, commission,
+                   provider_fees, owner)
 
 inline constexpr std::size_t reported_mismatches_max = 1000;
 

@@ -20,6 +20,10 @@ enum class topic : std::uint8_t {
   unrefunded_money,
   share_has_order,
   money_without_order,
+  borne_refunds,
+  borne_chargebacks,
+  refund_requested,
+  noted_claim,
   earning_in_payouts,
   payout_items,
   carried_amount,
@@ -80,6 +84,14 @@ constexpr topic_rule rule_of(topic which) {
     case share_has_order: return {orders_paid, at_rest, text_only, "a captured share has no order"};
     case money_without_order:
       return {money_accounted, at_rest, sum_is_wrong, "the money that belongs to no order"};
+    case borne_refunds:
+      return {refunds_attributed, at_rest, claim_is_wrong, "the refunded amount of the order"};
+    case borne_chargebacks:
+      return {refunds_attributed, at_rest, claim_is_wrong, "the charged back amount of the order"};
+    case refund_requested:
+      return {refunds_attributed, at_rest, text_only, "the order has not asked for its refund {}"};
+    case noted_claim:
+      return {refunds_attributed, at_rest, sum_is_wrong, "the claim that the payment has noted"};
     case earning_in_payouts:
       return {earnings_claimed_once, at_rest, sum_is_wrong, "the earning's sum in all payouts"};
     case payout_items:
