@@ -1,5 +1,7 @@
 """The steps after a purchase, in real browsers: delivery, payout, return and dispute."""
 
+from harness.node import Node
+from harness.payouts import balance, wait_for
 from harness.story import Market
 from playwright.sync_api import expect
 from operations.test_admin import TOKEN, ProtectedNode
@@ -43,6 +45,8 @@ def test_buy_ship_receive_and_review_the_payout(browse, market):
 
     seller.goto("/sell/payouts")
     expect(fact(seller, "Available")).to_have_text("€40.50")
+    seller.get_by_role("button", name="Country of your residence").click()
+    seller.get_by_role("option", name="Finland").click()
     button(seller, "Set up payouts").click()
     button(seller, "Accepts them").click()
     expect(button(seller, "Change details")).to_be_visible()
@@ -70,6 +74,23 @@ def test_buy_return_and_refund(browse, market):
     expect(fact(seller, "You earn")).to_have_text("€0.00")
     link(buyer, "Blue bicycle").click()
     expect(button(buyer, "Buy now")).to_be_enabled()
+
+
+def test_the_buyer_releases_held_money_after_a_refund_of_one_piece(browse):
+    with Node({"orders.hold_until_completed": "true"}) as node:
+        market = Market(node.http, node.admin)
+        sam, ada = market.seller("Sam"), market.person("Ada")
+        order = ada.receive(sam.ship(ada.buy(sam.sell(quantity=3), 3)))
+        buyer, seller = browse(ada), browse(sam)
+        for page in buyer, seller:
+            page.goto(f"/orders/{order['id']}")
+        expect(seller.get_by_text("We keep the money until the return period ends")).to_be_visible()
+        take_step(seller, "Give a refund", {"Blue bicycle": "1"}, choice="Items")
+        expect(buyer.get_by_text("€45.00 (by the seller)")).to_be_visible()
+        wait_for(lambda: balance(sam), (8100, 0, 0))
+        take_step(buyer, "Everything is fine")
+        expect(heading(seller, "Completed")).to_be_visible()
+        wait_for(lambda: balance(sam), (0, 0, 8100))
 
 
 def test_an_operator_decides_a_dispute(browse):

@@ -122,11 +122,12 @@ function History({ id }: { id: string }) {
       <Load query={query} ghost={<Loading count={1} />}>
         {({ data }) => (
           <ol className="timeline">
-            {data.map(({ type, amount, occurred_at }, index) => (
+            {data.map(({ type, amount, cause, occurred_at }, index) => (
               <li key={index}>
                 <p>
                   {names[type]}
                   {amount && `: ${formatMoney(amount)}`}
+                  {cause && ` (${t.orders.causes[cause]})`}
                 </p>
                 <p className="quiet">{formatMoment(occurred_at)}</p>
               </li>

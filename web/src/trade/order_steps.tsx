@@ -1,13 +1,13 @@
 /** The next actions of an order's buyer or seller. */
 import { Link } from 'react-router-dom';
 
-import { api, keyed, Problem } from '../api/client';
+import { api, keyed } from '../api/client';
 import type { Dispute, Order } from '../api/types';
-import { formatMoney } from '../texts/format';
 import { type Texts, useTexts } from '../texts/language';
 import { Field } from '../ui/forms/form';
-import { amountOf, NextStep, OneOf, type Step } from '../ui/next_step';
+import { NextStep, OneOf, type Step } from '../ui/next_step';
 import { formatMoment } from './order_facts';
+import { chosenLines, keptPieces, PieceFields, refundBody, RefundFields } from './order_parts';
 
 export function OrderSteps({ order, role }: { order: Order; role: 'buyer' | 'seller' }) {
   const t = useTexts();
@@ -15,6 +15,8 @@ export function OrderSteps({ order, role }: { order: Order; role: 'buyer' | 'sel
   const [timer] = order.timers;
   const pickup = pickup_tries_left === 0 ? 'locked' : 'pickup';
   const advice: Record<string, string> = t.orders.advice[role];
+  const isHeld = order.holds_until_completed && ['shipped', 'received'].includes(order.status);
+  const situation = isHeld && role === 'seller' ? 'held' : order.status;
   const outcomes: Record<string, string> = t.orders.atDeadline;
   return (
     <NextStep
@@ -23,7 +25,7 @@ export function OrderSteps({ order, role }: { order: Order; role: 'buyer' | 'sel
       steps={stepsOf(t, order)}
       allowed={order.allowed_actions}
     >
-      <p>{advice[pickup_tries_left === null ? order.status : pickup] ?? t.orders.nothingToDo}</p>
+      <p>{advice[pickup_tries_left === null ? situation : pickup] ?? t.orders.nothingToDo}</p>
       {pickup_code && pickup_tries_left !== 0 && <strong className="pickup-code">{pickup_code}</strong>}
       {order.dispute_id && (
         <Link
@@ -40,11 +42,10 @@ export function OrderSteps({ order, role }: { order: Order; role: 'buyer' | 'sel
 function stepsOf(t: Texts, order: Order): Record<string, Step> {
   const texts = t.orders.steps;
   const params = { path: { id: order.id } };
-  const { refundable } = order.totals;
-  const kept = order.lines
-    .map((line) => ({ ...line, left: line.quantity - line.refunded_quantity }))
-    .filter(({ left }) => left > 0);
-  const hasChoice = kept.length > 1 || kept[0]?.left !== 1;
+  const kept = keptPieces(order);
+  const returned = order.lines
+    .map(({ id, title, return_quantity }) => ({ id, title, count: return_quantity }))
+    .filter(({ count }) => count > 0);
   const reasonField = <Field name="reason" label={t.orders.reason} rows={3} maxLength={1000} isRequired />;
   const parcelStep = (path: '/v1/orders/{id}/ship' | '/v1/orders/{id}/ship-return'): Omit<Step, 'text'> => ({
     isPrimary: true,
@@ -83,33 +84,21 @@ function stepsOf(t: Texts, order: Order): Record<string, Step> {
     },
     accept: { text: texts.accept, send: () => api.POST('/v1/orders/{id}/accept', { params }) },
     mark_delivered: { text: texts.markDelivered, send: () => api.POST('/v1/orders/{id}/mark-delivered', { params }) },
+    waive_return: {
+      text: texts.waiveReturn,
+      isPrimary: true,
+      send: () => api.POST('/v1/orders/{id}/waive-return', { params }),
+    },
     request_return: {
       text: texts.requestReturn,
       fields: (
         <>
-          {hasChoice &&
-            kept.map(({ id, title, left }) => (
-              <Field
-                key={id}
-                name={id}
-                label={title}
-                hint={t.orders.howMany({ count: left })}
-                defaultValue={`${left}`}
-                inputMode="numeric"
-                pattern="[0-9]+"
-                isRequired
-              />
-            ))}
+          <PieceFields pieces={kept} />
           {reasonField}
         </>
       ),
-      send: ({ reason = '', ...quantities }) => {
-        const lines = kept
-          .map(({ id, left }) => ({ line_id: id, quantity: Math.min(left, Number(quantities[id] ?? left)) }))
-          .filter(({ quantity }) => quantity > 0);
-        if (lines.length === 0) throw new Problem(422, 'nothing_to_return');
-        return api.POST('/v1/orders/{id}/request-return', { params, body: { reason, lines } });
-      },
+      send: ({ reason = '', ...values }) =>
+        api.POST('/v1/orders/{id}/request-return', { params, body: { reason, lines: chosenLines(kept, values) } }),
     },
     approve_return: {
       text: texts.approveReturn,
@@ -124,9 +113,17 @@ function stepsOf(t: Texts, order: Order): Record<string, Step> {
     receive_return: {
       text: texts.receiveReturn,
       isPrimary: true,
-      fields: <OneOf name="restock" label={t.orders.restock} choices={t.orders.yesOrNo} />,
-      send: ({ restock }) =>
-        api.POST('/v1/orders/{id}/receive-return', { params, body: { restock: restock === 'yes' } }),
+      fields: (
+        <>
+          <PieceFields pieces={returned} />
+          <OneOf name="restock" label={t.orders.restock} choices={t.orders.yesOrNo} />
+        </>
+      ),
+      send: ({ restock, ...values }) => {
+        const isComplete = returned.every(({ id, count }) => Number(values[id] ?? count) >= count);
+        const body = { restock: restock === 'yes', lines: isComplete ? null : chosenLines(returned, values) };
+        return api.POST('/v1/orders/{id}/receive-return', { params, body });
+      },
     },
     cancel_return: { text: texts.cancelReturn, send: () => api.POST('/v1/orders/{id}/cancel-return', { params }) },
     open_dispute: {
@@ -145,20 +142,8 @@ function stepsOf(t: Texts, order: Order): Record<string, Step> {
     },
     refund: {
       text: texts.refund,
-      fields: (
-        <Field
-          name="amount"
-          label={t.orders.amount}
-          hint={t.orders.atMost({ amount: formatMoney(refundable) })}
-          inputMode="decimal"
-          isRequired
-        />
-      ),
-      send: ({ amount = '' }) =>
-        api.POST('/v1/refunds', {
-          params: { header: keyed },
-          body: { order_id: order.id, amount: amountOf(amount, refundable.currency) },
-        }),
+      fields: <RefundFields order={order} />,
+      send: (values) => api.POST('/v1/refunds', { params: { header: keyed }, body: refundBody(order, values) }),
     },
     cancel: { text: texts.cancel, send: () => api.POST('/v1/orders/{id}/cancel', { params }) },
   };
