@@ -14,15 +14,16 @@ send report_from_order(const context& ctx, const ledger::sale& sold, order_stage
                        instant placed_at, milliseconds hold,
                        std::optional<balance::first_sales_hold> first_sales) {
   const auto shares = ledger::shares_of(sold);
-  return send_to<command>(derive_id(sold.seller, order_id{ctx.self}),
-                          report{.order_version = ctx.version + 1,
-                                 .seller = sold.seller,
-                                 .amount = {shares.earning, sold.paid.currency},
-                                 .commission = shares.commission,
-                                 .stage = stage,
-                                 .placed_at = placed_at,
-                                 .hold_ms = hold,
-                                 .first_sales = first_sales});
+  const auto earned = derive_id(sold.seller, order_id{ctx.self});
+  const report latest{.order_version = ctx.version + 1,
+                      .seller = sold.seller,
+                      .amount = {shares.earning, sold.paid.currency},
+                      .commission = shares.commission,
+                      .stage = stage,
+                      .placed_at = placed_at,
+                      .hold_ms = hold};
+  if (!first_sales || stage != order_stage::received) return send_to<command>(earned, latest);
+  return send_to<command>(earned, report_with_hold{.latest = latest, .first_sales = *first_sales});
 }
 
 // -- apply ----------------------------------------------------------------------------------------
@@ -123,14 +124,23 @@ decision<event> book_after(state s, std::vector<event> events, const context& ct
 result<decision<event>> handle(const state& s, const report& c, const context& ctx) {
   if (c.order_version <= s.latest.order_version) return decision<event>{};
   reported e{.order = order_id{ctx.caller}, .latest = c, .available_at = s.available_at};
-  const bool starts_hold = c.stage == order_stage::received && !e.available_at;
-  if (starts_hold && !c.first_sales) e.available_at = ctx.now + c.hold_ms;
+  if (c.stage == order_stage::received && !e.available_at) e.available_at = ctx.now + c.hold_ms;
+  return book_after(s, {e}, ctx);
+}
+
+/// `available_at` stays empty until the balance has answered.
+result<decision<event>> handle(const state& s, const report_with_hold& c, const context& ctx) {
+  if (c.latest.order_version <= s.latest.order_version) return decision<event>{};
+  const reported e{.order = order_id{ctx.caller},
+                   .latest = c.latest,
+                   .available_at = s.available_at};
   auto d = book_after(s, {e}, ctx);
   // A sale without an earning does not count among the first ones.
-  if (starts_hold && c.first_sales && c.amount.amount > 0)
-    d.effects.emplace_back(send_to<balance::command>(
-        balance::derive_id(c.seller), balance::count_sale{.order = e.order, .rule = *c.first_sales},
-        std::string{first_sales_tag}));
+  if (!s.available_at && c.latest.amount.amount > 0)
+    d.effects.emplace_back(
+        send_to<balance::command>(balance::derive_id(c.latest.seller),
+                                  balance::count_sale{.order = e.order, .rule = c.first_sales},
+                                  std::string{first_sales_tag}));
   return d;
 }
 
@@ -153,7 +163,7 @@ result<decision<event>> handle(const state& s, const receive_answer& c, const co
 
 }  // namespace
 
-RESALEHUB_SENDERS(sent<report>{sent_by::entity<order_id>},
+RESALEHUB_SENDERS(sent<report, report_with_hold>{sent_by::entity<order_id>},
                   sent<end_hold, receive_answer>{sent_by::self})
 
 RESALEHUB_DECIDE_BY_HANDLE()

@@ -40,11 +40,17 @@ struct report {  ///< Sent by the order.
   order_stage stage = order_stage::open;
   instant placed_at;
   milliseconds hold_ms = {};  ///< time from the receipt until the earning is available
-  std::optional<balance::first_sales_hold> first_sales = {};
+};
+/// Replaces `report` in the stage `received` if a seller's first sales are held longer. It is a
+/// command of its own, so that other reports stay small.
+struct report_with_hold {
+  report latest;
+  balance::first_sales_hold first_sales;
 };
 struct end_hold {};  ///< Sent by a timer.
 RESALEHUB_DESCRIBE_GROUP(report, order_version, seller, amount, commission, stage, placed_at,
-                         hold_ms, first_sales)
+                         hold_ms)
+RESALEHUB_DESCRIBE(report_with_hold, latest, first_sales)
 
 /// Makes the report of the order `ctx.self`, whose decision must have an event.
 send report_from_order(const context& ctx, const ledger::sale& sold, order_stage stage,
@@ -115,7 +121,8 @@ RESALEHUB_DESCRIBE(event_data, order_id, seller_id, amount)
 /// Sets the earning's `payout_id` and status from the payout that now contains its money.
 void note_payout(view& shown, const payout::view& holder);
 
-RESALEHUB_PROTOCOL(earning_id, view, command_list<no_reply<report, end_hold, receive_answer>>,
+RESALEHUB_PROTOCOL(earning_id, view,
+                   command_list<no_reply<report, end_hold, receive_answer, report_with_hold>>,
                    query_list<internal_reply<view, read>>)
 
 }  // namespace resalehub::earning

@@ -56,9 +56,9 @@ TEST_CASE("an earning becomes available when its hold ends, unless it is contest
 TEST_CASE("an earning waits for the balance to say how long a first sale is held", "[ledger]") {
   auto receipt = report_of(1, received);
   receipt.hold_ms = milliseconds{500};
-  receipt.first_sales = balance::first_sales_hold{1, std::chrono::days{7}};
-  const auto asked = entity{self}.when(sale, receipt).then_a<reported, held>();
-  auto waiting = entity{self}.after(sale, receipt);
+  const report_with_hold first{receipt, {1, std::chrono::days{7}}};
+  const auto asked = entity{self}.when(sale, first).then_a<reported, held>();
+  auto waiting = entity{self}.after(sale, first);
   waiting.when(self, end_hold{}).then();
   const auto end = noon + std::chrono::days{7};
   const receive_answer counted{.tag = asked.effects<send>().back().tag, .value = packed(end)};
