@@ -238,6 +238,7 @@ api_resource payout_routes() {
         "country": "DE", "requirements": ["external_account"], "allowed_actions": [],
         "url": "https://provider.example/onboarding/7Fq2", "movements": [],
         "sent": null, "waits_until": null,
+        "seller_id": "usr_VF413HFM8DKN4HV8VW6KXXS31Z5N3",
         "source_id": "ord_VF413HFM8DKN4HV8VW6KXXS31Z5N3"
       })",
       .routes = {
