@@ -3,6 +3,7 @@
 #include "actors/entity/refusals.hpp"
 #include "actors/entity/row_key.hpp"
 #include "actors/entity/typed_entity.hpp"
+#include "actors/money/balance.hpp"
 #include "actors/money/payout.hpp"
 #include "actors/trade/dispute.hpp"
 #include "actors/trade/order.hpp"
@@ -39,10 +40,11 @@ result<send> delivery_of(const details& wanted) {
   using enum operation;
   if (wanted.outcome.has_value() != (wanted.operation == resolve_dispute))
     return invalid_field("/outcome", code::validation_failed, "is needed exactly for a dispute");
-  if (wanted.operation != refund_order &&
-      wanted.amount.has_value() != (wanted.outcome == dispute::outcome::refund_partial))
+  const bool needs_amount =
+      wanted.operation == write_off_debt || wanted.outcome == dispute::outcome::refund_partial;
+  if (wanted.operation != refund_order && wanted.amount.has_value() != needs_amount)
     return invalid_field("/amount", code::validation_failed,
-                         "is needed exactly for a partial refund");
+                         "is needed exactly for a partial refund or a write-off");
   switch (wanted.operation) {
     case refund_order:
       return send_to_subject<order_id>(
@@ -56,12 +58,19 @@ result<send> delivery_of(const details& wanted) {
     case retry_payout: return send_to_subject<payout_id>(wanted, payout::retry{});
     case mark_payout_paid: return send_to_subject<payout_id>(wanted, payout::mark_paid{});
     case cancel_payout: return send_to_subject<payout_id>(wanted, payout::cancel{});
+    case write_off_debt: {
+      TRY(sent, send_to_subject<user_id>(wanted, balance::write_off{wanted.amount->value}));
+      sent.to = balance::derive_id(user_id{sent.to});
+      return sent;
+    }
   }
   fail("every operation has a command");
 }
 
 result<decision<event>> handle(const state& s, const submit& c, const context& ctx) {
   if (s.phase != phase::absent) return decision<event>{.reply = {.created = true}};
+  if (c.details.operation == operation::write_off_debt && !has_timed_payouts(ctx.format))
+    return *require_format(ctx.format, data_format);
   TRY_VOID(delivery_of(c.details));
   return decision<event>{
       .events =

@@ -14,13 +14,13 @@ inline constexpr std::string_view pending_index = "approvals/pending";
 inline constexpr std::string_view decided_index = "approvals/decided";
 
 BOOST_DEFINE_ENUM_CLASS(operation, refund_order, cancel_order, mark_delivered, resolve_dispute,
-                        retry_payout, mark_payout_paid, cancel_payout)
+                        retry_payout, mark_payout_paid, cancel_payout, write_off_debt)
 
 struct details {
   approval::operation operation;
   id_text subject_id;
   personal<text<1, 500>> reason;
-  std::optional<price> amount = {};              ///< of a partial refund
+  std::optional<price> amount = {};              ///< of a partial refund or a write-off
   std::optional<dispute::outcome> outcome = {};  ///< for resolve_dispute
 };
 RESALEHUB_DESCRIBE_GROUP(details, operation, subject_id, reason, amount, outcome)

@@ -103,7 +103,10 @@ set(breakable_rules
   actors/catalog/listing_events.cpp
   actors/integration/event_log.cpp
   actors/money/balance.cpp
+  actors/money/books.cpp
+  actors/money/payment_books.cpp
   actors/money/payment_flow.cpp
+  actors/money/payout.cpp
   actors/money/provider_event.cpp
 )
 list(TRANSFORM breakable_rules PREPEND ${PROJECT_SOURCE_DIR}/)

@@ -102,6 +102,8 @@ export const router = createBrowserRouter([
                   { path: '/staff/people', ...toolPage(() => import('./staff/staff_people')) },
                   { path: '/staff/people/:id', ...toolPage(() => import('./staff/staff_person')) },
                   { path: '/staff/approvals', ...toolPage(() => import('./staff/staff_approvals')) },
+                  { path: '/staff/money', ...toolPage(() => import('./money/staff_money')) },
+                  { path: '/staff/debts', ...toolPage(() => import('./staff/staff_debts')) },
                   { path: '/staff/audit-log', ...toolPage(() => import('./staff/staff_audit_log')) },
                   { path: '/staff/legal', ...page(() => import('./market/staff_legal')) },
                 ],

@@ -35,6 +35,8 @@ PAGES = {
     "staff_people": ("admin", "/staff/people"),
     "staff_person": ("admin", "/staff/people/{aino}"),
     "staff_approvals": ("admin", "/staff/approvals"),
+    "staff_money": ("admin", "/staff/money"),
+    "staff_debts": ("admin", "/staff/debts"),
     "staff_audit_log": ("admin", "/staff/audit-log"),
     "staff_cases": ("admin", "/staff/cases"),
     "staff_rules": ("admin", "/staff/rules"),

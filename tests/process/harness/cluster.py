@@ -17,7 +17,7 @@ import tempfile
 
 from harness import books
 from harness.document import admin_addresses
-from harness.node import TEST_OPTIONS, Node, binary, clean_environment
+from harness.node import Node, binary, clean_environment, options_for
 from harness.connections import HttpConnection
 from harness.story import Market
 from harness.waiting import TIMEOUT_FACTOR, wait_until
@@ -146,6 +146,7 @@ class Cluster:
 
     def __init__(self, nodes=3, options=None, partitions=16, program=None):
         self.program = program or binary()
+        self.test_options = options_for(self.program)
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="resalehub-test-"))
         self.dir = self.folder / "cluster"
         self.base = reserve_ports()
@@ -158,7 +159,7 @@ class Cluster:
 
     def write_options(self, options):
         self.config.write_text("".join(f"{name} = {json.dumps(value)}\n"
-                                       for name, value in (TEST_OPTIONS | options).items()))
+                                       for name, value in (self.test_options | options).items()))
 
     # -- life --------------------------------------------------------------------------------------
 

@@ -1,6 +1,7 @@
 """Starts, stops, kills and restarts one real node in a temporary directory."""
 
 import atexit
+import functools
 import os
 import pathlib
 import random
@@ -34,6 +35,8 @@ TEST_OPTIONS = {
     "auth.argon2_passes": 1,
     "auth.argon2_queue": 10_000,
 }
+# Earlier releases refuse these. A test of payouts need not wait for the end of the return period.
+NEWER_TEST_OPTIONS = {"orders.hold_until_completed": "false"}
 
 
 def binary():
@@ -67,12 +70,21 @@ def run_program(*words, seconds=20, environment=None):
     return ended.returncode, ended.stdout, ended.stderr
 
 
+@functools.cache
+def options_for(program):
+    """Returns those test options that the program knows."""
+    known = subprocess.run([program, "serve", "--help"], capture_output=True, text=True,
+                           timeout=20 * TIMEOUT_FACTOR, env=clean_environment()).stdout
+    return TEST_OPTIONS | {name: value for name, value in NEWER_TEST_OPTIONS.items()
+                           if f"--{name}" in known}
+
+
 class Node:
     """A node. `options` are those of `resalehub serve`, by name; `environment` adds variables."""
 
     def __init__(self, options=None, environment=None, program=None):
         self.program = program or binary()
-        self.options = TEST_OPTIONS | {"links.port": 0} | (options or {})
+        self.options = options_for(self.program) | {"links.port": 0} | (options or {})
         self.environment = environment or {}
         self.directory = pathlib.Path(tempfile.mkdtemp(prefix="resalehub-test-"))
         self.data = self.directory / "data"

@@ -1,6 +1,7 @@
 // The workload "histories": random purchases in two currencies are paid in every way of the
 // sandbox, then cancelled, shipped, returned or disputed, while refunds, chargebacks, payouts and
-// bank returns interfere. `verify` must find no violation, during the faults or after them. In the
+// bank returns interfere. Payouts wait for funds, are converted, and meet closed accounts.
+// `verify` must find no violation, during the faults or after them. In the
 // end the ledger must agree to the cent with what the providers have taken in and paid out.
 //
 // The workload "fees" does the same under changing fee rules (changing_fees.hpp), with shipping and
@@ -63,8 +64,10 @@ class history_workload final : public client_workload {
                            one.seller_id.value_or(user_id{}), coupon::create{one.rules}));
     play(
         setup, [this] { client_workload::start(); }, setup_retries);
-    for (const auto& seller : sellers_)
-      play({onboarding(seller), choose_bank(seller, sandbox_bank::behaviour::pays)}, [] {});
+    for (const auto& seller : sellers_) {
+      const auto how = one_in(2) ? sandbox_bank::behaviour::pays : sandbox_bank::behaviour::abroad;
+      play({onboarding(seller), choose_bank(seller, how)}, [] {});
+    }
     cluster_.time().after(random_.between(2, 20) * second_ns, [this] {
       verify_during_faults(make_verifier(), cluster_.newest_map().version);
     });
@@ -135,7 +138,9 @@ class history_workload final : public client_workload {
                                      .ship_ms = 2 * some_seconds(),
                                      .receive_ms = some_seconds(),
                                      .return_ms = some_seconds(),
-                                     .hold_ms = milliseconds{random_.below(2) * 500}}};
+                                     .hold_ms = milliseconds{random_.below(2) * 500},
+                                     .holds_until_completed = one_in(2)}};
+    if (one_in(3)) wanted.terms.first_sales = balance::first_sales_hold{2, some_seconds()};
     for (const auto& quote : quotes_[random_.one_of(currencies_)])
       if (wanted.lines.empty() || one_in(2)) wanted.lines.push_back({quote, random_.between(1, 3)});
     for (const auto& one : coupons_)
@@ -194,13 +199,20 @@ class history_workload final : public client_workload {
       if (one_in(3)) {
         steps.push_back(step(o.id, o.buyer_id, order::request_return{{"Too small"}}));
         steps.push_back(step(o.id, o.seller_id, order::approve_return{}));
-        steps.push_back(step(o.id, o.seller_id, order::receive_return{{one_in(2)}}));
+        order::receive_return arrival{{.restock = one_in(2)}};
+        if (one_in(3)) arrival.body.lines = some_piece_of(o);
+        steps.push_back(step(o.id, o.seller_id, arrival));
+      } else if (one_in(2)) {
+        steps.push_back(step(o.id, o.buyer_id, order::waive_return{}));
       }
     }
     if (one_in(5)) steps.pop_back();
     return steps;
   }
 
+  std::vector<order::chosen_line> some_piece_of(const order::view& o) {
+    return {{random_.one_of(o.lines).id, 1}};
+  }
   money some_of(const order::view& o) {
     return {random_.between(1, o.totals.total.amount / 2), o.totals.total.currency};
   }
@@ -210,23 +222,45 @@ class history_workload final : public client_workload {
     using enum psp::chargeback_status;
     const auto charge = sandbox_charge::derive_id(to_text(*o.payment_id));
     if (fees_ && one_in(2)) {
-      const std::vector<order::chosen_line> piece{{random_.one_of(o.lines).id, 1}};
-      return {step(o.id, o.seller_id, order::refund{{.order_id = to_text(o.id), .lines = piece}})};
+      order::refund part{{.order_id = to_text(o.id)}};
+      if (one_in(3)) part.body.shipping = o.totals.shipping;
+      if (!part.body.shipping || one_in(2)) part.body.lines = some_piece_of(o);
+      return {step(o.id, o.seller_id, part)};
     }
-    switch (random_.below(may_provider_act ? 5 : 3)) {
+    switch (random_.below(may_provider_act ? 6 : 3)) {
       case 0: return {step(o.id, o.seller_id, order::refund{{to_text(o.id), some_of(o)}})};
-      case 1: return {choose_bank(o.seller_id, returns), choose_bank(o.seller_id, pays)};
+      case 1:
+        if (one_in(4))
+          return {step(balance::derive_id(o.seller_id), operator_caller,
+                       balance::write_off{some_of(o)})};
+        if (one_in(3))
+          return {choose_bank(o.seller_id, closed), onboarding(o.seller_id),
+                  onboarding(o.seller_id), choose_bank(o.seller_id, pays)};
+        return {choose_bank(o.seller_id, returns), choose_bank(o.seller_id, pays)};
       case 2:
-        return {choose_bank(o.seller_id,
-                            random_.one_of(std::vector{pays, delays, times_out, refuses, fails}))};
+        return {
+            choose_bank(o.seller_id, random_.one_of(std::vector{pays, delays, times_out, refuses,
+                                                                fails, lacks_funds, abroad}))};
       case 3:
         return {step(charge, operator_caller, sandbox_charge::start_refund{some_of(o).amount})};
-      default:
-        return {
-            step(charge, operator_caller,
-                 sandbox_charge::set_chargeback{needs_response, 2 * some_of(o).amount}),
-            step(charge, operator_caller, sandbox_charge::set_chargeback{one_in(3) ? won : lost})};
+      case 4:
+        return {step(charge, operator_caller, sandbox_charge::warn_of_fraud{}),
+                step(*o.payment_id, operator_caller, payment::dismiss_warning{})};
+      default: break;
     }
+    script steps;
+    const auto amount = 2 * some_of(o).amount;
+    const auto reach = [&](psp::chargeback_status to) {
+      steps.push_back(step(charge, operator_caller, sandbox_charge::set_chargeback{to, amount}));
+    };
+    if (one_in(4)) reach(warning_needs_response);
+    reach(needs_response);
+    reach(one_in(3) ? won : lost);
+    if (one_in(4))
+      steps.push_back(step(*o.payment_id, operator_caller,
+                           payment::assign_chargeback{"chargeback_1", to_text(o.id)}));
+    if (one_in(5)) reach(won);
+    return steps;
   }
 
   // -- audit --------------------------------------------------------------------------------------
@@ -295,6 +329,11 @@ class history_workload final : public client_workload {
       if (phase == payout::phase::failed)
         response_of(1, one_in(2) ? step(id, operator_caller, payout::retry{})
                                  : step(id, operator_caller, payout::cancel{}));
+    } else if (payout_account_id::has_same_kind(id)) {
+      const auto s = state_in<payout_account::state>(entity);
+      if (s.phase == payout_account::phase::active) return true;
+      send(onboarding(s.seller), [](const client_response&) {});
+      return false;
     } else if (payment_id::has_same_kind(id)) {
       const auto s = state_in<payment::state>(entity);
       ++ends["payments " + std::string{resalehub::name_of(s.phase)}];
@@ -303,10 +342,18 @@ class history_workload final : public client_workload {
       for (const auto& one : s.refunds)
         if (one.phase == payment::refund_phase::failed ||
             one.phase == payment::refund_phase::reversed) {
-          response_of(1, step(id, operator_caller, payment::retry_refund{one.id}));
+          // After a loss, the provider has less left to refund than the orders have.
+          const bool is_paid_by_hand = payment::totals_of(s).loss > 0 || one_in(4);
+          response_of(1, is_paid_by_hand
+                             ? step(id, operator_caller, payment::mark_refund_paid{one.id})
+                             : step(id, operator_caller, payment::retry_refund{one.id}));
           return false;
         }
-      if (payment::has_open_chargeback(s))  // it is polled, so it stays busy
+      if (s.fraud_warning == payment::warning_phase::open) {
+        response_of(1, step(id, operator_caller, payment::dismiss_warning{}));
+        return false;
+      }
+      if (payment::has_open_chargeback(s) || s.is_under_inquiry)  // it is polled, so it stays busy
         return std::none_of(s.refunds.begin(), s.refunds.end(), [](const auto& one) {
           return one.phase == payment::refund_phase::submitted;
         });
@@ -316,7 +363,7 @@ class history_workload final : public client_workload {
       ++ends["orders " + std::string{resalehub::name_of(s.phase)}];
       ends["disputes"] += s.disputes.size();
       ends["returns"] += s.latest_return.has_value();
-      if (s.reported.is_chargeback_open) return true;
+      if (s.reported.is_chargeback_open || s.reported.is_under_inquiry) return true;
       if (sale.is_undone) return sale.returned == sale.paid.amount;
       return s.phase == order::phase::completed || s.phase == order::phase::closed;
     } else if (balance_id::has_same_kind(id)) {
@@ -344,7 +391,8 @@ class history_workload final : public client_workload {
         const auto [amount, unit] = one.amount;
         if (one.kind == sandbox_bank::movement_kind::transfer) {
           held[unit] -= amount;
-          connected[unit] += amount;
+          const auto arrived = one.arrival ? one.arrival->amount : one.amount;
+          connected[arrived.currency] += arrived.amount;
         }
         if (one.kind == sandbox_bank::movement_kind::payout &&
             one.status == payout_port::bank_status::paid)
@@ -361,23 +409,37 @@ class history_workload final : public client_workload {
       if (is_ours(id) && !bring_to_rest(one.audit, ends))
         unresolved = to_text(id) + " does not come to rest";
     if (!unresolved.empty()) return unresolved;
+    for (const auto& seller : sellers_) {
+      const auto known = reader->facts().entities.find(balance::derive_id(seller));
+      if (known == reader->facts().entities.end()) continue;
+      const auto left = state_in<balance::state>(known->second.audit).leftovers;
+      if (left)
+        for (const auto& one : left->amounts) connected[one.currency] -= one.amount;
+    }
+    for (const auto& [unit, amount] : connected)
+      if (amount != 0)
+        return "connected accounts have " + std::to_string(amount) + " " + unit.text() +
+               " more than their leftovers";
 
+    std::map<currency, std::int64_t> withheld;
     scan captures;
     captures.index = sandbox_charge::captures_index;
     captures.limit = all_rows;
     for (const auto& row : rows_of(1, captures)) {
       sandbox_charge::capture_row one;
       resalehub::check(unpack(row.value, one), "a capture can be read");
-      held[one.amount.currency] += one.amount.amount - one.returned;
+      held[one.amount.currency] += one.amount.amount - one.returned - one.withheld;
+      withheld[one.amount.currency] += one.withheld;
     }
     for (const auto& unit : currencies_) {
       verify::trial_balance books{unit};
       for (const auto& one : found.ledger)
         if (one.currency == unit) books = one;
-      if (books.provider != held[unit] || books.payments != 0 || books.payouts != 0 ||
-          connected[unit] != 0)
-        return "the provider holds " + std::to_string(held[unit]) + " and connected accounts " +
-               std::to_string(connected[unit]) + ", but the ledger is " + to_json(books);
+      // `held` is without fees, which the workload "purchases" may have had posted.
+      if (books.provider - books.provider_fees != held[unit] || books.payments != -withheld[unit] ||
+          books.payouts != 0)
+        return "the provider holds " + std::to_string(held[unit]) + ", but the ledger is " +
+               to_json(books);
     }
     if (fees_) fees_->check_orders(reader->facts());
     for (const auto& [what, count] : ends) cluster_.counts()["histories: " + what] += count;

@@ -160,6 +160,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/admin/books": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_books"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/admin/cases": {
         parameters: {
             query?: never;
@@ -216,6 +232,22 @@ export interface paths {
             cookie?: never;
         };
         get: operations["get_v1_admin_cases_id_evidence"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/debts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_debts"];
         put?: never;
         post?: never;
         delete?: never;
@@ -426,6 +458,38 @@ export interface paths {
         get: operations["get_v1_admin_orders_id"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/payments": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_admin_payments"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/admin/payments/{id}/dismiss-warning": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_admin_payments_id_dismiss_warning"];
         delete?: never;
         options?: never;
         head?: never;
@@ -880,6 +944,38 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/auth/oidc/callback": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_auth_oidc_callback"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/auth/oidc/refusal": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_auth_oidc_refusal"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/auth/otp": {
         parameters: {
             query?: never;
@@ -1034,6 +1130,22 @@ export interface paths {
         get?: never;
         put?: never;
         post: operations["post_v1_auth_signup"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/auth/signup/oidc": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_auth_signup_oidc"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2320,6 +2432,22 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/me/mail-status": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_me_mail_status"];
+        put?: never;
+        post?: never;
+        delete: operations["delete_v1_me_mail_status"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/me/notification-preferences": {
         parameters: {
             query?: never;
@@ -2554,6 +2682,38 @@ export interface paths {
         get: operations["get_v1_me_seller_payout_account"];
         put?: never;
         post: operations["post_v1_me_seller_payout_account"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/me/seller/payout-account/refresh": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_me_seller_payout_account_refresh"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/me/seller/payout-terms": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: operations["get_v1_me_seller_payout_terms"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -3146,6 +3306,22 @@ export interface paths {
         get?: never;
         put?: never;
         post: operations["post_v1_orders_id_ship_return"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/orders/{id}/waive-return": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: operations["post_v1_orders_id_waive_return"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3925,7 +4101,7 @@ export interface components {
             secret: string;
         };
         approval_details_request: {
-            operation: "refund_order" | "cancel_order" | "mark_delivered" | "resolve_dispute" | "retry_payout" | "mark_payout_paid" | "cancel_payout";
+            operation: "refund_order" | "cancel_order" | "mark_delivered" | "resolve_dispute" | "retry_payout" | "mark_payout_paid" | "cancel_payout" | "write_off_debt";
             subject_id: string;
             reason: string;
             amount?: components["schemas"]["price"] | null;
@@ -3934,7 +4110,7 @@ export interface components {
         approval_view: {
             id: string;
             status: "absent" | "pending" | "approved" | "done" | "failed" | "rejected" | "expired";
-            operation: "refund_order" | "cancel_order" | "mark_delivered" | "resolve_dispute" | "retry_payout" | "mark_payout_paid" | "cancel_payout";
+            operation: "refund_order" | "cancel_order" | "mark_delivered" | "resolve_dispute" | "retry_payout" | "mark_payout_paid" | "cancel_payout" | "write_off_debt";
             subject_id: string;
             reason: string;
             amount: components["schemas"]["money"] | null;
@@ -3965,6 +4141,10 @@ export interface components {
             available: components["schemas"]["money"];
             minimum_payout: components["schemas"]["money"] | null;
         };
+        balance_first_sales_hold: {
+            count: number;
+            hold_ms: number;
+        };
         balance_payout_item: {
             payout_id: string;
             source_id: string;
@@ -3978,6 +4158,42 @@ export interface components {
         };
         block_body_request: {
             user_id: string;
+        };
+        books_compared_transaction: {
+            side: "statement" | "ledger";
+            name: string;
+            amount: number;
+            at: string;
+        };
+        books_currency_view: {
+            currency: string;
+            ledger: number;
+            balance: number;
+            available: number;
+            pending: number;
+            unlisted: number;
+            owed: number;
+            income: number;
+            provider_fees: number;
+            withdrawn: number;
+            seller_debts: number;
+            withdrawable: number;
+        };
+        books_difference: {
+            source_id: string | null;
+            currency: string;
+            statement: number;
+            ledger: number;
+            transactions: components["schemas"]["books_compared_transaction"][];
+        };
+        books_view: {
+            compared_at: string | null;
+            failure: string | null;
+            is_balanced: boolean;
+            currencies: components["schemas"]["books_currency_view"][];
+            differences: components["schemas"]["books_difference"][];
+            difference_count: number;
+            recent_differences: number;
         };
         campaign_day_figures: {
             day: string;
@@ -4116,6 +4332,9 @@ export interface components {
             created_at: string;
             version: number;
             allowed_actions: string[];
+            is_payment_clearing: boolean;
+            decline_code: string | null;
+            dropped_payment_id: string | null;
         };
         code_entry_request: {
             otp_id: string;
@@ -4429,12 +4648,14 @@ export interface components {
             amount: components["schemas"]["money"];
             created_at: string;
             currency: string;
-            status: "absent" | "pending" | "processing" | "paid" | "failed" | "cancelled" | "returned";
+            status: "absent" | "pending" | "processing" | "paid" | "failed" | "cancelled" | "returned" | "kept";
             arrival_date: string | null;
             failure: string | null;
             carried_to: string | null;
             version: number;
             allowed_actions: string[];
+            sent: components["schemas"]["money"] | null;
+            waits_until: string | null;
             items: components["schemas"]["balance_payout_item"][];
         };
         key_set_view: {
@@ -4584,6 +4805,9 @@ export interface components {
             code: string;
             cookie?: boolean | null;
             guest_token?: string | null;
+        };
+        mail_status_view: {
+            status: "open" | "bounced" | "complained";
         };
         market_category: {
             id: string;
@@ -4934,8 +5158,9 @@ export interface components {
             name: string;
             credential_id: string;
             client_data: string;
-            authenticator_data: string;
-            public_key: string;
+            attestation_object?: string | null;
+            authenticator_data?: string | null;
+            public_key?: string | null;
         };
         notification_page: {
             data: components["schemas"]["notification_view"][];
@@ -5004,6 +5229,25 @@ export interface components {
             invitation?: string | null;
             locale?: string | null;
             time_zone?: string | null;
+            display_name?: string | null;
+        };
+        oidc_refusal_request: {
+            flow: string;
+            state: string;
+            error: string;
+            error_description?: string | null;
+        };
+        oidc_signup_body_request: {
+            signup_token: string;
+            email: string;
+            otp_id: string;
+            code: string;
+            cookie?: boolean | null;
+            guest_token?: string | null;
+            invitation?: string | null;
+            locale?: string | null;
+            time_zone?: string | null;
+            display_name?: string | null;
         };
         oidc_start_view: {
             url: string;
@@ -5044,11 +5288,12 @@ export interface components {
             code: string;
         };
         order_history_entry: {
-            type: "placed" | "accepted" | "shipped" | "delivered" | "received" | "completed" | "closed" | "cancelled" | "refunded" | "disputed" | "dispute_ended" | "return_requested" | "return_rejected" | "return_approved" | "return_shipped" | "return_cancelled" | "returned" | "refund_requested" | "ship_reminded" | "receipt_reminded";
+            type: "placed" | "accepted" | "shipped" | "delivered" | "received" | "completed" | "closed" | "cancelled" | "refunded" | "disputed" | "dispute_ended" | "return_requested" | "return_rejected" | "return_approved" | "return_shipped" | "return_cancelled" | "returned" | "refund_requested" | "ship_reminded" | "receipt_reminded" | "return_incomplete" | "charged_back" | "chargeback_reversed" | "refunded_by_provider" | "refund_reversed";
             by: "anyone" | "owner" | "seller" | "buyer" | "member" | "staff" | "saga" | "system";
             occurred_at: string;
             refund_id: string | null;
             amount: components["schemas"]["money"] | null;
+            cause: ("cancelled" | "returned" | "dispute" | "by_seller" | "by_operator" | "remainder") | null;
         };
         order_parcel: {
             carrier: string;
@@ -5060,12 +5305,14 @@ export interface components {
         };
         order_receive_return_body_request: {
             restock: boolean;
+            lines?: components["schemas"]["order_chosen_line_request"][] | null;
         };
         order_refund_body_request: {
             order_id: string;
             amount?: components["schemas"]["price"] | null;
             lines?: components["schemas"]["order_chosen_line_request"][] | null;
             restock?: boolean | null;
+            shipping?: components["schemas"]["price"] | null;
         };
         order_rejection_body_request: {
             reason: string;
@@ -5100,7 +5347,7 @@ export interface components {
             return_quantity: number;
         };
         order_timer_view: {
-            type: "placed" | "accepted" | "shipped" | "delivered" | "received" | "completed" | "closed" | "cancelled" | "refunded" | "disputed" | "dispute_ended" | "return_requested" | "return_rejected" | "return_approved" | "return_shipped" | "return_cancelled" | "returned" | "refund_requested" | "ship_reminded" | "receipt_reminded";
+            type: "placed" | "accepted" | "shipped" | "delivered" | "received" | "completed" | "closed" | "cancelled" | "refunded" | "disputed" | "dispute_ended" | "return_requested" | "return_rejected" | "return_approved" | "return_shipped" | "return_cancelled" | "returned" | "refund_requested" | "ship_reminded" | "receipt_reminded" | "return_incomplete" | "charged_back" | "chargeback_reversed" | "refunded_by_provider" | "refund_reversed";
             due_at: string;
         };
         order_totals_view: {
@@ -5111,6 +5358,7 @@ export interface components {
             refunded: components["schemas"]["money"];
             refundable: components["schemas"]["money"];
             buyer_fee: components["schemas"]["money"];
+            refundable_shipping: components["schemas"]["money"];
         };
         order_view: {
             id: string;
@@ -5134,6 +5382,7 @@ export interface components {
             placed_at: string;
             version: number;
             allowed_actions: string[];
+            holds_until_completed: boolean;
         };
         page_position: {
             next_cursor: string | null;
@@ -5166,6 +5415,8 @@ export interface components {
             provider_ref: string;
             status: "warning_needs_response" | "warning_under_review" | "warning_closed" | "needs_response" | "under_review" | "won" | "lost" | "prevented";
             amount: components["schemas"]["money"];
+            respond_by: string | null;
+            order_id: string | null;
         };
         payment_next_action_view: {
             type: "confirm" | "redirect";
@@ -5179,6 +5430,12 @@ export interface components {
             amount: components["schemas"]["money"];
             reason: string;
             created_at: string;
+            waits_for_funds: boolean;
+            paid_by_hand: boolean;
+        };
+        payment_share_view: {
+            order_id: string;
+            amount: components["schemas"]["money"];
         };
         payment_view: {
             id: string;
@@ -5196,17 +5453,35 @@ export interface components {
             created_at: string;
             version: number;
             allowed_actions: string[];
+            orders: components["schemas"]["payment_share_view"][];
+            attention: ("chargeback" | "inquiry" | "fraud_warning" | "refund_failed" | "refund_waits_for_funds")[];
         };
         payout_account_view: {
-            status: "absent" | "pending" | "active" | "restricted" | "rejected";
+            status: "absent" | "pending" | "active" | "restricted" | "rejected" | "closed";
             requirements: string[];
             onboarding: components["schemas"]["payout_port_onboarding_link"] | null;
             version: number;
             allowed_actions: string[];
+            needs_country: boolean;
+        };
+        payout_port_arrival: {
+            amount: components["schemas"]["money"];
+            available_at: string;
+            limit: components["schemas"]["payout_port_payout_limit"] | null;
         };
         payout_port_onboarding_link: {
             url: string;
             expires_at: string;
+        };
+        payout_port_payout_limit: {
+            minimum: components["schemas"]["money"];
+            step: number;
+        };
+        payout_terms: {
+            countries: string[];
+            needs_verified_email: boolean;
+            holds_until_completed: boolean;
+            first_sales: components["schemas"]["balance_first_sales_hold"] | null;
         };
         payout_view: {
             id: string;
@@ -5214,12 +5489,14 @@ export interface components {
             amount: components["schemas"]["money"];
             created_at: string;
             currency: string;
-            status: "absent" | "pending" | "processing" | "paid" | "failed" | "cancelled" | "returned";
+            status: "absent" | "pending" | "processing" | "paid" | "failed" | "cancelled" | "returned" | "kept";
             arrival_date: string | null;
             failure: string | null;
             carried_to: string | null;
             version: number;
             allowed_actions: string[];
+            sent: components["schemas"]["money"] | null;
+            waits_until: string | null;
         };
         person: {
             id: string;
@@ -5407,6 +5684,7 @@ export interface components {
             blocked: boolean;
             updated_at: string;
             version: number;
+            partner_restricted: boolean;
         };
         rule_book_edit_body_request: {
             name?: string | null;
@@ -5437,7 +5715,7 @@ export interface components {
             data: components["schemas"]["rule_book_rule"][];
         };
         sandbox_bank_choose_request: {
-            behaviour: "pays" | "delays" | "times_out" | "refuses" | "fails" | "returns" | "restricted" | "rejected";
+            behaviour: "pays" | "delays" | "times_out" | "refuses" | "fails" | "returns" | "restricted" | "rejected" | "lacks_funds" | "abroad" | "closed";
         };
         sandbox_bank_movement: {
             key: string;
@@ -5445,9 +5723,11 @@ export interface components {
             payout_id: string;
             amount: components["schemas"]["money"];
             status: "in_transit" | "paid" | "failed";
+            arrival: components["schemas"]["payout_port_arrival"] | null;
+            failure_code: string | null;
         };
         sandbox_bank_view: {
-            behaviour: "pays" | "delays" | "times_out" | "refuses" | "fails" | "returns" | "restricted" | "rejected";
+            behaviour: "pays" | "delays" | "times_out" | "refuses" | "fails" | "returns" | "restricted" | "rejected" | "lacks_funds" | "abroad" | "closed";
             movements: components["schemas"]["sandbox_bank_movement"][];
         };
         saved_searches_list: {
@@ -5534,6 +5814,10 @@ export interface components {
         };
         search_suggestions: {
             suggestions: string[];
+        };
+        seller_debt: {
+            seller_id: string;
+            amount: components["schemas"]["money"];
         };
         session_view: {
             user: components["schemas"]["user_view"];
@@ -5813,7 +6097,7 @@ export interface components {
             secret_version: number;
             previous_secret_expires_at: string | null;
             last_success_at: string | null;
-            disabled_reason: ("by_owner" | "gone" | "retries_exhausted" | "password_reset") | null;
+            disabled_reason: ("by_owner" | "gone" | "retries_exhausted" | "password_reset" | "password_changed") | null;
             status: "absent" | "subscribing" | "active" | "failing" | "disabled" | "deleted";
             open_deliveries: number;
             is_replaying: boolean;
@@ -6211,6 +6495,33 @@ export interface operations {
             };
         };
     };
+    get_v1_admin_books: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["books_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     get_v1_admin_cases: {
         parameters: {
             query?: {
@@ -6371,6 +6682,42 @@ export interface operations {
                 content: {
                     "application/json": {
                         data: components["schemas"]["moderation_case_earlier_content"][];
+                        page: {
+                            next_cursor: string | null;
+                            has_more: boolean;
+                        };
+                    };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_debts: {
+        parameters: {
+            query?: {
+                limit?: number;
+                cursor?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["seller_debt"][];
                         page: {
                             next_cursor: string | null;
                             has_more: boolean;
@@ -6789,6 +7136,77 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_admin_payments: {
+        parameters: {
+            query?: {
+                limit?: number;
+                cursor?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        data: components["schemas"]["payment_view"][];
+                        page: {
+                            next_cursor: string | null;
+                            has_more: boolean;
+                        };
+                    };
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_admin_payments_id_dismiss_warning: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["empty_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["payment_view"];
+                };
             };
             400: {
                 headers: {
@@ -7888,6 +8306,60 @@ export interface operations {
             };
         };
     };
+    post_v1_auth_oidc_callback: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            303: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_auth_oidc_refusal: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["oidc_refusal_request"];
+            };
+        };
+        responses: {
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     post_v1_auth_otp: {
         parameters: {
             query?: never;
@@ -8169,6 +8641,39 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["signup_body_request"];
+            };
+        };
+        responses: {
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["session_view"] | components["schemas"]["cookie_session_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_auth_signup_oidc: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["oidc_signup_body_request"];
             };
         };
         responses: {
@@ -11565,6 +12070,58 @@ export interface operations {
             };
         };
     };
+    get_v1_me_mail_status: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["mail_status_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    delete_v1_me_mail_status: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     get_v1_me_notification_preferences: {
         parameters: {
             query?: never;
@@ -12165,6 +12722,64 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["payout_account_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    post_v1_me_seller_payout_account_refresh: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["empty_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["payout_account_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
+    get_v1_me_seller_payout_terms: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["payout_terms"];
                 };
             };
             400: {
@@ -13568,6 +14183,41 @@ export interface operations {
             };
         };
     };
+    post_v1_orders_id_waive_return: {
+        parameters: {
+            query?: never;
+            header?: {
+                "If-Match"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["empty_body_request"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["order_view"];
+                };
+            };
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["problem"];
+                };
+            };
+        };
+    };
     post_v1_payments: {
         parameters: {
             query?: never;
@@ -13898,6 +14548,12 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["payment_refund_view"];
                 };
+            };
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             400: {
                 headers: {

@@ -19,7 +19,7 @@ import { StaffPage } from '../ui/staff';
 
 type Approval = components['schemas']['approval_view'];
 
-/** The order of an order's or a dispute's id. A payout has none. */
+/** The order of an order's or a dispute's id. A payout or a person has none. */
 const orderOfSubject = (subject: string) => ({
   queryKey: ['staff order', subject],
   queryFn: async () => {
@@ -28,7 +28,7 @@ const orderOfSubject = (subject: string) => ({
       id = (await bodyOf(api.GET('/v1/admin/disputes/{id}', { params: { path: { id } } }))).order_id;
     return bodyOf(api.GET('/v1/admin/orders/{id}', { params: { path: { id } } }));
   },
-  enabled: !subject.startsWith('pout_'),
+  enabled: !subject.startsWith('pout_') && !subject.startsWith('usr_'),
 });
 
 export default function StaffApprovals() {
@@ -107,7 +107,8 @@ function NewRequest() {
   const { approvals: t, staff, disputes } = useToolTexts();
   const { resolve_dispute, ...others } = t.operations;
   const choices = [
-    ...choicesOf(others),
+    // A write-off is requested from the list of debts.
+    ...choicesOf(others).filter(({ id }) => id !== 'write_off_debt'),
     ...choicesOf(disputes.outcomes).map(({ id, name }) => ({
       id: `resolve_dispute ${id}`,
       name: `${resolve_dispute}: ${name}`,
