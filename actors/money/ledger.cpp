@@ -56,6 +56,7 @@ sale_shares shares_without_buyer_fee(const sale& sold) {
 }  // namespace
 
 sale_shares shares_of(const sale& sold) {
+  if (sold.remaining) return *sold.remaining;
   auto shares = shares_without_buyer_fee(sold);
   shares.buyer_fee = sold.buyer_fee - sold.returned_buyer_fee;
   shares.paid += shares.buyer_fee;
@@ -84,20 +85,20 @@ void post(std::vector<effect>& effects, const context& ctx, reason why, currency
 
 }  // namespace
 
-std::int64_t payment_totals::loss() const {
-  return std::max<std::int64_t>(refunded + charged_back - captured, 0);
-}
-
 void post_payment(std::vector<effect>& effects, const context& ctx, currency unit,
                   const payment_totals& before, const payment_totals& after) {
   const auto credit_payment = [&](reason why, account_kind from, std::int64_t amount) {
     post(effects, ctx, why, unit, {{from, {}, -amount}, {account_kind::payment, ctx.self, amount}});
   };
   credit_payment(reason::capture, account_kind::provider, after.captured - before.captured);
-  credit_payment(reason::refund, account_kind::provider, before.refunded - after.refunded);
+  const auto by_hand = before.refunded_by_hand - after.refunded_by_hand;
+  credit_payment(reason::refund, account_kind::provider,
+                 before.refunded - after.refunded - by_hand);
+  credit_payment(reason::refund_by_hand, account_kind::owner, by_hand);
+  credit_payment(reason::withholding, account_kind::provider, before.withheld - after.withheld);
   credit_payment(reason::chargeback, account_kind::provider,
                  before.charged_back - after.charged_back);
-  credit_payment(reason::loss, account_kind::commission, after.loss() - before.loss());
+  credit_payment(reason::loss, account_kind::commission, after.loss - before.loss);
 }
 
 void post_sale(std::vector<effect>& effects, const context& ctx, const sale& before,
@@ -113,12 +114,29 @@ void post_sale(std::vector<effect>& effects, const context& ctx, const sale& bef
 
 void post_payout(std::vector<effect>& effects, const context& ctx, reason step,
                  const entity_id& payout, const user_id& seller, const money& amount) {
-  const auto credit =
-      step == reason::claim || step == reason::bank_return ? amount.amount : -amount.amount;
+  const bool is_credit =
+      step == reason::claim || step == reason::bank_return || step == reason::transfer_reversal;
+  const auto credit = is_credit ? amount.amount : -amount.amount;
   const auto other = step == reason::claim || step == reason::release
                          ? ledger_entry{account_kind::seller, seller, -credit}
                          : ledger_entry{account_kind::provider, {}, -credit};
   post(effects, ctx, step, amount.currency, {other, {account_kind::payout, payout, credit}});
+}
+
+void post_write_off(std::vector<effect>& effects, const context& ctx, const user_id& seller,
+                    const money& amount) {
+  post(effects, ctx, reason::write_off, amount.currency,
+       {{account_kind::commission, {}, -amount.amount},
+        {account_kind::seller, seller, amount.amount}});
+}
+
+void post_balance_change(std::vector<effect>& effects, const context& ctx, reason why,
+                         const money& change) {
+  auto other = account_kind::commission;
+  if (why == reason::provider_fee) other = account_kind::provider_fees;
+  if (why == reason::withdrawal) other = account_kind::owner;
+  post(effects, ctx, why, change.currency,
+       {{account_kind::provider, {}, -change.amount}, {other, {}, change.amount}});
 }
 
 void post_advertising(std::vector<effect>& effects, const context& ctx, const user_id& seller,

@@ -5,6 +5,7 @@
 /// new transaction. Pure functions, any thread.
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -20,20 +21,25 @@ namespace resalehub::ledger {
 std::string key_prefix(const entity_id& source);
 
 enum class account_kind {
-  provider,    ///< the marketplace's money at the payment provider
-  payment,     ///< a buyer's money that belongs to no order; one for each payment
-  seller,      ///< owed to a seller; one for each seller
-  payout,      ///< on its way to a seller's bank; one for each payout
-  commission,  ///< the marketplace's income, less its coupons and losses
+  provider,       ///< the marketplace's balance at the payment provider
+  payment,        ///< a buyer's money that belongs to no order; one for each payment
+  seller,         ///< owed to a seller; one for each seller
+  payout,         ///< claimed for a seller's bank; one for each payout
+  commission,     ///< the marketplace's income, less its coupons and losses
+  provider_fees,  ///< what the provider has charged
+  owner,          ///< what the owner has paid in, less the withdrawals
 };
-BOOST_DESCRIBE_ENUM(account_kind, provider, payment, seller, payout, commission)
+BOOST_DESCRIBE_ENUM(account_kind, provider, payment, seller, payout, commission, provider_fees,
+                    owner)
 
 BOOST_DEFINE_ENUM_CLASS(reason, capture, refund, chargeback, loss, sale, sale_adjustment, claim,
-                        payout, bank_return, release, advertising)
+                        payout, bank_return, release, advertising, withholding, refund_by_hand,
+                        transfer, transfer_reversal, write_off, provider_fee, withdrawal,
+                        correction)
 
 struct ledger_entry {
   account_kind account;
-  entity_id owner;      ///< none for `provider` and `commission`
+  entity_id owner;      ///< none for the accounts that exist only once
   std::int64_t amount;  ///< in minor units; a credit is positive, a debit negative
 };
 struct transaction {
@@ -53,8 +59,21 @@ RESALEHUB_DESCRIBE(transaction, source, reason, at, currency, entries)
 /// weights are 0, they count as equal.
 std::vector<std::int64_t> split(std::int64_t amount, const std::vector<std::int64_t>& weights);
 
-/// The money of one order. Only `returned`, `is_undone` and `returned_buyer_fee` change after the
-/// sale.
+/// The parts of a sale that remain after its refunds and chargebacks. `paid` +
+/// `marketplace_discount` = `earning` + `commission` + `buyer_fee`.
+struct sale_shares {
+  std::int64_t paid = 0;
+  std::int64_t marketplace_discount = 0;
+  std::int64_t earning = 0;
+  std::int64_t commission = 0;
+  std::int64_t buyer_fee = 0;
+
+  std::int64_t fees() const { return commission + buyer_fee; }
+};
+RESALEHUB_DESCRIBE(sale_shares, paid, marketplace_discount, earning, commission, buyer_fee)
+
+/// The money of one order. Only `returned`, `is_undone`, `returned_buyer_fee` and `remaining`
+/// change after the sale.
 struct sale {
   entity_id payment;  ///< none if the purchase was free
   user_id seller;
@@ -67,22 +86,13 @@ struct sale {
   bool is_undone = false;
   std::int64_t buyer_fee = 0;           ///< a part of `paid`
   std::int64_t returned_buyer_fee = 0;  ///< a part of `returned`
+  /// The shares, if the order has computed them from its refunded parts.
+  std::optional<sale_shares> remaining = {};
 };
 RESALEHUB_DESCRIBE(sale, payment, seller, paid, marketplace_discount, commission, returned,
-                   is_undone, buyer_fee, returned_buyer_fee)
+                   is_undone, buyer_fee, returned_buyer_fee, remaining)
 
-/// The parts of a sale that remain after its refunds and chargebacks. Apart from the buyer's fee,
-/// these reduce all parts in proportion. `paid` + `marketplace_discount` = `earning` + `commission`
-/// + `buyer_fee`.
-struct sale_shares {
-  std::int64_t paid = 0;
-  std::int64_t marketplace_discount = 0;
-  std::int64_t earning = 0;
-  std::int64_t commission = 0;
-  std::int64_t buyer_fee = 0;
-
-  std::int64_t fees() const { return commission + buyer_fee; }
-};
+/// Without `remaining`, returned money reduces all parts but the buyer's fee in proportion.
 sale_shares shares_of(const sale& sold);
 
 // -- posting --------------------------------------------------------------------------------------
@@ -95,9 +105,15 @@ struct payment_totals {
   std::int64_t captured = 0;
   std::int64_t refunded = 0;
   std::int64_t charged_back = 0;
-  /// The part of `refunded` + `charged_back` that the marketplace bears, because it exceeds
-  /// `captured`.
-  std::int64_t loss() const;
+  /// The part of `refunded` + `charged_back` that no order bears, so the marketplace does.
+  std::int64_t loss = 0;
+  std::int64_t refunded_by_hand = 0;  ///< the part of `refunded` that the owner has paid elsewhere
+  /// What the provider has taken from the balance for chargebacks and refunds that are still open.
+  std::int64_t withheld = 0;
+
+  std::int64_t at_provider() const {
+    return captured - refunded + refunded_by_hand - charged_back - withheld;
+  }
 };
 /// Posts the change of the totals of the payment `ctx.self`.
 void post_payment(std::vector<effect>& effects, const context& ctx, currency unit,
@@ -107,9 +123,19 @@ void post_payment(std::vector<effect>& effects, const context& ctx, currency uni
 void post_sale(std::vector<effect>& effects, const context& ctx, const sale& before,
                const sale& after);
 
-/// Posts one step of a payout. `step` is claim, payout, bank_return or release.
+/// Posts one step of a payout. `step` is claim, release, transfer, transfer_reversal, payout or
+/// bank_return.
 void post_payout(std::vector<effect>& effects, const context& ctx, reason step,
                  const entity_id& payout, const user_id& seller, const money& amount);
+
+/// Posts that the marketplace bears a seller's debt of this positive amount.
+void post_write_off(std::vector<effect>& effects, const context& ctx, const user_id& seller,
+                    const money& amount);
+
+/// Posts a change of the provider's balance that belongs to no payment or payout. `why` is
+/// provider_fee, withdrawal or correction.
+void post_balance_change(std::vector<effect>& effects, const context& ctx, reason why,
+                         const money& change);
 
 /// Posts the cost of a click that the campaign `ctx.self` has counted.
 void post_advertising(std::vector<effect>& effects, const context& ctx, const user_id& seller,

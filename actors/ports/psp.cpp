@@ -19,7 +19,10 @@ bool contains_card_number(std::string_view method) {
 }  // namespace
 
 std::optional<problem> check_payment_method(std::string_view method) {
-  const bool token = method.size() > 3 && method.size() <= 200 && method.starts_with("pm_") &&
+  const auto follows = [&](std::string_view prefix) {
+    return method.size() > prefix.size() && method.starts_with(prefix);
+  };
+  const bool token = (follows("pm_") || follows("ctoken_")) && method.size() <= 200 &&
                      std::all_of(method.begin(), method.end(), [](char c) {
                        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
                               (c >= '0' && c <= '9') || c == '_';

@@ -1,8 +1,11 @@
 #pragma once
 /// The contract with a payment service provider (PSP). A payment calls the port "payment" with a
-/// packed `request` and its own id as the key. Every call is answered with a packed `report`: all
-/// that the provider knows about the payment now. Values, any thread. An implementation must:
-/// - carry out a repeated request only once, and move no money before `capture`;
+/// packed `request` and its own id as the key. It is answered with a packed `report`: all that the
+/// provider knows about the payment now. The books call the same port to read the provider's
+/// statement. Values, any thread. An implementation must:
+/// - carry out a repeated request only once;
+/// - move no money before `capture`, unless the payment method cannot wait. Such a payment is
+///   reported as `captured` at any time, and is refunded if its checkout no longer wants it;
 /// - answer a request that is impossible by now, such as a late `cancel`, with the report;
 /// - fail with a problem if the outcome is unknown. The request is then repeated. Only a report can
 ///   say that a payment or a refund has failed.
@@ -23,9 +26,9 @@ namespace resalehub::psp {
 
 inline constexpr std::string_view port = "payment";
 
-/// Returns nothing if the payment method is a token of a provider: "pm_" and letters, digits and
-/// underscores. Other methods are refused with validation_failed, so that no card number is ever
-/// stored.
+/// Returns nothing if the payment method is a token of a provider: "pm_" or "ctoken_", then
+/// letters, digits and underscores. Other methods are refused with validation_failed, so that no
+/// card number is ever stored.
 std::optional<problem> check_payment_method(std::string_view method);
 
 /// Returns the pause before the provider is asked again: 2 s at first, doubling up to an hour.
@@ -61,13 +64,20 @@ struct refund {
   std::string key;  ///< idempotency key of this refund
   money amount;
 };
-using request = std::variant<authorize, confirm, capture, cancel, look_up, refund>;
+/// Asks for the next page of the statement. The answer is a `statement_page`.
+struct read_statement {
+  std::string cursor;  ///< of the previous page; empty: from the opening of the account
+};
+struct read_balance {};  ///< The answer is a `provider_balance`.
+using request = std::variant<authorize, confirm, capture, cancel, look_up, refund, read_statement,
+                             read_balance>;
 RESALEHUB_DESCRIBE_GROUP(authorize, amount, method, checkout_id)
 RESALEHUB_DESCRIBE(confirm, reference)
 RESALEHUB_DESCRIBE(capture, reference)
 RESALEHUB_DESCRIBE(cancel, reference)
 RESALEHUB_DESCRIBE(look_up, reference)
 RESALEHUB_DESCRIBE(refund, reference, key, amount)
+RESALEHUB_DESCRIBE(read_statement, cursor)
 
 // -- reports: amounts are minor units of the payment's currency -----------------------------------
 
@@ -77,29 +87,47 @@ BOOST_DEFINE_ENUM_CLASS(payment_status, processing, requires_action, authorized,
 /// A refund may fail after it has succeeded: the buyer's bank has sent the money back.
 BOOST_DEFINE_ENUM_CLASS(refund_status, pending, succeeded, failed)
 
-/// A chargeback only moves down this list, and the last three are final. A warning is an inquiry of
-/// the bank, which moves no money. `lost` means that the buyer has got the money back.
+/// A chargeback only moves down this list, and the last three are final, except that a lost one can
+/// still be won. A warning is an inquiry of the bank, which moves no money. `lost` means that the
+/// buyer has got the money back, and so does `prevented` if money is withheld.
 BOOST_DEFINE_ENUM_CLASS(chargeback_status, warning_needs_response, warning_under_review,
                         warning_closed, needs_response, under_review, won, lost, prevented)
 
 constexpr bool can_follow(chargeback_status before, chargeback_status after) {
+  if (before == chargeback_status::lost) return after == chargeback_status::won;
   return before < chargeback_status::won && before < after;
 }
+
+/// The provider has refused the request itself, so no bank has seen it. The driver logs why.
+inline constexpr std::string_view provider_refused = "provider_refused";
+/// The buyer has not passed the second step.
+inline constexpr std::string_view authentication_failed = "authentication_failed";
 
 struct refund_report {
   std::string reference;  ///< the provider's id of the refund; empty if it has refused to make one
   std::string key;        ///< empty if the refund was started at the provider
   std::int64_t amount;
   refund_status status;
+  bool waits_for_funds = false;  ///< it is pending because the available balance is too low
+  bool is_withheld = false;      ///< it is pending, and has left the balance already
+  static constexpr std::string_view packed_only_if_set[] = {"waits_for_funds", "is_withheld"};
 };
 struct chargeback_report {
   std::string reference;  ///< the provider's id of the chargeback
   std::int64_t amount;
   chargeback_status status;
+  /// What it has taken out of the balance by now, without fees. Empty: nothing before it is lost,
+  /// and then `amount`.
+  std::optional<std::int64_t> withheld = {};
+  std::optional<instant> respond_by = {};  ///< the deadline for evidence
+  static constexpr std::string_view packed_only_if_set[] = {"withheld", "respond_by"};
 };
 inline bool is_open(const chargeback_report& one) {
   return one.status == chargeback_status::needs_response ||
          one.status == chargeback_status::under_review;
+}
+inline bool is_open_inquiry(const chargeback_report& one) {
+  return one.status < chargeback_status::warning_closed;
 }
 
 /// Reports may arrive late, repeatedly and in any order. A refund or chargeback that a report does
@@ -114,11 +142,56 @@ struct report {
   std::string action_url = {};
   std::vector<refund_report> refunds = {};
   std::vector<chargeback_report> chargebacks = {};
+  /// With `authorized`: the buyer's bank is being debited, which takes days and cannot be stopped.
+  /// `capture` is answered with the same report until the status is `captured` or `failed`.
+  bool is_clearing = false;
+  bool has_fraud_warning = false;  ///< the buyer's bank suspects that the card was stolen
+  static constexpr std::string_view packed_only_if_set[] = {"is_clearing", "has_fraud_warning"};
 };
-RESALEHUB_DESCRIBE(refund_report, reference, key, amount, status)
-RESALEHUB_DESCRIBE(chargeback_report, reference, amount, status)
+RESALEHUB_DESCRIBE(refund_report, reference, key, amount, status, waits_for_funds, is_withheld)
+RESALEHUB_DESCRIBE(chargeback_report, reference, amount, status, withheld, respond_by)
 RESALEHUB_DESCRIBE(report, payment_id, reference, status, captured, decline_code, action_url,
-                   refunds, chargebacks)
+                   refunds, chargebacks, is_clearing, has_fraud_warning)
+
+// -- the statement: all that has changed the marketplace's balance at the provider ----------------
+
+enum class line_kind {
+  trade,  ///< a charge, refund, chargeback or transfer, or the reversal of one
+  fee,    ///< a fee that is a transaction of its own
+  owner,  ///< the owner has withdrawn money or paid it in, or a withdrawal has failed
+  other,
+};
+BOOST_DESCRIBE_ENUM(line_kind, trade, fee, owner, other)
+
+/// The balance has changed by `amount` less `fee`.
+struct statement_line {
+  std::string reference;  ///< the provider's id of this transaction; at most 100 bytes
+  line_kind kind;
+  std::optional<entity_id> source = {};  ///< for `trade`: our payment or payout, if it is ours
+  money amount;                          ///< negative if money has left the balance
+  std::int64_t fee = 0;
+  instant at;
+};
+inline constexpr std::size_t statement_lines_max = 100;
+/// Lines may come in any order and more than once. A line replaces the one with its reference.
+struct statement_page {
+  std::vector<statement_line> lines = {};  ///< at most `statement_lines_max`
+  /// The next request has this, also if it is made a day later. Only the driver reads it.
+  std::string cursor = {};
+  bool has_more = false;
+};
+struct currency_funds {
+  resalehub::currency currency;
+  std::int64_t available = 0;
+  std::int64_t pending = 0;
+};
+struct provider_balance {
+  std::vector<currency_funds> funds = {};
+};
+RESALEHUB_DESCRIBE(statement_line, reference, kind, source, amount, fee, at)
+RESALEHUB_DESCRIBE(statement_page, lines, cursor, has_more)
+RESALEHUB_DESCRIBE(currency_funds, currency, available, pending)
+RESALEHUB_DESCRIBE(provider_balance, funds)
 
 // -- webhooks -------------------------------------------------------------------------------------
 
@@ -131,6 +204,8 @@ struct webhook {
   std::string payment_reference = {};
   /// Otherwise this entity, such as a payout, gets the command `refresh`.
   std::optional<entity_id> entity = {};
+  /// The provider's id of a seller's account. It is not stored: the gateway turns it into `entity`.
+  std::string account_reference = {};
 };
 /// Asks an entity to read its object from the provider. It is repeated later if it is refused.
 struct refresh {};

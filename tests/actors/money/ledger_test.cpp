@@ -80,7 +80,8 @@ TEST_CASE("the commission account pays the marketplace's coupon", "[ledger]") {
 
 TEST_CASE("the marketplace bears a chargeback of money that was refunded", "[ledger]") {
   std::vector<effect> effects;
-  post_payment(effects, posting, eur, {}, {.captured = 100, .refunded = 30, .charged_back = 100});
+  post_payment(effects, posting, eur, {},
+               {.captured = 100, .refunded = 30, .charged_back = 100, .loss = 30});
   CHECK(journal_of(effects) ==
         "capture: provider -100 payment 100\n"
         "refund: provider 30 payment -30\n"

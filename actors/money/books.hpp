@@ -1,0 +1,221 @@
+#pragma once
+/// The marketplace's side of its account at the payment provider; a market has one such entity. It
+/// copies the provider's statement into rows, page by page. A node then compares these rows with
+/// the ledger (books_comparison.hpp) and sends the result. Only then does the entity post the
+/// provider's fees and the owner's withdrawals: the difference between their sums and what it has
+/// posted before, so a line that is read twice counts once. It takes no part in a purchase.
+
+#include <map>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "actors/entity/entity.hpp"
+#include "actors/entity/ids.hpp"
+#include "actors/ports/psp.hpp"
+
+namespace resalehub::books {
+
+inline books_id derive_id(market_parts parts) {
+  return {parts.trade_slot(derive_slot("books", "provider")), derive_ulid("books", "provider")};
+}
+
+// -- the copy of the statement --------------------------------------------------------------------
+
+inline std::string statement_index(const books_id& id) { return "statement/" + to_text(id); }
+/// Returns the start of the keys of a payment's or payout's lines, or of the lines without one.
+inline std::string key_prefix(const std::optional<entity_id>& source) {
+  return source ? to_text(*source) : "-";
+}
+
+struct statement_row {
+  psp::statement_line line;
+  bool is_correction = false;  ///< an operator's, which cancels a difference
+};
+RESALEHUB_DESCRIBE(statement_row, line, is_correction)
+
+// -- the result of a comparison: plain numbers are minor units ------------------------------------
+
+inline constexpr std::size_t differences_max = 50;
+inline constexpr std::size_t transactions_max = 10;  ///< of each side of a difference
+
+BOOST_DEFINE_ENUM_CLASS(book_side, statement, ledger)
+struct compared_transaction {
+  book_side side;
+  std::string name;  ///< the provider's reference, or the reason in the ledger
+  std::int64_t amount;
+  instant at;
+};
+/// The statement and the ledger disagree on what a payment or payout has added to the balance.
+struct difference {
+  std::optional<entity_id> source_id;  ///< empty: lines that belong to nothing in this market
+  resalehub::currency currency;
+  std::int64_t statement = 0;
+  std::int64_t ledger = 0;
+  std::vector<compared_transaction> transactions = {};
+};
+struct sums {
+  // Of the ledger, without what this entity has posted.
+  std::int64_t provider = 0;
+  std::int64_t commission = 0;
+  std::int64_t paid_in = 0;  ///< refunds that the owner has paid by hand
+  // Of the statement.
+  std::int64_t statement = 0;
+  std::int64_t fees = 0;
+  std::int64_t withdrawn = 0;
+
+  std::int64_t seller_debts = 0;
+};
+struct findings {
+  std::map<currency, books::sums> sums = {};
+  std::vector<difference> differences = {};  ///< the first `differences_max`
+  std::uint64_t difference_count = 0;
+  std::uint64_t recent_differences = 0;  ///< too young to prove anything, and not counted above
+};
+RESALEHUB_DESCRIBE(compared_transaction, side, name, amount, at)
+RESALEHUB_DESCRIBE(difference, source_id, currency, statement, ledger, transactions)
+RESALEHUB_DESCRIBE(sums, provider, commission, paid_in, statement, fees, withdrawn, seller_debts)
+RESALEHUB_DESCRIBE(findings, sums, differences, difference_count, recent_differences)
+
+// -- state ----------------------------------------------------------------------------------------
+
+/// A comparison goes through these phases in their order. The balance is read twice, because it can
+/// be compared with the statement only if it has not changed meanwhile.
+BOOST_DEFINE_ENUM_CLASS(phase, idle, reading_balance, reading_statement, rereading_balance,
+                        comparing)
+
+struct posted_sums {
+  std::int64_t fees = 0;
+  std::int64_t withdrawn = 0;
+  std::int64_t corrections = 0;
+};
+struct comparison_record {
+  books::findings findings;
+  psp::provider_balance balance;
+  bool is_balance_steady = false;
+  instant at;
+};
+struct state {
+  books::phase phase = phase::idle;
+  std::uint64_t round = 0;  ///< counts the comparisons that were started
+  std::uint64_t call = 0;   ///< counts the calls of the provider; the tag of the current one
+  std::optional<instant> started_at;
+  std::string cursor;
+  psp::provider_balance balance;
+  bool is_balance_steady = false;
+  std::optional<std::string> failure;  ///< why the provider has refused the latest reading
+  std::map<currency, posted_sums> posted;
+  std::optional<comparison_record> latest;
+  std::uint64_t version = 0;
+};
+RESALEHUB_DESCRIBE(posted_sums, fees, withdrawn, corrections)
+RESALEHUB_DESCRIBE(comparison_record, findings, balance, is_balance_steady, at)
+RESALEHUB_DESCRIBE(state, phase, round, call, started_at, cursor, balance, is_balance_steady,
+                   failure, posted, latest, version)
+
+// -- commands -------------------------------------------------------------------------------------
+
+/// A scheduled comparison that has not ended by then may be started again.
+inline constexpr milliseconds restart_delay = std::chrono::hours{1};
+
+/// Sent by the gateway. Begins to read the statement, unless that is in progress. The sender reads
+/// the progress until the phase is `comparing`, and then compares.
+struct start {
+  /// If set, the command is refused with invalid_transition unless the latest comparison is this
+  /// old, so that only one node gets it.
+  std::optional<milliseconds> interval_ms = {};
+  bool from_start = false;  ///< read the whole statement again
+};
+/// Sent by the gateway. It changes nothing if `round` is not the current one.
+struct record {
+  std::uint64_t round;
+  books::findings findings;
+};
+/// Sent by an operator. Posts a difference of the latest comparison as the marketplace's gain or
+/// loss.
+struct correct {
+  std::optional<id_text> source_id = {};
+  resalehub::currency currency;
+};
+RESALEHUB_DESCRIBE(start, interval_ms, from_start)
+RESALEHUB_DESCRIBE(record, round, findings)
+RESALEHUB_DESCRIBE(correct, source_id, currency)
+
+// -- events ---------------------------------------------------------------------------------------
+
+struct started {
+  instant at;
+  bool from_start;
+};
+struct balance_read {
+  psp::provider_balance balance;
+};
+struct page_read {
+  std::string cursor;
+  bool has_more;
+};
+struct reading_refused {
+  std::string reason;
+};
+struct compared {
+  books::findings findings;
+  instant at;
+};
+struct corrected {
+  std::uint32_t number;  ///< of the difference
+};
+using event = std::variant<started, balance_read, page_read, reading_refused, compared, corrected>;
+RESALEHUB_DESCRIBE(started, at, from_start)
+RESALEHUB_DESCRIBE(balance_read, balance)
+RESALEHUB_DESCRIBE(page_read, cursor, has_more)
+RESALEHUB_DESCRIBE(reading_refused, reason)
+RESALEHUB_DESCRIBE(compared, findings, at)
+RESALEHUB_DESCRIBE(corrected, number)
+
+// -- queries of the gateway, staff and operators --------------------------------------------------
+
+struct read {};
+struct read_progress {};
+
+struct progress {
+  books::phase phase;
+  std::uint64_t round;
+  std::optional<std::string> failure;
+};
+/// docs/market/ledger.md explains the members.
+struct currency_view {
+  resalehub::currency currency;
+  std::int64_t ledger;
+  std::int64_t balance;
+  std::int64_t available;
+  std::int64_t pending;
+  std::int64_t unlisted;
+  std::int64_t owed;
+  std::int64_t income;
+  std::int64_t provider_fees;
+  std::int64_t withdrawn;
+  std::int64_t seller_debts;
+  std::int64_t withdrawable;
+};
+struct view {
+  std::optional<instant> compared_at = {};
+  std::optional<std::string> failure = {};
+  bool is_balanced = true;
+  std::vector<currency_view> currencies = {};
+  std::vector<difference> differences = {};
+  std::uint64_t difference_count = 0;  ///< also counts each currency with `unlisted` money
+  std::uint64_t recent_differences = 0;
+};
+RESALEHUB_DESCRIBE(progress, phase, round, failure)
+RESALEHUB_DESCRIBE(currency_view, currency, ledger, balance, available, pending, unlisted, owed,
+                   income, provider_fees, withdrawn, seller_debts, withdrawable)
+RESALEHUB_DESCRIBE(view, compared_at, failure, is_balanced, currencies, differences,
+                   difference_count, recent_differences)
+
+RESALEHUB_PROTOCOL(
+    books_id, view,
+    command_list<client_reply<view, record, correct>, no_reply<start, receive_answer>>,
+    query_list<client_reply<view, read>, internal_reply<progress, read_progress>>)
+
+}  // namespace resalehub::books

@@ -1,0 +1,108 @@
+#include "gateway/api/money/books_watch.hpp"
+
+#include <boost/asio/steady_timer.hpp>
+
+#include "actors/market/active_settings.hpp"
+#include "actors/money/books_comparison.hpp"
+#include "actors/money/payment.hpp"
+#include "actors/money/payout.hpp"
+#include "base/log.hpp"
+
+namespace resalehub {
+namespace {
+
+constexpr milliseconds statement_wait_max = std::chrono::minutes{2};
+constexpr milliseconds statement_poll_max{1000};
+/// A scan is repeated, because a long comparison should survive a change of leader.
+constexpr int books_scan_attempts_max = 5;
+constexpr std::uint32_t counted_payments_max = 1000;
+
+template <class Message>
+auto call_books(loop_state& loop, const Message& message) {
+  const auto id = books::derive_id(loop.shared.ports.entities.parts());
+  return loop.entities->call(request_to(id, message, gateway_caller, loop.shared.deadline()));
+}
+
+task<result<books::findings>> find_differences(loop_state& loop) {
+  const auto& shared = loop.shared;
+  books::comparison compared{books::derive_id(shared.ports.entities.parts()),
+                             shared.now() - *shared.options.set->payments_comparison_grace_ms};
+  for (int failures = 0;;) {
+    auto wanted = compared.next_scan();
+    if (!wanted) co_return compared.found();
+    wanted->deadline = shared.deadline();
+    auto rows = co_await loop.entities->scan_index(*std::move(wanted));
+    failures = rows ? 0 : failures + 1;
+    if (failures == books_scan_attempts_max) co_return rows.problem();
+    if (rows) compared.add_page(*std::move(rows));
+  }
+}
+
+void show_books_in_metrics(const gateway_services& shared, const books::view& shown) {
+  auto& metrics = *shared.books;
+  metrics.differences = shown.difference_count;
+  if (!shown.compared_at && metrics.compared_at != 0) return;
+  const auto at = shown.compared_at.value_or(shared.now());
+  metrics.compared_at = static_cast<std::uint64_t>(at.unix_ms / 1000);
+}
+
+}  // namespace
+
+task<result<books::view>> compare_books(loop_state& loop, books::start start) {
+  const auto& shared = loop.shared;
+  // A node of the previous version does not know the entity.
+  if (const auto format = shared.ports.entities.cluster_format(); !has_provider_books(format))
+    co_return *require_format(format, data_format);
+  CO_TRY_VOID(co_await call_books(loop, start));
+  const auto end = shared.ports.clock.steady_now() + statement_wait_max;
+  boost::asio::steady_timer timer{loop.executor};
+  const books::read_progress read_progress;
+  for (milliseconds pause{5};; pause = std::min(2 * pause, statement_poll_max)) {
+    CO_TRY(progress, co_await call_books(loop, read_progress));
+    if (progress.phase == books::phase::idle && progress.failure)
+      co_return problem{code::provider_error, *progress.failure};
+    if (progress.phase == books::phase::idle) break;
+    if (shared.ports.clock.steady_now() >= end)
+      co_return problem{code::deadline_exceeded, "The provider's statement is still being read."};
+    if (progress.phase == books::phase::comparing) {
+      CO_TRY(found, co_await find_differences(loop));
+      const books::record record{.round = progress.round, .findings = std::move(found)};
+      CO_TRY_VOID(co_await call_books(loop, record));
+    } else {
+      timer.expires_after(pause);
+      co_await timer.async_wait(boost::asio::use_awaitable_t<loop_executor>{});
+    }
+  }
+  const books::read read;
+  CO_TRY(shown, co_await call_books(loop, read));
+  show_books_in_metrics(shared, shown);
+  if (!shown.is_balanced)
+    log_event(log_level::error, "books_differ", {{"differences", shown.difference_count}});
+  co_return shown;
+}
+
+task<void> watch_books(loop_state& loop) {
+  const auto& shared = loop.shared;
+  if (!shared.settings()->has_payments()) co_return;
+  scan listed{.index = std::string{payment::attention_index},
+              .limit = counted_payments_max,
+              .deadline = shared.deadline()};
+  const auto rows = co_await loop.entities->scan_index(std::move(listed));
+  if (rows) shared.books->payments = rows->size();
+  scan stuck{.index = std::string{payout::stuck_index},
+             .limit = counted_payments_max,
+             .deadline = shared.deadline()};
+  const auto payouts = co_await loop.entities->scan_index(std::move(stuck));
+  if (payouts) shared.books->payouts = payouts->size();
+  if (!has_provider_books(shared.ports.entities.cluster_format())) co_return;
+  const books::start if_due{.interval_ms = *shared.options.set->payments_comparison_interval_ms};
+  const auto compared = co_await compare_books(loop, if_due);
+  if (compared) co_return;
+  if (compared.problem().code != code::invalid_transition)
+    log_event(log_level::warning, "books_not_compared", {{"detail", compared.problem().detail}});
+  const books::read read;
+  const auto shown = co_await call_books(loop, read);
+  if (shown) show_books_in_metrics(shared, *shown);
+}
+
+}  // namespace resalehub
