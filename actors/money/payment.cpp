@@ -32,7 +32,23 @@ refund_view make_refund_view(const state& s, const refund& one) {
           .status = one.phase,
           .amount = as_money(s, one.amount),
           .reason = one.reason,
-          .created_at = one.created_at};
+          .created_at = one.created_at,
+          .waits_for_funds = one.waits_for_funds,
+          .paid_by_hand = one.is_paid_by_hand};
+}
+
+std::vector<attention_reason> attention_reasons(const state& s) {
+  const auto is_inquiry = [](const auto& one) { return is_open_inquiry(one.reported); };
+  std::vector<attention_reason> reasons;
+  if (has_open_chargeback(s)) reasons.push_back(attention_reason::chargeback);
+  if (s.is_under_inquiry && std::ranges::any_of(s.chargebacks, is_inquiry))
+    reasons.push_back(attention_reason::inquiry);
+  if (s.fraud_warning == warning_phase::open) reasons.push_back(attention_reason::fraud_warning);
+  if (std::ranges::any_of(s.refunds, needs_retry))
+    reasons.push_back(attention_reason::refund_failed);
+  if (std::ranges::any_of(s.refunds, &refund::waits_for_funds))
+    reasons.push_back(attention_reason::refund_waits_for_funds);
+  return reasons;
 }
 
 // -- decide ---------------------------------------------------------------------------------------
@@ -104,6 +120,48 @@ decision_result handle(const state& s, const retry_refund& c, const context&, fl
   return made;
 }
 
+decision_result handle(const state& s, const mark_refund_paid& c, const context& ctx, flow& d) {
+  if (!has_provider_books(ctx.format)) return *require_format(ctx.format, data_format);
+  const auto number = find_refund(s, c.id);
+  if (!number) return entity_not_found();
+  const auto& one = s.refunds[*number];
+  if (needs_retry(one)) d.add_event(refund_paid_by_hand{*number});
+  else if (!one.is_paid_by_hand)
+    return invalid_transition_problem("mark_paid", name_of(one.phase), {});
+  auto made = d.finish();
+  made.reply.content = reply_value{make_refund_view(s, d.current_state().refunds[*number])};
+  return made;
+}
+
+decision_result handle(const state& s, const assign_chargeback& c, const context& ctx, flow& d) {
+  if (!has_order_refunds(ctx.format)) return *require_format(ctx.format, data_format);
+  const auto* named = find_chargeback(s, c.provider_ref.value);
+  if (named == nullptr)
+    return invalid_field("/provider_ref", code::validation_failed,
+                         "must name a chargeback of this payment");
+  const auto order = id_from_text<order_id>(c.order_id.value);
+  if (!order || share_number(s, order) == s.details.shares.size())
+    return invalid_field("/order_id", code::validation_failed,
+                         "must name an order of this payment");
+  d.store_chargeback(named->reported, order);
+  return d.finish(reply{});
+}
+
+decision_result handle(const state& s, const dismiss_warning&, const context&, flow& d) {
+  if (!s.fraud_warning)
+    return problem{code::invalid_transition, "this payment has no fraud warning"};
+  d.end_fraud_warning();
+  return d.finish(reply{});
+}
+
+decision_result handle(const state& s, const note_claim& c, const context& ctx, flow& d) {
+  const order_id order{ctx.caller};
+  const auto known = s.claims.find(order);
+  if (known == s.claims.end() || known->second.order_version < c.order_version)
+    d.add_event(claim_noted{.order = order, .claim = c});
+  return d.finish();
+}
+
 decision_result handle(const state& s, const psp::report& c, const context&, flow& d) {
   if (!s.reference.empty() && c.reference != s.reference) return entity_not_found();
   d.take_report(c, {.kind = step_kind::look_up});
@@ -133,7 +191,7 @@ bool may_send(const state& s, const command& c, const entity_id& caller) {
   if (holds_alternative<start>(c) || holds_alternative<capture>(c)) return caller == s.checkout;
   if (holds_alternative<cancel>(c)) return caller == s.checkout || caller == s.details.buyer;
   if (holds_alternative<confirm>(c) || holds_alternative<show>(c)) return caller == s.details.buyer;
-  if (holds_alternative<request_refund>(c))
+  if (holds_alternative<request_refund>(c) || holds_alternative<note_claim>(c))
     return s.phase == phase::captured &&
            share_number(s, order_id{caller}) < s.details.shares.size();
   return true;
@@ -144,10 +202,12 @@ bool may_send(const state& s, const command& c, const entity_id& caller) {
 RESALEHUB_SENDERS(sent<confirm, show>{sent_by::person},
                   sent<start, capture>{sent_by::entity<checkout_id>},
                   sent<cancel>{sent_by::person | sent_by::entity<checkout_id>},
-                  sent<request_refund>{sent_by::entity<order_id>},
-                  sent<retry_refund>{sent_by::operator_},
+                  sent<request_refund, note_claim>{sent_by::entity<order_id>},
+                  sent<retry_refund, mark_refund_paid, assign_chargeback>{sent_by::operator_},
+                  sent<dismiss_warning>{sent_by::staff_or_operator | sent_by::self},
                   sent<psp::report>{sent_by::entity<provider_event_id, charge_id>},
-                  sent<psp::refresh>{sent_by::operator_ | sent_by::entity<provider_event_id>},
+                  sent<psp::refresh>{sent_by::operator_ |
+                                     sent_by::entity<provider_event_id, books_id>},
                   sent<step, receive_answer>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
@@ -197,6 +257,7 @@ void apply_event(state& s, const refund_lowered& e) { s.refunds.at(e.number).amo
 void apply_event(state& s, const refund_moved& e) {
   auto& one = s.refunds.at(e.number);
   one.phase = e.to;
+  one.waits_for_funds = one.is_withheld = false;
   if (e.to == refund_phase::submitted) ++one.attempt;
 }
 void apply_event(state& s, const provider_refund_noted& e) {
@@ -208,6 +269,28 @@ void apply_event(state& s, const chargeback_changed& e) {
   });
   s.chargebacks.push_back(e.chargeback);
 }
+void apply_event(state& s, const chargeback_amended& e) {
+  apply_event(s, chargeback_changed{e.chargeback});
+}
+void apply_event(state& s, const claim_noted& e) { s.claims[e.order] = e.claim; }
+void apply_event(state& s, const divided& e) {
+  std::erase_if(s.divisions,
+                [&](const division& one) { return one.reference == e.division.reference; });
+  if (!e.division.parts.empty()) s.divisions.push_back(e.division);
+}
+void apply_event(state& s, const clearing_started&) { s.is_clearing = true; }
+void apply_event(state& s, const refund_pending& e) {
+  auto& one = s.refunds.at(e.number);
+  one.waits_for_funds = e.waits_for_funds;
+  one.is_withheld = e.is_withheld;
+}
+void apply_event(state& s, const refund_paid_by_hand& e) {
+  auto& one = s.refunds.at(e.number);
+  one.phase = refund_phase::succeeded;
+  one.is_paid_by_hand = true;
+}
+void apply_event(state& s, const fraud_warning_changed& e) { s.fraud_warning = e.to; }
+void apply_event(state& s, const inquiry_changed& e) { s.is_under_inquiry = e.is_open; }
 
 }  // namespace
 
@@ -215,7 +298,7 @@ RESALEHUB_APPLY_BY_EVENT()
 
 // -- ask, show, index -----------------------------------------------------------------------------
 
-view view_of(const state& s, const entity_id&) {
+view view_of(const state& s, const entity_id& viewer) {
   const auto unless_empty = [](const std::string& value) {
     return value.empty() ? std::nullopt : std::optional{value};
   };
@@ -240,9 +323,16 @@ view view_of(const state& s, const entity_id&) {
         .type = s.action_url.empty() ? next_action_type::confirm : next_action_type::redirect,
         .url = unless_empty(s.action_url)};
   for (const auto& one : s.refunds) v.refunds.push_back(make_refund_view(s, one));
-  for (const auto& [one, shares] : s.chargebacks)
-    v.chargebacks.push_back(
-        {.provider_ref = one.reference, .status = one.status, .amount = as_money(s, one.amount)});
+  for (const auto& [one, shares, order] : s.chargebacks)
+    v.chargebacks.push_back({.provider_ref = one.reference,
+                             .status = one.status,
+                             .amount = as_money(s, one.amount),
+                             .respond_by = one.respond_by,
+                             .order_id = order});
+  for (const auto& [order, amount] : s.details.shares)
+    if (order && s.phase == phase::captured)
+      v.orders.push_back({.order_id = *order, .amount = as_money(s, amount)});
+  if (viewer != s.details.buyer) v.attention = attention_reasons(s);
   return v;
 }
 
@@ -266,7 +356,10 @@ void add_index_rows(const state& s, std::vector<index_row>& rows) {
   for (const auto& one : s.refunds)
     rows.push_back(
         {.index = std::string{refunds_index}, .key = to_text(one.id), .value = to_text(s.id)});
-  if (has_open_chargeback(s) || std::any_of(s.refunds.begin(), s.refunds.end(), needs_retry))
+  if (s.is_clearing && s.phase == phase::capture_pending)
+    rows.push_back(
+        {.index = std::string{clearing_index}, .key = row_key::of_id(s.id), .value = {}});
+  if (!attention_reasons(s).empty())
     rows.push_back({.index = std::string{attention_index},
                     .key = row_key::newest_first(s.created_at, s.id),
                     .value = {}});
@@ -302,6 +395,8 @@ void add_refund_events(const state& s, const event& e, feed_writer& feed) {
   };
   if (const auto* created = std::get_if<refund_created>(&e))
     add(refund_events["refund.created"], created->refund);
+  if (const auto* paid = std::get_if<refund_paid_by_hand>(&e))
+    add(refund_events["refund.succeeded"], s.refunds[paid->number]);
   if (const auto* moved = std::get_if<refund_moved>(&e)) {
     const auto& one = s.refunds[moved->number];
     if (one.phase == refund_phase::succeeded) add(refund_events["refund.succeeded"], one);
@@ -329,8 +424,7 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
   if (std::holds_alternative<voided>(e)) add(payment_events["payment.voided"]);
   if (const auto* changed = std::get_if<chargeback_changed>(&e)) {
     const auto& one = changed->chargeback.reported;
-    if (one.status == psp::chargeback_status::lost)
-      add(payment_events["payment.charged_back"], one.amount);
+    if (lost_amount(one) > 0) add(payment_events["payment.charged_back"], lost_amount(one));
     else add(payment_events["payment.chargeback_updated"], one.amount);
   }
   add_refund_events(s, e, feed);
@@ -341,7 +435,8 @@ void add_feed_events(const state& s, const event& e, feed_writer& feed) {
 std::vector<user_id> data_owners(const state& s) { return {s.details.buyer}; }
 /// Before the capture, the checkout counts as open.
 bool has_open_money(const state& s) {
-  return has_open_chargeback(s) || std::ranges::any_of(s.refunds, [](const refund& one) {
+  return has_open_chargeback(s) || s.is_under_inquiry ||
+         std::ranges::any_of(s.refunds, [](const refund& one) {
            return is_waiting(one) || one.phase == refund_phase::submitted;
          });
 }
@@ -351,6 +446,7 @@ RESALEHUB_ENTITY_KIND("payment", .transitions = table.describe(),
                       .hidden = {"action_url", "url"},
                       .personal_data = personal_data_use::exported_view,
                       .indexes = {{"payments", row_slot::id_ends_key},
+                                  {"declines", row_slot::id_ends_key},
                                   {"refunds", row_slot::id_text_starts_key},
                                   {"ledger", row_slot::id_text_starts_key}})
 

@@ -5,6 +5,7 @@
 /// itself. Refunds are parts of this entity, because one writer must keep them and the chargebacks
 /// within each share.
 
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -19,8 +20,13 @@ namespace resalehub::payment {
 
 /// The index of all refunds. The key is the text of the refund's id, the value that of its payment.
 inline constexpr std::string_view refunds_index = "refunds";
-/// The index of the payments that have a failed refund or an open chargeback, newest first.
+/// The index of the payments that have an `attention_reason`, newest first.
 inline constexpr std::string_view attention_index = "payments/attention";
+/// Returns the name of the index of a buyer's declined payments, the latest decline first.
+inline std::string declines_index(const user_id& buyer) { return "declines/" + to_text(buyer); }
+
+/// A cardholder can dispute a payment for this long, so a fraud warning ends then.
+inline constexpr milliseconds fraud_warning_duration = std::chrono::days{120};
 
 // -- state: plain numbers are minor units of the payment's currency -------------------------------
 
@@ -64,7 +70,7 @@ enum class refund_phase {
   requested,  ///< waits for the outcome of a chargeback or another refund
   submitted,
   succeeded,
-  failed,      ///< the money is still owed; an operator can retry
+  failed,      ///< the money is still owed; an operator can retry, or pay by hand
   reversed,    ///< like `failed`, after a success
   superseded,  ///< the buyer has got the money in another way
 };
@@ -80,15 +86,43 @@ struct refund {
   std::uint32_t attempt = 0;  ///< how often it was submitted
   /// The provider's id of a refund that was started there. Such a refund is split by order.
   std::string provider_reference = {};
+  bool waits_for_funds = false;  ///< like the next one, from the provider's report while submitted
+  bool is_withheld = false;
+  bool is_paid_by_hand = false;
+  static constexpr std::string_view packed_only_if_set[] = {"waits_for_funds", "is_withheld",
+                                                            "is_paid_by_hand"};
 };
 RESALEHUB_DESCRIBE(refund, id, order, amount, reason, created_at, phase, attempt,
-                   provider_reference)
+                   provider_reference, waits_for_funds, is_withheld, is_paid_by_hand)
 
 struct chargeback {
   psp::chargeback_report reported;
-  std::vector<share> shares;  ///< the orders that bear it; empty unless it is lost
+  std::vector<share> shares;  ///< the orders that bear it; empty unless the buyer has the money
+  /// The order that it is known to concern. No other order bears what exceeds that one's share.
+  std::optional<order_id> order = {};
+  static constexpr std::string_view packed_only_if_set[] = {"order"};
 };
-RESALEHUB_DESCRIBE(chargeback, reported, shares)
+RESALEHUB_DESCRIBE(chargeback, reported, shares, order)
+
+/// Sent by an order: what its buyer demands back in a dispute or a return. An older claim than the
+/// last one changes nothing.
+struct note_claim {
+  std::uint64_t order_version = 0;
+  std::int64_t amount = 0;
+  bool is_open = false;  ///< false: the case has ended without that refund
+};
+RESALEHUB_DESCRIBE(note_claim, order_version, amount, is_open)
+
+/// How a lost chargeback or a refund by the provider was divided among several orders. Both vectors
+/// are by the number of the share.
+struct division {
+  std::string reference;
+  std::vector<std::int64_t> concerned;  ///< what the buyer was owed or demanded of each order
+  std::vector<std::int64_t> parts;
+};
+RESALEHUB_DESCRIBE(division, reference, concerned, parts)
+
+BOOST_DEFINE_ENUM_CLASS(warning_phase, open, ended)
 
 struct state {
   payment_id id;
@@ -105,10 +139,19 @@ struct state {
   std::vector<chargeback> chargebacks;
   std::optional<request_id> confirming;  ///< the `confirm` whose reply is deferred
   std::uint64_t version = 0;
+  std::map<order_id, note_claim> claims;
+  std::vector<division> divisions;
+  bool is_clearing = false;  ///< see `psp::report::is_clearing`; it stays set afterwards
+  std::optional<warning_phase> fraud_warning;
+  /// An inquiry or the fraud warning is open. It is stored, so that the index rows of a payment
+  /// from an older version stay as they are.
+  bool is_under_inquiry = false;
+  static constexpr std::string_view packed_only_if_set[] = {"claims", "divisions", "is_clearing",
+                                                            "fraud_warning", "is_under_inquiry"};
 };
 RESALEHUB_DESCRIBE(state, id, checkout, details, created_at, phase, reference, action_url,
                    decline_code, captured, refunds, provider_refunds, chargebacks, confirming,
-                   version)
+                   version, claims, divisions, is_clearing, fraud_warning, is_under_inquiry)
 
 // -- commands -------------------------------------------------------------------------------------
 
@@ -129,9 +172,19 @@ struct request_refund {
   money amount;
   std::string reason;
 };
-struct retry_refund {  ///< Sent by an operator.
+struct retry_refund {  ///< Sent by an operator, like the next three.
   refund_id id;
 };
+/// The owner has paid a failed refund to the buyer without the provider.
+struct mark_refund_paid {
+  refund_id id;
+};
+/// Names the order that a chargeback concerns, before or after it is lost.
+struct assign_chargeback {
+  text<1, 200, text_form::printable_ascii> provider_ref;
+  id_text order_id;
+};
+struct dismiss_warning {};  ///< Also sent by staff, and by a timer after `fraud_warning_duration`.
 
 BOOST_DEFINE_ENUM_CLASS(step_kind, authorize, confirm, capture, cancel, look_up, refund,
                         report_to_order)
@@ -145,6 +198,8 @@ struct step {
 RESALEHUB_DESCRIBE(start, details)
 RESALEHUB_DESCRIBE(request_refund, id, amount, reason)
 RESALEHUB_DESCRIBE(retry_refund, id)
+RESALEHUB_DESCRIBE(mark_refund_paid, id)
+RESALEHUB_DESCRIBE(assign_chargeback, provider_ref, order_id)
 RESALEHUB_DESCRIBE(step, kind, number, repeats)
 
 // -- events ---------------------------------------------------------------------------------------
@@ -191,10 +246,37 @@ struct provider_refund_noted {
 struct chargeback_changed {
   payment::chargeback chargeback;
 };
+struct chargeback_amended {  ///< Its status is the same, so the buyer gets no notice.
+  payment::chargeback chargeback;
+};
+struct claim_noted {
+  order_id order;
+  note_claim claim;
+};
+struct divided {  ///< Replaces the division with its reference. Without parts, it erases that.
+  payment::division division;
+};
+struct clearing_started {};
+struct refund_pending {
+  std::uint32_t number;
+  bool waits_for_funds;
+  bool is_withheld;
+};
+struct refund_paid_by_hand {
+  std::uint32_t number;
+};
+struct fraud_warning_changed {
+  warning_phase to;
+};
+struct inquiry_changed {
+  bool is_open;
+};
 using event =
     std::variant<started, identified, action_required, confirming_changed, authorized,
                  capture_requested, captured, failed, voided, captured_late, refund_created,
-                 refund_lowered, refund_moved, provider_refund_noted, chargeback_changed>;
+                 refund_lowered, refund_moved, provider_refund_noted, chargeback_changed,
+                 claim_noted, divided, clearing_started, refund_pending, refund_paid_by_hand,
+                 fraud_warning_changed, inquiry_changed, chargeback_amended>;
 RESALEHUB_DESCRIBE(started, id, checkout, details, at)
 RESALEHUB_DESCRIBE(identified, reference)
 RESALEHUB_DESCRIBE(action_required, url)
@@ -206,6 +288,13 @@ RESALEHUB_DESCRIBE(refund_lowered, number, amount)
 RESALEHUB_DESCRIBE(refund_moved, number, to)
 RESALEHUB_DESCRIBE(provider_refund_noted, reference)
 RESALEHUB_DESCRIBE(chargeback_changed, chargeback)
+RESALEHUB_DESCRIBE(chargeback_amended, chargeback)
+RESALEHUB_DESCRIBE(claim_noted, order, claim)
+RESALEHUB_DESCRIBE(divided, division)
+RESALEHUB_DESCRIBE(refund_pending, number, waits_for_funds, is_withheld)
+RESALEHUB_DESCRIBE(refund_paid_by_hand, number)
+RESALEHUB_DESCRIBE(fraud_warning_changed, to)
+RESALEHUB_DESCRIBE(inquiry_changed, is_open)
 
 // -- queries of the buyer or the gateway ----------------------------------------------------------
 
@@ -225,12 +314,22 @@ struct refund_view {
   money amount;
   std::string reason;
   instant created_at;
+  bool waits_for_funds = false;
+  bool paid_by_hand = false;
 };
 struct chargeback_view {
   std::string provider_ref;
   psp::chargeback_status status;
   money amount;
+  std::optional<instant> respond_by = {};
+  std::optional<resalehub::order_id> order_id = {};
 };
+struct share_view {
+  resalehub::order_id order_id;
+  money amount;
+};
+BOOST_DEFINE_ENUM_CLASS(attention_reason, chargeback, inquiry, fraud_warning, refund_failed,
+                        refund_waits_for_funds)
 BOOST_DEFINE_ENUM_CLASS(next_action_type, confirm, redirect)
 struct next_action_view {
   next_action_type type;
@@ -252,13 +351,19 @@ struct view {
   instant created_at;
   std::uint64_t version;
   std::vector<std::string> allowed_actions;
+  std::vector<share_view> orders = {};
+  /// Empty for the buyer, who must not learn of a fraud warning.
+  std::vector<attention_reason> attention = {};
+  static constexpr std::string_view packed_only_if_set[] = {"attention"};
 };
-RESALEHUB_DESCRIBE(refund_view, id, payment_id, order_id, status, amount, reason, created_at)
-RESALEHUB_DESCRIBE(chargeback_view, provider_ref, status, amount)
+RESALEHUB_DESCRIBE(refund_view, id, payment_id, order_id, status, amount, reason, created_at,
+                   waits_for_funds, paid_by_hand)
+RESALEHUB_DESCRIBE(chargeback_view, provider_ref, status, amount, respond_by, order_id)
+RESALEHUB_DESCRIBE(share_view, order_id, amount)
 RESALEHUB_DESCRIBE(next_action_view, type, url)
 RESALEHUB_DESCRIBE(view, id, checkout_id, status, amount, captured, refunded, charged_back,
                    next_action, decline_code, provider_ref, refunds, chargebacks, created_at,
-                   version, allowed_actions)
+                   version, allowed_actions, orders, attention)
 
 /// Body of the live message "payment.updated".
 struct payment_updated {
@@ -286,9 +391,10 @@ RESALEHUB_DESCRIBE(refund_event_data, refund_id, buyer_id, order_id, amount)
 
 RESALEHUB_PROTOCOL(
     payment_id, view,
-    command_list<client_reply<view, cancel, confirm, show, psp::refresh>,
-                 client_reply<refund_view, retry_refund>,
-                 no_reply<start, capture, request_refund, psp::report, step, receive_answer>>,
+    command_list<
+        client_reply<view, cancel, confirm, show, psp::refresh, assign_chargeback, dismiss_warning>,
+        client_reply<refund_view, retry_refund, mark_refund_paid>,
+        no_reply<start, capture, request_refund, note_claim, psp::report, step, receive_answer>>,
     query_list<client_reply<view, read>, client_reply<refund_view, read_refund>>)
 
 }  // namespace resalehub::payment

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <numeric>
 
+#include "base/bug.hpp"
+
 namespace resalehub::payment {
 
 bool is_waiting(const refund& one) {
@@ -15,6 +17,17 @@ bool has_open_chargeback(const state& s) {
                      [](const chargeback& one) { return is_open(one.reported); });
 }
 
+const chargeback* find_chargeback(const state& s, std::string_view reference) {
+  for (const auto& one : s.chargebacks)
+    if (one.reported.reference == reference) return &one;
+  return nullptr;
+}
+
+std::int64_t lost_amount(const psp::chargeback_report& one) {
+  if (one.status == psp::chargeback_status::lost) return one.amount;
+  return one.status == psp::chargeback_status::prevented ? one.withheld.value_or(0) : 0;
+}
+
 std::uint32_t share_number(const state& s, const std::optional<order_id>& order) {
   std::uint32_t number = 0;
   while (number < s.details.shares.size() && s.details.shares[number].order != order) ++number;
@@ -23,10 +36,18 @@ std::uint32_t share_number(const state& s, const std::optional<order_id>& order)
 
 ledger::payment_totals totals_of(const state& s) {
   ledger::payment_totals totals{.captured = s.captured};
-  for (const auto& one : s.refunds)
+  for (const auto& one : s.refunds) {
     if (one.phase == refund_phase::succeeded) totals.refunded += one.amount;
-  for (const auto& one : s.chargebacks)
+    if (one.is_paid_by_hand) totals.refunded_by_hand += one.amount;
+    if (one.is_withheld) totals.withheld += one.amount;
+  }
+  for (const auto& one : s.chargebacks) {
     for (const auto& part : one.shares) totals.charged_back += part.amount;
+    if (one.shares.empty()) totals.withheld += one.reported.withheld.value_or(0);
+  }
+  totals.loss = totals.refunded + totals.charged_back;
+  if (totals.loss > 0)
+    for (const auto& one : positions_of(s)) totals.loss -= one.paid - one.kept();
   return totals;
 }
 
@@ -41,19 +62,29 @@ amounts take_up_to(const amounts& limits, std::int64_t& left) {
   return ledger::split(taken, limits);
 }
 
-/// Sets one member of all positions. A refund that was under way may have used up a share since the
-/// parts were divided; the other shares then bear the rest.
+/// Adds to one member of all positions. A refund that was under way may have used up a share since
+/// the parts were divided; the other shares then bear the rest.
 void fit_into_shares(std::vector<share_position>& positions, std::int64_t share_position::*member,
                      const amounts& parts) {
   std::int64_t left = 0;
   amounts limits;
   for (std::size_t n = 0; n < positions.size(); ++n) {
-    positions[n].*member = std::min(parts[n], positions[n].kept());
-    left += parts[n] - positions[n].*member;
+    const auto fitting = std::min(parts[n], positions[n].kept());
+    positions[n].*member += fitting;
+    left += parts[n] - fitting;
     limits.push_back(positions[n].kept());
   }
   const auto rest = take_up_to(limits, left);
   for (std::size_t n = 0; n < positions.size(); ++n) positions[n].*member += rest[n];
+}
+
+std::int64_t unclaimed_amount(const share_position& one) {
+  return std::max<std::int64_t>(one.kept() - one.submitted - one.waiting, 0);
+}
+
+note_claim claim_of_share(const state& s, std::size_t number) {
+  const auto found = s.claims.find(s.details.shares[number].order.value_or(order_id{}));
+  return found == s.claims.end() ? note_claim{} : found->second;
 }
 
 }  // namespace
@@ -71,29 +102,73 @@ std::vector<share_position> positions_of(const state& s) {
     if (one.provider_reference.empty()) positions[n].refunded += one.amount;
     else by_provider[n] += one.amount;
   }
-  for (const auto& one : s.chargebacks)
-    for (const auto& part : one.shares) charged_back[share_number(s, part.order)] += part.amount;
   fit_into_shares(positions, &share_position::refunded_by_provider, by_provider);
+  for (const auto& one : s.chargebacks) {
+    for (const auto& part : one.shares) {
+      const auto n = share_number(s, part.order);
+      if (one.order) positions[n].charged_back += std::min(part.amount, positions[n].kept());
+      else charged_back[n] += part.amount;
+    }
+  }
   fit_into_shares(positions, &share_position::charged_back, charged_back);
   return positions;
 }
 
-std::vector<share> divide_among_orders(const state& s, std::int64_t amount) {
+division divide_among_orders(const state& s, std::string reference, std::int64_t amount) {
+  const auto positions = positions_of(s);
+  division made{.reference = std::move(reference), .concerned = {}, .parts = {}};
   amounts waiting;
   amounts unclaimed;
+  amounts open_claims;
+  amounts ended_claims;
   amounts paid;
-  for (const auto& one : positions_of(s)) {
-    waiting.push_back(one.waiting);
-    unclaimed.push_back(std::max<std::int64_t>(one.kept() - one.submitted - one.waiting, 0));
-    paid.push_back(one.paid);
+  for (std::size_t n = 0; n < positions.size(); ++n) {
+    const auto claim = claim_of_share(s, n);
+    waiting.push_back(positions[n].waiting);
+    unclaimed.push_back(unclaimed_amount(positions[n]));
+    const auto claimed = std::min(claim.amount, unclaimed[n]);
+    open_claims.push_back(claim.is_open ? claimed : 0);
+    ended_claims.push_back(claim.is_open ? 0 : claimed);
+    paid.push_back(positions[n].paid);
+    made.concerned.push_back(waiting[n] + claimed);
   }
-  const auto first = take_up_to(waiting, amount);
-  const auto second = take_up_to(unclaimed, amount);
-  const auto rest = ledger::split(amount, paid);
+  made.parts = take_up_to(waiting, amount);
+  const auto add = [&](const amounts& taken) {
+    for (std::size_t n = 0; n < taken.size(); ++n) {
+      made.parts[n] += taken[n];
+      unclaimed[n] -= taken[n];
+    }
+  };
+  if (!has_bug(bug::claims_ignored)) {
+    add(take_up_to(open_claims, amount));
+    add(take_up_to(ended_claims, amount));
+    if (std::ranges::count(unclaimed, amount) == 1)
+      for (auto& left : unclaimed) left = left == amount ? amount : 0;
+  }
+  add(take_up_to(unclaimed, amount));
+  add(ledger::split(amount, paid));
+  return made;
+}
+
+std::optional<std::uint32_t> find_share_charged_twice(const state& s, std::int64_t amount) {
+  const auto positions = positions_of(s);
+  std::optional<std::uint32_t> found;
+  for (std::uint32_t n = 0; n < positions.size(); ++n) {
+    const auto& one = positions[n];
+    const auto left = unclaimed_amount(one);
+    if (one.paid == amount && left + one.waiting < amount && !found) found = n;
+    else if (one.paid == amount || left == amount || one.waiting > 0 ||
+             std::min(claim_of_share(s, n).amount, left) > 0)
+      return std::nullopt;
+  }
+  return found;
+}
+
+std::vector<share> shares_of(const state& s, const division& divided) {
   std::vector<share> parts;
-  for (std::size_t n = 0; n < paid.size(); ++n)
-    if (const auto sum = first[n] + second[n] + rest[n]; sum > 0)
-      parts.push_back({.order = s.details.shares[n].order, .amount = sum});
+  for (std::size_t n = 0; n < divided.parts.size(); ++n)
+    if (divided.parts[n] > 0)
+      parts.push_back({.order = s.details.shares[n].order, .amount = divided.parts[n]});
   return parts;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/entity/channels.hpp"
+#include "actors/entity/row_key.hpp"
 #include "actors/money/payment_books.hpp"
 #include "actors/money/payment_reports.hpp"
 #include "base/bug.hpp"
@@ -11,6 +12,8 @@
 namespace resalehub::payment {
 
 namespace {
+
+constexpr const char* fraud_warning_timer = "fraud_warning";
 
 /// A provider answers a repeated key with the first outcome, so the retry of a refund that has
 /// certainly failed needs a new key.
@@ -35,6 +38,31 @@ bool is_authorizing(const state& s) {
   return s.phase == phase::processing || s.phase == phase::requires_action;
 }
 
+/// Returns true if the provider owes an outcome, or money that it has withheld.
+bool awaits_provider(const chargeback& one) {
+  return is_open(one.reported) || is_open_inquiry(one.reported) ||
+         (one.shares.empty() && one.reported.withheld.value_or(0) > 0);
+}
+
+/// Removes what would make events or ledger entries that the previous version cannot read.
+void limit_to_format_6(psp::report& report) {
+  report.is_clearing = report.has_fraud_warning = false;
+  for (auto& one : report.refunds) one.waits_for_funds = one.is_withheld = false;
+  for (auto& one : report.chargebacks)
+    one = {.reference = one.reference, .amount = one.amount, .status = one.status};
+}
+
+/// Joins two reports of one status, which may have arrived in any order. Money is withheld until
+/// the chargeback is won, and returned afterwards.
+psp::chargeback_report join_reports(psp::chargeback_report known,
+                                    const psp::chargeback_report& other) {
+  const bool is_returning = known.status == psp::chargeback_status::won;
+  if (other.withheld && (!known.withheld || is_returning == (other.withheld < known.withheld)))
+    known.withheld = other.withheld;
+  known.respond_by = std::max(known.respond_by, other.respond_by);
+  return known;
+}
+
 /// Returns the report for the order of each share, without a version.
 std::vector<order::report_payment> make_order_reports(const state& s) {
   std::vector<order::report_payment> reports;
@@ -43,7 +71,9 @@ std::vector<order::report_payment> make_order_reports(const state& s) {
                        .refunding = std::min(one.submitted + one.waiting, one.kept()),
                        .charged_back = one.charged_back,
                        .is_chargeback_open = has_open_chargeback(s),
-                       .refunds = {}});
+                       .refunds = {},
+                       .is_under_inquiry = s.is_under_inquiry,
+                       .refunded_by_provider = one.refunded_by_provider});
   for (const auto& one : s.refunds) reports[share_number(s, one.order)].refunds.insert(one.id);
   return reports;
 }
@@ -140,7 +170,8 @@ void flow::take_answer(const receive_answer& answer) {
 
 // -- reports of the provider ----------------------------------------------------------------------
 
-void flow::take_report(const psp::report& report, const step& cause) {
+void flow::take_report(psp::report report, const step& cause) {
+  if (!has_provider_books(ctx_.format)) limit_to_format_6(report);
   if (current_.reference.empty() && !report.reference.empty())
     add_event(identified{report.reference});
   take_status(report, cause);
@@ -149,12 +180,14 @@ void flow::take_report(const psp::report& report, const step& cause) {
     for (const auto& one : report.refunds)
       if (one.key.empty()) take_provider_refund(one);
     for (const auto& one : report.chargebacks) take_chargeback(one);
+    if (report.has_fraud_warning) take_fraud_warning();
   }
   // Poll while the provider owes an outcome, because its webhook may be lost.
   const bool has_pending_refund =
       std::any_of(report.refunds.begin(), report.refunds.end(),
                   [](const auto& one) { return one.status == psp::refund_status::pending; });
-  if (is_authorizing(current_) || has_pending_refund || has_open_chargeback(current_))
+  if (is_authorizing(current_) || has_pending_refund ||
+      std::ranges::any_of(current_.chargebacks, awaits_provider))
     repeat_later({.kind = step_kind::look_up, .repeats = cause.repeats});
 }
 
@@ -164,27 +197,42 @@ void flow::take_status(const psp::report& report, const step& cause) {
     // Only the answer to the capture can say that the capture has failed.
     if (current_.phase != phase::capture_pending || cause.kind == step_kind::capture)
       try_transition(failed{report.status == status::failed ? report.decline_code : "cancelled"});
+    else if (current_.is_clearing) send_step({.kind = step_kind::capture});
   } else if (has_ended_unpaid(current_) && report.status != status::captured) {
     if (cause.kind == step_kind::cancel) repeat_later(cause);
     else send_step({.kind = step_kind::cancel});
   } else if (report.status == status::requires_action) {
     try_transition(action_required{report.action_url});
   } else if (report.status != status::processing) {
-    // During a second step the checkout may have changed or ended, so it must agree again.
+    // During a second step the checkout may have changed or ended, so it must agree again. That
+    // holds for money that has arrived at once, too: it counts when the checkout has answered.
     if (try_transition(authorized{}) && before_.phase == phase::processing) request_capture();
-    if (report.status == status::captured) take_capture(report.captured);
+    if (report.status == status::captured) take_capture(report.captured, cause);
+    else if (report.is_clearing) take_clearing();
   }
 }
 
-void flow::take_capture(std::int64_t amount) {
+void flow::take_capture(std::int64_t amount, const step& cause) {
   if (amount == current_.details.amount.amount) try_transition(captured{});
   else try_transition(failed{"wrong_amount"});
   if (has_bug(bug::late_success_ignored) || !try_transition(captured_late{amount})) return;
-  add_event(refund_created{{.id = {current_.id.slot, current_.id.unique},
-                            .order = {},
-                            .amount = amount,
-                            .reason = "late_payment",
-                            .created_at = ctx_.now}});
+  if (has_bug(bug::immediate_capture_kept) && cause.kind == step_kind::cancel) return;
+  refund_late_payment({current_.id.slot, current_.id.unique}, amount);
+}
+
+/// No request can wait for days, so the checkout and a waiting buyer get their answers now.
+void flow::take_clearing() {
+  if (current_.phase != phase::capture_pending || current_.is_clearing) return;
+  add_event(clearing_started{});
+  const checkout::report_payment report{.outcome = checkout::payment_outcome::clearing};
+  decision_.effects.emplace_back(
+      send_to<std::variant<checkout::report_payment>>(current_.checkout, report));
+  reply_to_confirm();
+}
+
+void flow::refund_late_payment(const refund_id& id, std::int64_t amount) {
+  add_event(refund_created{
+      {.id = id, .order = {}, .amount = amount, .reason = "late_payment", .created_at = ctx_.now}});
 }
 
 // -- refunds and chargebacks ----------------------------------------------------------------------
@@ -202,9 +250,18 @@ void flow::take_refund_outcomes(const psp::report& report) {
       std::any_of(report.chargebacks.begin(), report.chargebacks.end(), psp::is_open);
   for (std::uint32_t n = 0; n < current_.refunds.size(); ++n) {
     const auto* listed = find_in_report(report, current_.refunds[n]);
-    if (listed == nullptr || listed->status == psp::refund_status::pending) continue;
+    const auto& one = current_.refunds[n];
+    if (listed == nullptr || one.is_paid_by_hand) continue;
+    const auto from = one.phase;
+    if (listed->status == psp::refund_status::pending) {
+      const bool is_news = listed->is_withheld || (listed->waits_for_funds && !one.waits_for_funds);
+      if (from == refund_phase::submitted && !one.is_withheld && is_news)
+        add_event(refund_pending{.number = n,
+                                 .waits_for_funds = listed->waits_for_funds,
+                                 .is_withheld = listed->is_withheld});
+      continue;
+    }
     const bool has_failed = listed->status == psp::refund_status::failed;
-    const auto from = current_.refunds[n].phase;
     if (from == refund_phase::succeeded && has_failed) move_refund(n, refund_phase::reversed);
     if (from != refund_phase::submitted) continue;
     if (has_failed) move_refund(n, is_contested ? refund_phase::requested : refund_phase::failed);
@@ -218,7 +275,9 @@ void flow::take_provider_refund(const psp::refund_report& reported) {
     return;
   add_event(provider_refund_noted{reported.reference});
   if (reported.status == psp::refund_status::failed) return;
-  const auto parts = divide_among_orders(current_, reported.amount);
+  const auto made = divide_among_orders(current_, reported.reference, reported.amount);
+  const auto parts = shares_of(current_, made);
+  store_division(made);
   replace_waiting_refunds(parts);
   for (const auto& part : parts) {
     const auto number = static_cast<std::uint32_t>(current_.refunds.size());
@@ -233,13 +292,67 @@ void flow::take_provider_refund(const psp::refund_report& reported) {
 }
 
 void flow::take_chargeback(const psp::chargeback_report& reported) {
-  for (const auto& [known, shares] : current_.chargebacks)
-    if (known.reference == reported.reference && !can_follow(known.status, reported.status)) return;
-  std::vector<share> parts;
-  if (reported.status == psp::chargeback_status::lost)
-    parts = divide_among_orders(current_, reported.amount);
-  replace_waiting_refunds(parts);
-  add_event(chargeback_changed{{.reported = reported, .shares = std::move(parts)}});
+  const auto* known = find_chargeback(current_, reported.reference);
+  if (known == nullptr) return store_chargeback(reported, std::nullopt);
+  if (known->reported.status == reported.status)
+    return store_chargeback(join_reports(known->reported, reported), known->order);
+  // An order of the previous version cannot take a late win.
+  if (can_follow(known->reported.status, reported.status) &&
+      (known->shares.empty() || has_order_refunds(ctx_.format)))
+    store_chargeback(reported, known->order);
+}
+
+void flow::store_chargeback(const psp::chargeback_report& reported, std::optional<order_id> order) {
+  const auto* found = find_chargeback(current_, reported.reference);
+  const auto known = found ? std::optional{*found} : std::nullopt;
+  const auto amount = lost_amount(reported);
+  chargeback next{.reported = reported, .shares = {}, .order = order};
+  if (known && known->order == order && lost_amount(known->reported) == amount) {
+    next.shares = known->shares;
+  } else if (amount > 0) {
+    auto without = current_;
+    payment::apply(without, chargeback_changed{next});
+    auto made = divide_among_orders(without, reported.reference, amount);
+    if (!order && made.parts.size() > 1 && has_order_refunds(ctx_.format))
+      if (const auto number = find_share_charged_twice(without, amount))
+        next.order = current_.details.shares[*number].order;
+    if (next.order) {
+      std::ranges::fill(made.parts, 0);
+      made.parts[share_number(current_, next.order)] = amount;
+      made.concerned = made.parts;
+    }
+    next.shares = shares_of(current_, made);
+    store_division(made);
+    replace_waiting_refunds(next.shares);
+  } else if (known && !known->shares.empty()) {
+    store_division({.reference = reported.reference, .concerned = {}, .parts = {}});
+  }
+  if (!known || known->reported.status != reported.status) add_event(chargeback_changed{next});
+  else if (next != *known) add_event(chargeback_amended{next});
+  // After a late win, an order asks again for the refund that the chargeback had replaced. A late
+  // payment has no order to do that.
+  if (current_.phase != phase::auto_refund) return;
+  const auto position = positions_of(current_).front();
+  if (const auto owed = position.kept() - position.submitted - position.waiting; owed > 0)
+    refund_late_payment(ctx_.make_id<refund_id>(current_.id.slot, current_.refunds.size()), owed);
+}
+
+void flow::store_division(const division& made) {
+  if (has_order_refunds(ctx_.format) && current_.details.shares.size() > 1)
+    add_event(divided{made});
+}
+
+void flow::take_fraud_warning() {
+  if (current_.fraud_warning) return;
+  add_event(fraud_warning_changed{warning_phase::open});
+  decision_.effects.emplace_back(set_timer_at<std::variant<dismiss_warning>>(
+      fraud_warning_timer, ctx_.now + fraud_warning_duration, dismiss_warning{}));
+}
+
+void flow::end_fraud_warning() {
+  if (current_.fraud_warning != warning_phase::open) return;
+  add_event(fraud_warning_changed{warning_phase::ended});
+  decision_.effects.emplace_back(cancel_timer{fraud_warning_timer});
 }
 
 /// The buyer has got these amounts in another way, and must not get them again as refunds.
@@ -285,8 +398,9 @@ void flow::submit_refunds() {
 
 decision<event> flow::finish(reply response) {
   decision_.reply = std::move(response);
-  if (!current_.refunds.empty() || !current_.chargebacks.empty()) {
+  if (!current_.refunds.empty() || !current_.chargebacks.empty() || current_.fraud_warning) {
     submit_refunds();
+    if (has_provider_books(ctx_.format)) update_inquiry();
     report_to_orders();
   }
   if (current_.captured > 0)
@@ -295,12 +409,34 @@ decision<event> flow::finish(reply response) {
   if (current_.phase == phase::processing || current_.phase == phase::capture_pending)
     return std::move(decision_);
   if (current_.phase != before_.phase) report_to_checkout();
+  if (current_.phase != before_.phase && current_.phase == phase::failed) count_decline();
   if (current_.captured > 0 || has_ended_unpaid(current_)) reply_to_confirm();
   if (before_.phase != phase::absent && status_of(current_) != status_of(before_))
     decision_.effects.emplace_back(push{.channel = user_channel(current_.details.buyer),
                                         .type = "payment.updated",
                                         .body = {}});
   return std::move(decision_);
+}
+
+/// A fraud warning is settled when the buyer has all the money back, or a chargeback decides that.
+void flow::update_inquiry() {
+  bool is_open = false;
+  for (const auto& one : current_.chargebacks) {
+    is_open = is_open || is_open_inquiry(one.reported);
+    if (one.reported.status > psp::chargeback_status::warning_closed) end_fraud_warning();
+  }
+  if (totals_of(current_).refunded >= current_.captured) end_fraud_warning();
+  is_open = is_open || current_.fraud_warning == warning_phase::open;
+  if (is_open != current_.is_under_inquiry) add_event(inquiry_changed{is_open});
+}
+
+void flow::count_decline() {
+  const auto& why = current_.decline_code;
+  if (!has_provider_books(ctx_.format) || why == psp::provider_refused || why == "cancelled")
+    return;
+  decision_.effects.emplace_back(store_row{.index = declines_index(current_.details.buyer),
+                                           .key = row_key::newest_first(ctx_.now, current_.id),
+                                           .value = {}});
 }
 
 void flow::report_to_orders() {

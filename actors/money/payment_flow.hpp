@@ -33,7 +33,7 @@ inline constexpr auto table = make_state_machine<phase>({
     {phase::voided, action<captured_late>, role::system, phase::auto_refund},
 });
 
-/// The transitions of a refund, which begins as `requested`.
+/// The transitions of a refund, which begins as `requested`. Paying it by hand is not among them.
 inline constexpr auto refund_moves = std::to_array<std::pair<refund_phase, refund_phase>>({
     {refund_phase::requested, refund_phase::submitted},
     {refund_phase::requested, refund_phase::succeeded},  // it was started at the provider
@@ -61,7 +61,10 @@ class flow {
   void move_refund(std::uint32_t number, refund_phase to);
   void take_answer(const receive_answer& answer);
   /// `cause` is the step that the report answers.
-  void take_report(const psp::report& report, const step& cause);
+  void take_report(psp::report report, const step& cause);
+  /// Stores a new or changed chargeback. Divides its money again if that or its order has changed.
+  void store_chargeback(const psp::chargeback_report& reported, std::optional<order_id> order);
+  void end_fraud_warning();
   decision<event> finish(reply response = empty_reply());
 
  private:
@@ -71,14 +74,20 @@ class flow {
   void repeat_later(step which);
 
   void take_status(const psp::report& report, const step& cause);
-  void take_capture(std::int64_t amount);
+  void take_capture(std::int64_t amount, const step& cause);
+  void take_clearing();
+  void refund_late_payment(const refund_id& id, std::int64_t amount);
   void take_refund_outcomes(const psp::report& report);
   void take_provider_refund(const psp::refund_report& reported);
   void take_chargeback(const psp::chargeback_report& reported);
+  void take_fraud_warning();
+  void store_division(const division& made);
   void replace_waiting_refunds(const std::vector<share>& parts);
   void lower_refund(std::uint32_t number, std::int64_t amount_max);
 
   void submit_refunds();
+  void update_inquiry();
+  void count_decline();
   void report_to_orders();
   void report_to_checkout();
   void reply_to_confirm();

@@ -12,7 +12,8 @@
 namespace resalehub::checkout {
 
 /// `authorized` follows a second step: the payment then waits for `capture` or `cancel`.
-BOOST_DEFINE_ENUM_CLASS(payment_outcome, action_required, authorized, captured, failed)
+/// `clearing` says that the capture has begun and takes days.
+BOOST_DEFINE_ENUM_CLASS(payment_outcome, action_required, authorized, captured, failed, clearing)
 struct report_payment {
   payment_outcome outcome;
   std::string decline_code = {};
@@ -32,8 +33,13 @@ struct report_payment {
   std::int64_t charged_back = 0;
   bool is_chargeback_open = false;
   std::set<refund_id> refunds = {};  ///< the refunds that these amounts take into account
+  /// The buyer's bank has asked about the payment, or warns of fraud. Refunds are still possible.
+  bool is_under_inquiry = false;
+  std::int64_t refunded_by_provider = 0;  ///< a part of `refunded`
+  static constexpr std::string_view packed_only_if_set[] = {"is_under_inquiry",
+                                                            "refunded_by_provider"};
 };
 RESALEHUB_DESCRIBE(report_payment, version, refunded, refunding, charged_back, is_chargeback_open,
-                   refunds)
+                   refunds, is_under_inquiry, refunded_by_provider)
 
 }  // namespace resalehub::order

@@ -2,6 +2,7 @@
 #include "actors/money/payment.hpp"
 #include "actors/trade/checkout.hpp"
 #include "actors/trade/order.hpp"
+#include "gateway/api/money/declines.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
 
@@ -26,6 +27,7 @@ result<payment_id> payment_of_completion(const result<checkout::view>& completio
 
 handler_result create_payment(request_context& context, const payment_body& body) {
   CO_TRY(paid, parse_id<checkout_id>(body.checkout_id));
+  CO_TRY_VOID(co_await check_recent_declines(context));
   checkout::complete complete{
       .payment_method = body.payment_method.value,
       .reservation_ms = *context.services().options.set->checkout_reservation_ms,
@@ -60,9 +62,10 @@ handler_result get_refund(request_context& context) {
   co_return to_http_response(found, to_document(found.reply));
 }
 
-handler_result retry_failed_refund(request_context& context) {
+template <class Command>
+handler_result settle_failed_refund(request_context& context) {
   CO_TRY(owner, co_await find_payment_of_refund(context));
-  auto request = context.request_to(owner, payment::retry_refund{*context.path_id<refund_id>()});
+  auto request = context.request_to(owner, Command{*context.path_id<refund_id>()});
   co_return co_await context.relay(std::move(request));
 }
 
@@ -86,6 +89,9 @@ api_resource payment_routes() {
         "checkout_id": "chk_VF413HFM8DKN4HV8VW6KXXS31Z5N3",
         "payment_method": "pm_card_visa",
         "reason": "cancelled",
+        "waits_for_funds": false, "paid_by_hand": false, "orders": [], "attention": [],
+        "provider_ref": "sch_VF413HFM8DKN4HV8VW6KXXS31Z5N3",
+        "order_id": "ord_VF413HFM8DKN4HV8VW6KXXS31Z5N3",
         "refunds": [],
         "chargebacks": [],
         "allowed_actions": []
@@ -101,7 +107,8 @@ api_resource payment_routes() {
            .responses = {json_response_spec<payment::view>(201)},
            .problems = {code::not_found, code::payment_declined, code::limit_exceeded,
                         code::insufficient_stock, code::price_changed, code::reservation_expired,
-                        code::checkout_completed, code::invalid_transition, code::forbidden}},
+                        code::checkout_completed, code::invalid_transition, code::forbidden,
+                        code::payment_refused, code::payment_pending, code::amount_too_small}},
           api::query<payment::read>(
               {.at = {get, "/v1/payments/{id}"},
                .summary = "Returns a payment with its refunds and chargebacks."}),
@@ -126,18 +133,45 @@ api_resource payment_routes() {
            .example_values = R"({"status": "succeeded"})"},
           admin_route(list_route<payment::view>(
               {.at = {get, "/admin/payments"},
-               .summary = "Lists the payments with a failed refund or an open chargeback.",
+               .summary = "Lists the payments that need attention.",
+               .description = "`attention` has the reasons, and `chargebacks` the deadlines.",
                .handler = list_payments_needing_attention})),
+          list_route<payment::view>({.at = {get, "/v1/admin/payments"},
+                                     .summary = "Lists these payments to staff.",
+                                     .caller = access::support,
+                                     .handler = list_payments_needing_attention}),
+          api::command<payment::dismiss_warning>(
+              admin_route({.at = {post, "/admin/payments/{id}/dismiss-warning"},
+                           .summary = "Ends a fraud warning, which releases the sellers' earnings.",
+                           .problems = {code::invalid_transition}})),
+          api::command<payment::dismiss_warning>(
+              {.at = {post, "/v1/admin/payments/{id}/dismiss-warning"},
+               .summary = "Lets an administrator of the market end a fraud warning.",
+               .caller = access::administrator,
+               .problems = {code::invalid_transition}}),
+          api::command<payment::assign_chargeback, payment::assign_chargeback>(
+              admin_route({.at = {post, "/admin/payments/{id}/assign-chargeback"},
+                           .summary = "Names the order that a chargeback concerns.",
+                           .description = "That order alone bears it, also if it is lost already.",
+                           .problems = {code::invalid_transition},
+                           .moves_money = true})),
           api::command<psp::refresh>(admin_route(
               {.at = {post, "/admin/payments/{id}/refresh"},
                .summary = "Reads a payment from the provider again, as a webhook would.",
                .responses = {json_response_spec<payment::view>(200, "The payment before that.")}})),
           admin_route({.at = {post, "/admin/refunds/{id}/retry"},
                        .summary = "Submits a failed or reversed refund again.",
-                       .handler = retry_failed_refund,
+                       .handler = settle_failed_refund<payment::retry_refund>,
                        .responses = {json_response_spec<payment::refund_view>()},
                        .problems = {code::invalid_transition},
                        .example_values = R"({"status": "submitted"})"}),
+          admin_route({.at = {post, "/admin/refunds/{id}/mark-paid"},
+                       .summary = "Records that you have paid a failed refund in another way.",
+                       .handler = settle_failed_refund<payment::mark_refund_paid>,
+                       .responses = {json_response_spec<payment::refund_view>()},
+                       .problems = {code::invalid_transition},
+                       .example_values = R"({"status": "succeeded", "paid_by_hand": true})",
+                       .moves_money = true}),
       }};
 }
 

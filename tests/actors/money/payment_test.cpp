@@ -75,6 +75,40 @@ order::report_payment report_in(const outcome& d, std::size_t number = 0) {
   return std::get<0>(sent);
 }
 
+const auto webhook = nth<provider_event_id>(1);
+using amounts = std::vector<std::int64_t>;
+
+/// What the bike's and the lamp's order bear of chargebacks.
+amounts borne(const state& s) {
+  const auto positions = positions_of(s);
+  return {positions[0].charged_back, positions[1].charged_back};
+}
+
+/// What a decision posts to a ledger account, as a credit.
+std::int64_t posted_to(const outcome& d, ledger::account_kind account) {
+  std::int64_t sum = 0;
+  for (const auto& row : d.effects<store_row>())
+    for (const auto& entry : unpack_trusted<ledger::transaction>(row.value).entries)
+      if (entry.account == account) sum += entry.amount;
+  return sum;
+}
+
+psp::report withholding(chargeback_status now, std::int64_t amount, std::int64_t withheld) {
+  auto report = with_chargeback(now, amount);
+  report.chargebacks[0].withheld = withheld;
+  return report;
+}
+
+psp::report fraud_report() {
+  auto report = is(status::captured);
+  report.has_fraud_warning = true;
+  return report;
+}
+
+std::vector<attention_reason> attention_of(const state& s) {
+  return view_of(s, operator_caller).attention;
+}
+
 }  // namespace
 
 TEST_CASE("only the owners of a payment can use it", "[payment]") {
@@ -137,10 +171,10 @@ TEST_CASE("refunds never exceed the share of their order", "[payment]") {
 }
 
 TEST_CASE("a refund of the provider is divided among the orders, once", "[payment]") {
-  const auto report = with_refund({"re_9", "", 1000, refund_status::succeeded});
+  const auto report = with_refund({"re_9", "", 1001, refund_status::succeeded});
   const auto d = paid().when(nth<provider_event_id>(1), report);
   CHECK(report_in(d, 0).refunded == 667);
-  CHECK(report_in(d, 1).refunded == 333);
+  CHECK(report_in(d, 1).refunded == 334);
   CHECK(calls_of(d).empty());
   paid().after(nth<provider_event_id>(1), report).when(nth<provider_event_id>(1), report).then();
   paid()
@@ -181,6 +215,158 @@ TEST_CASE("a chargeback is polled until it ends", "[payment]") {
   const auto d = g.when(self, answer_to(step_kind::look_up, won));
   CHECK(calls_of(d) == "refund 1000");
   CHECK(d.effects<set_timer>().empty());
+}
+
+TEST_CASE("a lost chargeback falls on the order that it concerns", "[payment]") {
+  const auto lose = [](const given_payment& g, std::int64_t amount) {
+    return borne(g.when(webhook, with_chargeback(chargeback_status::lost, amount)).state());
+  };
+  CHECK(lose(paid(), 600) == amounts{400, 200});
+  CHECK(lose(paid(), 1000) == amounts{0, 1000});
+  auto g = paid().after(lamp_order, note_claim{2, 700, true});
+  g.when(lamp_order, note_claim{1, 5, true}).then();
+  CHECK(lose(g, 600) == amounts{0, 600});
+  CHECK(lose(g, 3000) == amounts{2000, 1000});
+  g.after(bike_order, note_claim{2, 2000, false});
+  CHECK(lose(g, 900) == amounts{200, 700});
+  paid().when(nth<order_id>(9), note_claim{1, 5, true}).refused(code::not_found);
+}
+
+TEST_CASE("the marketplace bears a chargeback of an order that was refunded", "[payment]") {
+  auto g = paid().after(lamp_order, refund_of(1000));
+  g.after(webhook, outcome_of(g.state().refunds[0], refund_status::succeeded));
+  const auto d = g.when(webhook, with_chargeback(chargeback_status::lost, 1000));
+  CHECK(borne(d.state()) == amounts{0, 0});
+  CHECK(posted_to(d, ledger::account_kind::commission) == -1000);
+}
+
+TEST_CASE("an operator names the order of a chargeback before or after its loss", "[payment]") {
+  const assign_chargeback to_lamp{"dp_1", to_text(lamp_order)};
+  const auto lost = with_chargeback(chargeback_status::lost, 1200);
+  auto early = paid().after(webhook, with_chargeback(chargeback_status::needs_response, 1200));
+  CHECK(borne(early.after(operator_caller, to_lamp).when(webhook, lost).state()) ==
+        amounts{0, 1000});
+  const auto late = paid().after(webhook, lost);
+  const auto d = late.when(operator_caller, to_lamp);
+  CHECK(report_in(d, 0).charged_back == 0);
+  CHECK(report_in(d, 1).charged_back == 1000);
+  CHECK(posted_to(d, ledger::account_kind::commission) == -200);
+  CHECK(posted_to(d, ledger::account_kind::provider) == 0);
+  paid().when(operator_caller, to_lamp).refused(code::validation_failed);
+  late.when(operator_caller, assign_chargeback{"dp_1", to_text(nth<order_id>(9))})
+      .refused(code::validation_failed);
+}
+
+TEST_CASE("the ledger follows the money of a chargeback up to a late win", "[payment]") {
+  auto g = paid();
+  const auto take = [&](const psp::report& report) {
+    const auto taken = posted_to(g.when(webhook, report), ledger::account_kind::provider);
+    g.after(webhook, report);
+    return taken;
+  };
+  CHECK(take(withholding(chargeback_status::needs_response, 900, 900)) == 900);
+  CHECK(take(withholding(chargeback_status::needs_response, 900, 0)) == 0);
+  CHECK(take(withholding(chargeback_status::lost, 900, 900)) == 0);
+  CHECK(borne(g.state()) == amounts{600, 300});
+  CHECK(take(withholding(chargeback_status::won, 900, 900)) == 0);
+  CHECK(borne(g.state()) == amounts{0, 0});
+  CHECK(take(withholding(chargeback_status::won, 900, 0)) == -900);
+  CHECK(take(withholding(chargeback_status::won, 900, 900)) == 0);
+  CHECK(take(withholding(chargeback_status::lost, 900, 900)) == 0);
+  CHECK(g.state().divisions.empty());
+}
+
+TEST_CASE("a prevented chargeback counts only if it has taken money", "[payment]") {
+  for (const std::int64_t taken : {0, 3000})
+    CHECK(totals_of(
+              paid().when(webhook, withholding(chargeback_status::prevented, 3000, taken)).state())
+              .charged_back == taken);
+}
+
+TEST_CASE("a late payment is refunded again after a late win", "[payment]") {
+  auto report = with_chargeback(chargeback_status::lost, 3000);
+  auto g = processing().after(purchase, cancel{}).after(webhook, report);
+  CHECK(g.state().refunds.at(0).phase == refund_phase::superseded);
+  report.chargebacks[0].status = chargeback_status::won;
+  CHECK(calls_of(g.when(webhook, report)) == "refund 3000");
+  CHECK(calls_of(g.after(webhook, report).when(webhook, report)).empty());
+}
+
+TEST_CASE("an inquiry is listed and polled, and freezes orders but no refund", "[payment]") {
+  auto inquiry = with_chargeback(chargeback_status::warning_needs_response, 3000);
+  inquiry.chargebacks[0].respond_by = noon;
+  const auto d = paid().when(webhook, inquiry);
+  CHECK(report_in(d).is_under_inquiry);
+  CHECK(d.effects<set_timer>().size() == 1);
+  CHECK(attention_of(d.state()) == std::vector{attention_reason::inquiry});
+  CHECK(view_of(d.state(), operator_caller).chargebacks.at(0).respond_by == noon);
+  auto g = paid().after(webhook, inquiry);
+  CHECK(g.rows().at(0).index == attention_index);
+  CHECK(calls_of(g.when(lamp_order, refund_of(500))) == "refund 500");
+  const auto closed = with_chargeback(chargeback_status::warning_closed, 3000);
+  CHECK(!report_in(g.when(webhook, closed)).is_under_inquiry);
+  CHECK(g.after(webhook, closed).rows().empty());
+}
+
+TEST_CASE("a fraud warning freezes the orders until it is settled", "[payment]") {
+  const auto d = paid().when(webhook, fraud_report());
+  CHECK(report_in(d).is_under_inquiry);
+  CHECK(attention_of(d.state()) == std::vector{attention_reason::fraud_warning});
+  CHECK(view_of(d.state(), bob).attention.empty());
+  CHECK(d.effects<set_timer>().at(0).at == noon + fraud_warning_duration);
+  auto g = paid().after(webhook, fraud_report());
+  g.when(webhook, is(status::captured)).then();
+  g.when(bob, dismiss_warning{}).refused(code::not_found);
+  CHECK(!report_in(g.when(self, dismiss_warning{})).is_under_inquiry);
+  CHECK(!report_in(g.when(webhook, with_refund({"re_9", "", 3000, refund_status::succeeded})))
+             .is_under_inquiry);
+  CHECK(attention_of(
+            g.when(webhook, with_chargeback(chargeback_status::needs_response, 3000)).state()) ==
+        std::vector{attention_reason::chargeback});
+  g.after(staff_caller, dismiss_warning{}).when(webhook, fraud_report()).then();
+}
+
+TEST_CASE("a refund that waits for funds is listed, and a failed one can be paid by hand",
+          "[payment]") {
+  auto g = paid().after(lamp_order, refund_of(700));
+  const auto one = g.state().refunds[0];
+  auto pending = outcome_of(one, refund_status::pending);
+  pending.refunds[0].waits_for_funds = true;
+  CHECK(attention_of(g.after(webhook, pending).state()) ==
+        std::vector{attention_reason::refund_waits_for_funds});
+  g.when(operator_caller, mark_refund_paid{one.id}).refused(code::invalid_transition);
+  const auto failure = outcome_of(one, refund_status::failed);
+  const auto d = g.after(webhook, failure).when(operator_caller, mark_refund_paid{one.id});
+  CHECK(report_in(d).refunded == 700);
+  CHECK(posted_to(d, ledger::account_kind::owner) == 700);
+  CHECK(posted_to(d, ledger::account_kind::provider) == 0);
+  g.after(operator_caller, mark_refund_paid{one.id});
+  CHECK(attention_of(g.state()).empty());
+  g.when(webhook, failure).then();
+  g.when(operator_caller, mark_refund_paid{one.id}).then();
+  g.when(operator_caller, retry_refund{one.id}).refused(code::invalid_transition);
+}
+
+TEST_CASE("a debit that takes days is announced to the checkout once", "[payment]") {
+  auto debit = is(status::authorized);
+  debit.is_clearing = true;
+  CHECK(processing().when(webhook, debit).effects<send>().size() == 1);
+  const auto g = processing().after(webhook, debit);
+  g.when(webhook, debit).then();
+  CHECK(g.rows().at(0).index == clearing_index);
+  CHECK(calls_of(g.when(webhook, is(status::failed)).then()) == "capture");
+  CHECK(g.when(webhook, is(status::captured)).state().phase == phase::captured);
+}
+
+TEST_CASE("before data format 7 a report leaves nothing new in a payment", "[payment]") {
+  const auto g = paid();
+  auto ctx = g.context_of(webhook);
+  ctx.format = 6;
+  auto report = withholding(chargeback_status::needs_response, 900, 900);
+  report.has_fraud_warning = true;
+  const outcome d{g.state(), call_decide(g.state(), command{report}, ctx)};
+  d.then(chargeback_changed{{{"dp_1", 900, chargeback_status::needs_response}, {}}});
+  CHECK(d.effects<store_row>().empty());
 }
 
 TEST_CASE("any reports keep the books of a payment right, and take every refund transition",
@@ -230,7 +416,9 @@ TEST_CASE("any reports keep the books of a payment right, and take every refund 
         kept += one.kept();
         submitted += one.submitted;
       }
-      REQUIRE(kept == std::max<std::int64_t>(3000 - posted, 0));
+      REQUIRE(kept == 3000 - posted + totals_of(s).loss);
+      if (s.chargebacks.empty() || !s.chargebacks[0].order)
+        REQUIRE(kept == std::max<std::int64_t>(3000 - posted, 0));
       if (!calls_of(d).empty()) REQUIRE((submitted <= kept && !has_open_chargeback(s)));
     }
   }
@@ -259,13 +447,30 @@ TEST_CASE("a payment takes every transition of its table", "[payment]") {
 
 TEST_CASE("golden bytes of payment events decode", "[payment]") {
   check_golden<event>(
-      "payment",
-      {started{self, purchase, begin.details, noon}, identified{"pi_1"},
-       action_required{"https://example.org"}, confirming_changed{nth_request(1)}, authorized{},
-       capture_requested{}, captured{}, failed{"generic_decline"}, voided{}, captured_late{3000},
-       refund_created{{nth<refund_id>(1), bike_order, 5, "cancelled", noon}}, refund_lowered{0, 4},
-       refund_moved{0, refund_phase::submitted}, provider_refund_noted{"re_1"},
-       chargeback_changed{{{"dp_1", 5, chargeback_status::lost}, {{bike_order, 5}}}}});
+      "payment", {started{self, purchase, begin.details, noon},
+                  identified{"pi_1"},
+                  action_required{"https://example.org"},
+                  confirming_changed{nth_request(1)},
+                  authorized{},
+                  capture_requested{},
+                  captured{},
+                  failed{"generic_decline"},
+                  voided{},
+                  captured_late{3000},
+                  refund_created{{nth<refund_id>(1), bike_order, 5, "cancelled", noon}},
+                  refund_lowered{0, 4},
+                  refund_moved{0, refund_phase::submitted},
+                  provider_refund_noted{"re_1"},
+                  chargeback_changed{{{"dp_1", 5, chargeback_status::lost}, {{bike_order, 5}}}},
+                  chargeback_amended{
+                      {{"dp_1", 5, chargeback_status::needs_response, 5, noon}, {}, bike_order}},
+                  claim_noted{bike_order, {2, 5, true}},
+                  divided{{"dp_1", {5, 0}, {5, 0}}},
+                  clearing_started{},
+                  refund_pending{0, true, false},
+                  refund_paid_by_hand{0},
+                  fraud_warning_changed{warning_phase::open},
+                  inquiry_changed{true}});
 }
 
 }  // namespace resalehub::payment
