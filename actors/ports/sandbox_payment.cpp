@@ -13,6 +13,18 @@ charge_id derive_id(std::string_view key) {
   return {derive_slot("charge", key), derive_ulid("charge", key)};
 }
 
+psp::statement_line line_of(const charge_id& id, const capture_row& capture) {
+  const auto [amount, unit] = capture.amount;
+  std::int64_t made_ms = 0;  // a ULID begins with its time
+  for (std::size_t n = 0; n < 6; ++n) made_ms = made_ms << 8 | id.unique[n];
+  return {.reference = to_text(id),
+          .kind = psp::line_kind::trade,
+          .source = payment_id{id.slot, id.unique},
+          .amount = {amount - capture.returned - capture.withheld, unit},
+          .fee = capture.fee,
+          .at = instant{made_ms}};
+}
+
 // -- apply ----------------------------------------------------------------------------------------
 
 namespace {
@@ -36,6 +48,8 @@ void apply_event(state& s, const refund_changed& e) {
   else *known = e.refund;
 }
 void apply_event(state& s, const chargeback_changed& e) { s.chargeback = e.chargeback; }
+void apply_event(state& s, const funds_released&) { s.are_funds_available = true; }
+void apply_event(state& s, const fraud_suspected&) { s.has_fraud_warning = true; }
 
 }  // namespace
 
@@ -69,15 +83,34 @@ std::optional<behaviour> behaviour_of(std::string_view method) {
   return enum_from_name<behaviour>(method.substr(prefix.size()));
 }
 
+// In minor units of any currency.
+constexpr std::int64_t charge_fee_percent = 3;
+constexpr std::int64_t charge_fee_fixed = 25;
+constexpr std::int64_t chargeback_fee = 1500;
+constexpr milliseconds evidence_time = std::chrono::days{7};
+
+bool costs_fees(const state& s) { return behaviour_of(s.charge.method) >= behaviour::refused; }
+
+bool is_debit_clearing(const state& s) {
+  const auto how = behaviour_of(s.charge.method);
+  return s.phase == phase::authorized && (how == behaviour::debit || how == behaviour::debit_fails);
+}
+
+std::string decline_code_of(const state& s) {
+  const auto how = behaviour_of(s.charge.method);
+  if (how == behaviour::refused) return std::string{psp::provider_refused};
+  return how ? "generic_decline" : "unknown_payment_method";
+}
+
 psp::report make_report(const state& s, const charge_id& id) {
   psp::report report{.payment_id = {id.slot, id.unique},
                      .reference = to_text(id),
                      .status = *enum_from_name<psp::payment_status>(name_of(s.phase)),
-                     .refunds = s.refunds};
+                     .refunds = s.refunds,
+                     .is_clearing = is_debit_clearing(s),
+                     .has_fraud_warning = s.has_fraud_warning};
   if (s.phase == phase::captured) report.captured = s.charge.amount.amount;
-  if (s.phase == phase::failed)
-    report.decline_code =
-        behaviour_of(s.charge.method) ? "generic_decline" : "unknown_payment_method";
+  if (s.phase == phase::failed) report.decline_code = decline_code_of(s);
   if (s.chargeback) report.chargebacks = {*s.chargeback};
   return report;
 }
@@ -109,14 +142,19 @@ class charge_decision {
   }
 
   result<decision<event>> handle(const psp::confirm&) {
-    if (s_.phase == phase::requires_action) add(authorized{});
+    if (s_.phase != phase::requires_action) return reply_with_report();
+    add(authorized{});
+    if (is(behaviour::bank) || is(behaviour::bank_late)) {
+      capture_money();
+      send_webhook("payment.captured");
+    }
     return reply_with_report();
   }
 
   result<decision<event>> handle(const psp::capture&) {
-    if (s_.phase != phase::authorized) return reply_with_report();
+    if (s_.phase != phase::authorized || is_debit_clearing(s_)) return reply_with_report();
     if (is(behaviour::capture_declined)) add(declined{});
-    else add(captured{});
+    else capture_money();
     if (is(behaviour::webhooks_reversed) || is(behaviour::webhooks_thrice))
       send_webhook("payment.captured");
     if (is(behaviour::webhooks_reversed) || is(behaviour::failure_after_success)) start_delay();
@@ -124,7 +162,12 @@ class charge_decision {
   }
 
   result<decision<event>> handle(const psp::cancel&) {
-    if (!table.next(s_.phase, cancelled{}, role::system)) return reply_with_report();
+    if (is(behaviour::bank_late) && s_.phase == phase::requires_action) {
+      add(authorized{});
+      capture_money();
+    }
+    if (is_debit_clearing(s_) || !table.next(s_.phase, cancelled{}, role::system))
+      return reply_with_report();
     add(cancelled{});
     reply_to_waiting();
     if (is(behaviour::late_success)) start_delay();
@@ -166,17 +209,39 @@ class charge_decision {
     const auto amount = known ? known->amount : wanted;
     if (amount <= 0 || amount > s_.charge.amount.amount)
       return problem{code::refund_exceeds_captured, "this amount cannot be charged back"};
-    add(chargeback_changed{{.reference = "chargeback_1", .amount = amount, .status = c.status}});
+    psp::chargeback_report next{.reference = "chargeback_1", .amount = amount, .status = c.status};
+    using enum psp::chargeback_status;
+    if (costs_fees(s_)) next.withheld = is_open(next) || c.status == lost ? amount : 0;
+    if (c.status == needs_response || c.status == warning_needs_response)
+      next.respond_by = ctx_.now + evidence_time;
+    add(chargeback_changed{next});
     send_webhook("chargeback.updated");
     return std::move(made_);
   }
 
+  result<decision<event>> handle(const warn_of_fraud&) {
+    if (!has_provider_books(ctx_.format)) return *require_format(ctx_.format, data_format);
+    if (s_.phase != phase::captured)
+      return invalid_transition_problem("warn_of_fraud", name_of(s_.phase), {});
+    if (s_.has_fraud_warning) return decision<event>{};
+    add(fraud_suspected{});
+    send_webhook("fraud_warning.created");
+    return std::move(made_);
+  }
+
   result<decision<event>> handle(const end_delay&) {
+    if (costs_fees(s_) && s_.phase == phase::captured) {
+      add(funds_released{});
+      return reply_with_report();
+    }
+    if (is_debit_clearing(s_) && is(behaviour::debit)) capture_money();
+    if (is_debit_clearing(s_)) add(declined{});
     if (is_slow() && s_.phase == phase::processing) add(authorized{});
     if (is(behaviour::late_success) && s_.phase == phase::cancelled) add(captured{});
     for (std::size_t n = 0; n < s_.refunds.size(); ++n) {
       auto one = s_.refunds[n];
       if (one.status == psp::refund_status::pending) one.status = psp::refund_status::succeeded;
+      one.is_withheld = false;
       if (n == 0 && is(behaviour::refund_reversed)) one.status = psp::refund_status::failed;
       if (one != s_.refunds[n]) add(refund_changed{one});
     }
@@ -199,9 +264,15 @@ class charge_decision {
 
   void begin(const psp::authorize& c) {
     add(requested{.id = charge_id{ctx_.self}, .charge = c});
+    if (costs_fees(s_) && !has_provider_books(ctx_.format)) return add(declined{});
     switch (behaviour_of(c.method).value_or(behaviour::declined)) {
-      case behaviour::declined: return add(declined{});
-      case behaviour::second_step: return add(action_required{});
+      case behaviour::declined:
+      case behaviour::refused: return add(declined{});
+      case behaviour::second_step:
+      case behaviour::bank:
+      case behaviour::bank_late: return add(action_required{});
+      case behaviour::debit:
+      case behaviour::debit_fails: add(authorized{}); return start_delay();
       case behaviour::timeout: return add(waiting_changed{ctx_.request});
       case behaviour::late_success: return;
       case behaviour::delayed:
@@ -215,11 +286,17 @@ class charge_decision {
     }
   }
 
+  void capture_money() {
+    add(captured{});
+    if (costs_fees(s_)) start_delay();
+  }
+
   void add_refund(const std::string& key, std::int64_t amount, psp::refund_status status) {
     add(refund_changed{{.reference = "refund_" + std::to_string(s_.refunds.size() + 1),
                         .key = key,
                         .amount = amount,
-                        .status = status}});
+                        .status = status,
+                        .is_withheld = status == psp::refund_status::pending}});
   }
 
   void start_delay() {
@@ -271,7 +348,8 @@ class charge_decision {
 RESALEHUB_SENDERS(
     sent<psp::authorize, psp::confirm, psp::capture, psp::cancel, psp::look_up, psp::refund>{
         sent_by::runtime},
-    sent<start_refund, set_chargeback>{sent_by::operator_}, sent<end_delay>{sent_by::self})
+    sent<start_refund, set_chargeback, warn_of_fraud>{sent_by::operator_},
+    sent<end_delay>{sent_by::self})
 
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   const bool may_create =
@@ -291,9 +369,16 @@ result<reply_value> ask(const state& s, const query&, const context& ctx) {
 
 void add_index_rows(const state& s, std::vector<index_row>& rows) {
   if (s.phase != phase::captured) return;
-  const capture_row row{.amount = s.charge.amount,
-                        .checkout_id = s.charge.checkout_id,
-                        .returned = returned_amount(s)};
+  capture_row row{.amount = s.charge.amount,
+                  .checkout_id = s.charge.checkout_id,
+                  .returned = returned_amount(s)};
+  if (costs_fees(s)) {
+    row.fee = s.charge.amount.amount * charge_fee_percent / 100 + charge_fee_fixed;
+    row.is_pending = !s.are_funds_available;
+    if (s.chargeback && s.chargeback->status > psp::chargeback_status::warning_closed)
+      row.fee += chargeback_fee;
+    if (s.chargeback && is_open(*s.chargeback)) row.withheld = s.chargeback->amount;
+  }
   rows.push_back({.index = std::string{captures_index},
                   .key = row_key::lowest_amount_first(0, s.id),
                   .value = packed(row)});

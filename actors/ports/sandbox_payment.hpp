@@ -25,15 +25,22 @@ struct capture_row {
   money amount;
   resalehub::checkout_id checkout_id;
   std::int64_t returned = 0;  ///< by refunds and lost chargebacks, in minor units
+  std::int64_t withheld = 0;  ///< for an open chargeback
+  std::int64_t fee = 0;
+  bool is_pending = false;  ///< the money is not available yet
+  static constexpr std::string_view packed_only_if_set[] = {"withheld", "fee", "is_pending"};
 };
-RESALEHUB_DESCRIBE_GROUP(capture_row, amount, checkout_id, returned)
+RESALEHUB_DESCRIBE_GROUP(capture_row, amount, checkout_id, returned, withheld, fee, is_pending)
+
+/// Returns the one line of the statement that sums up a charge with its refunds and chargeback.
+psp::statement_line line_of(const charge_id& id, const capture_row& capture);
 
 /// The payment method "pm_sandbox_<name>" chooses a behaviour; docs/market/payments.md describes
-/// them.
+/// them. From `refused` on they need data format 7, cost fees, and their money is pending at first.
 BOOST_DEFINE_ENUM_CLASS(behaviour, success, declined, second_step, capture_declined, timeout,
                         delayed, lost_webhook, answers_twice, webhook_first, webhooks_reversed,
                         webhooks_thrice, failure_after_success, late_success, refund_fails,
-                        refund_reversed)
+                        refund_reversed, refused, fees, bank, bank_late, debit, debit_fails)
 
 // -- state ----------------------------------------------------------------------------------------
 
@@ -48,8 +55,13 @@ struct state {
   std::vector<psp::refund_report> refunds;
   std::optional<psp::chargeback_report> chargeback;
   std::uint64_t version = 0;
+  bool are_funds_available = false;
+  bool has_fraud_warning = false;
+  static constexpr std::string_view packed_only_if_set[] = {"are_funds_available",
+                                                            "has_fraud_warning"};
 };
-RESALEHUB_DESCRIBE(state, id, phase, charge, waiting, refunds, chargeback, version)
+RESALEHUB_DESCRIBE(state, id, phase, charge, waiting, refunds, chargeback, version,
+                   are_funds_available, has_fraud_warning)
 
 // -- commands: the reply to a request of the port is a packed psp::report -------------------------
 
@@ -63,6 +75,7 @@ struct set_chargeback {
   psp::chargeback_status status;
   std::optional<bounded_integer<1, money_amount_max>> amount = {};
 };
+struct warn_of_fraud {};  ///< Sent by an operator.
 struct end_delay {};
 RESALEHUB_DESCRIBE(start_refund, amount)
 RESALEHUB_DESCRIBE(set_chargeback, status, amount)
@@ -87,8 +100,11 @@ struct refund_changed {
 struct chargeback_changed {
   psp::chargeback_report chargeback;
 };
-using event = std::variant<requested, waiting_changed, action_required, authorized, captured,
-                           declined, cancelled, refund_changed, chargeback_changed>;
+struct funds_released {};
+struct fraud_suspected {};
+using event =
+    std::variant<requested, waiting_changed, action_required, authorized, captured, declined,
+                 cancelled, refund_changed, chargeback_changed, funds_released, fraud_suspected>;
 RESALEHUB_DESCRIBE(requested, id, charge)
 RESALEHUB_DESCRIBE(waiting_changed, request)
 RESALEHUB_DESCRIBE(refund_changed, refund)
@@ -102,7 +118,7 @@ RESALEHUB_PROTOCOL(
     charge_id, psp::report,
     command_list<internal_reply<psp::report, psp::authorize, psp::confirm, psp::capture,
                                 psp::cancel, psp::look_up, psp::refund, end_delay>,
-                 client_reply<psp::report, start_refund, set_chargeback>>,
+                 client_reply<psp::report, start_refund, set_chargeback, warn_of_fraud>>,
     query_list<client_reply<psp::report, read>>)
 
 }  // namespace resalehub::sandbox_charge

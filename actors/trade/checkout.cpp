@@ -8,6 +8,7 @@
 #include "actors/entity/typed_entity.hpp"
 #include "actors/market/active_settings.hpp"
 #include "actors/trade/checkout_saga.hpp"
+#include "actors/trade/coupon_uses.hpp"
 #include "actors/trade/sale_terms.hpp"
 
 namespace resalehub::checkout {
@@ -43,10 +44,13 @@ std::map<std::uint32_t, coupon_limit> coupon_limits_of(const purchase& contents)
     limits[++line] = {.code = name,
                       .is_per_person = false,
                       .uses_max = rules.uses_max.value_or(coupon::uses_limit_max).value};
-    if (rules.uses_per_person_max)
-      limits[++line] = {.code = name,
-                        .is_per_person = true,
-                        .uses_max = rules.uses_per_person_max->value};
+    if (!rules.uses_per_person_max) continue;
+    coupon_limit personal_limit{.code = name,
+                                .is_per_person = true,
+                                .uses_max = rules.uses_per_person_max->value};
+    limits[++line] = personal_limit;
+    personal_limit.is_per_email = true;
+    if (contents.email_key) limits[++line] = personal_limit;
   }
   return limits;
 }
@@ -171,7 +175,8 @@ decision_result handle(const state& s, const start& c, const context& ctx) {
                               .total = *total,
                               .started_at = ctx.now,
                               .offer = c.offer,
-                              .terms = c.terms};
+                              .terms = c.terms,
+                              .email_key = c.email_key};
   TRY_VOID(add_coupons(contents, c.coupons));
   add_shipments(contents, c.lines);
   contents.total = price_of(contents).totals.total;
@@ -199,10 +204,11 @@ bool is_request_in_progress(const state& s, const request_id& request) {
                      [&](const deferred_request& one) { return one.request == request; });
 }
 
-/// Returns a problem if the checkout is completed or expired, so that the buyer cannot change it. A
+/// Returns a problem if the checkout is paid or expired, so that the buyer cannot change it. A
 /// reservation has expired even if its timer is late.
 std::optional<problem> check_not_ended(const state& s, const context& ctx) {
   if (s.phase == phase::completed) return checkout_completed_problem();
+  if (s.is_payment_clearing) return payment_pending_problem();
   const bool is_due = s.phase == phase::reserved && ctx.now >= *s.expires_at;
   const bool is_expiring = (s.phase == phase::voiding || s.phase == phase::releasing) &&
                            s.release_target == release_target::expired;
@@ -271,6 +277,15 @@ decision_result handle(const state& s, const reserve& c, const context& ctx) {
   return std::move(d).take_decision();
 }
 
+std::optional<problem> check_charge_minimum(const money& total, const context& ctx) {
+  if (!ctx.settings || total.amount == 0) return std::nullopt;
+  for (const auto& least : ctx.settings->limits().minimums)
+    if (least.currency == total.currency && total.amount < least.amount)
+      return problem{code::amount_too_small, "the payment provider does not take so small a total"}
+          .with("min", least);
+  return std::nullopt;
+}
+
 /// Keeps a checkout from being used to try out stolen cards.
 constexpr std::int64_t payment_attempts_max = 10;
 
@@ -291,6 +306,7 @@ decision_result handle(const state& s, const complete& c, const context& ctx) {
   if (lacks_address(s.purchase))
     return invalid_field("/address", code::validation_failed,
                          "set the address of the checkout first");
+  TRY_VOID(check_charge_minimum(s.purchase.total, ctx));
   saga d{s, ctx};
   const deferred_request asked{.request = ctx.request, .by = ctx.caller};
   if (s.phase == phase::reserved) d.pay(asked, method);
@@ -305,6 +321,7 @@ decision_result handle(const state& s, const cancel& c, const context& ctx) {
   if (s.phase == phase::completing || s.phase == phase::completed)
     return checkout_completed_problem();
   if (s.phase == phase::expired) return reservation_expired_problem();
+  if (s.is_payment_clearing) return payment_pending_problem();
   TRY_VOID(table.next(s.phase, c, role::buyer));
   if (s.phase == phase::open) return decision<event>{.events = {cancelled{}}};
   if (s.cancelling.size() >= cancelling_max)
@@ -325,6 +342,15 @@ decision_result handle(const state& s, const give_way& c, const context& ctx) {
   if (s.phase == phase::open || s.phase == phase::cancelled || s.phase == phase::expired)
     return decision<event>{};
   return handle(s, cancel{}, ctx);
+}
+
+decision_result handle(const state& s, const report_cancelled&, const context& ctx) {
+  const order_id ended{ctx.caller};
+  decision<event> d{.reply = empty_reply()};
+  if (s.cancelled_orders.contains(ended)) return d;
+  d.events.emplace_back(order_cancelled{ended});
+  d.effects = give_back_coupons(s, ended, ctx.parts);
+  return d;
 }
 
 // -- decide: the checkout's own commands ----------------------------------------------------------
@@ -348,6 +374,7 @@ bool may_send_checkout_command(const state& s, const Command& c, const entity_id
 
 RESALEHUB_SENDERS(sent<start, update, reserve, extend, complete, cancel>{sent_by::person},
                   sent<give_way>{sent_by::entity<checkout_id>},
+                  sent<report_cancelled>{sent_by::entity<order_id>},
                   sent<report_payment>{sent_by::entity<payment_id>},
                   sent<expire_reservation, retry_step, receive_answer>{sent_by::self})
 
@@ -383,6 +410,7 @@ void apply_event(state& s, const started& e) {
   s.purchase = e.purchase;
   s.phase = phase::open;
 }
+void apply_event(state& s, const order_cancelled& e) { s.cancelled_orders.insert(e.order); }
 void apply_event(state& s, const updated& e) {
   s.purchase.address = e.address;
   s.purchase.shipments = e.shipments;
@@ -439,6 +467,7 @@ void enter_awaiting_payment(state& s) {
 void apply_event(state& s, const payment_started& e) {
   s.waiting = e.waiting;
   s.payment_method = e.payment_method;
+  s.decline_code.reset();
   enter_awaiting_payment(s);
 }
 void apply_event(state& s, const charge_started& e) { s.charge = active_payment{.id = e.id}; }
@@ -446,7 +475,17 @@ void apply_event(state& s, const payment_resumed&) {
   s.charge->is_resumed = true;
   if (s.phase == phase::reserved) enter_awaiting_payment(s);
 }
-void apply_event(state& s, const payment_dropped&) { s.charge.reset(); }
+void apply_event(state& s, const payment_dropped&) {
+  if (s.charge) s.dropped_payment = s.charge->id;
+  s.charge.reset();
+  s.is_payment_clearing = false;
+}
+void apply_event(state& s, const clearing_started&) {
+  s.is_payment_clearing = true;
+  s.waiting.reset();
+  s.cancelling.clear();
+}
+void apply_event(state& s, const decline_noted& e) { s.decline_code = e.decline_code; }
 void apply_event(state& s, const cart_claimed&) {
   s.pending_steps = {{.kind = step_kind::charge, .attempt = s.attempt}};
 }
@@ -462,6 +501,7 @@ void apply_event(state& s, const voiding_started& e) {
 }
 void apply_event(state& s, const payment_captured& e) {
   s.phase = phase::completing;
+  s.is_payment_clearing = false;
   s.group = e.group;
   s.orders = e.orders;
   s.captured_at = e.at;
@@ -532,7 +572,14 @@ view view_of(const state& s, const entity_id&) {
          .payment_id = s.charge ? std::optional{s.charge->id} : std::nullopt,
          .created_at = s.purchase.started_at,
          .version = s.version,
-         .allowed_actions = table.allowed_actions(s.phase, role::buyer)};
+         .allowed_actions = table.allowed_actions(s.phase, role::buyer),
+         .is_payment_clearing = s.is_payment_clearing,
+         .decline_code = s.decline_code,
+         .dropped_payment_id = s.dropped_payment};
+  if (s.is_payment_clearing) {
+    v.reservation_expires_at.reset();
+    v.allowed_actions.clear();
+  }
   for (const auto& one : s.orders) v.order_ids.push_back(one.order_id);
   if (lacks_address(s.purchase)) v.requirements.emplace_back("address");
   return v;

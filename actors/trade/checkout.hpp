@@ -139,9 +139,10 @@ struct purchase {
   std::vector<pricing::shipment> shipments = {};  ///< one for each seller of these lines
   std::optional<user::address> address = {};
   order::terms terms = {};
+  std::optional<std::string> email_key = {};  ///< see `start::email_key`
 };
 RESALEHUB_DESCRIBE_GROUP(purchase, buyer, creation_request, cart, lines, total, started_at, offer,
-                         coupons, line_shipping, shipments, address, terms)
+                         coupons, line_shipping, shipments, address, terms, email_key)
 
 pricing::purchase_price price_of(const purchase& contents);
 
@@ -151,6 +152,7 @@ struct coupon_limit {
   std::string code;
   bool is_per_person;  ///< the buyer's coupon_counter counts the uses, instead of the coupon
   std::int64_t uses_max;
+  bool is_per_email = false;  ///< the counter belongs to `purchase::email_key`, not to the account
 };
 std::map<std::uint32_t, coupon_limit> coupon_limits_of(const purchase& contents);
 
@@ -189,6 +191,13 @@ struct state {
   std::vector<seller_order> orders;
   instant captured_at;
   std::uint64_t version = 0;
+  std::set<order_id> cancelled_orders;      ///< only those with a discount
+  bool is_payment_clearing = false;         ///< the capture takes days and cannot be stopped
+  std::optional<std::string> decline_code;  ///< of the latest payment, if no request has got it
+  /// The latest payment that will not pay for this checkout. Its money may still arrive.
+  std::optional<payment_id> dropped_payment;
+  static constexpr std::string_view packed_only_if_set[] = {
+      "email_key", "cancelled_orders", "is_payment_clearing", "decline_code", "dropped_payment"};
 
   /// Returns the step that concerns the latest `hold` of this line.
   step make_step_for_line(step_kind kind, std::uint32_t line) const {
@@ -198,7 +207,7 @@ struct state {
 RESALEHUB_DESCRIBE(state, id, purchase, phase, release_target, held_lines, pending_steps, round,
                    last_hold, holds, attempt, reserving_since, expires_at, taken_over,
                    payment_method, waiting, cancelling, refusal, charge, group, orders, captured_at,
-                   version)
+                   version, cancelled_orders, is_payment_clearing, decline_code, dropped_payment)
 
 // -- commands of the buyer: the reply is the view -------------------------------------------------
 
@@ -218,6 +227,8 @@ struct start {
   order::terms terms = {};
   /// With `offer`: the rules that it has kept, which take the place of those in force.
   std::optional<market::listing_fees> offer_fees = {};
+  /// A keyed hash of the buyer's e-mail address, if a coupon has a limit for each person.
+  std::optional<std::string> email_key = {};
 };
 struct update {
   update_body body;
@@ -248,6 +259,9 @@ struct give_way {
   instant reserving_since;
 };
 
+/// Sent by an order with a discount that has ended before its items were sent.
+struct report_cancelled {};
+
 // -- commands of the checkout itself --------------------------------------------------------------
 
 struct expire_reservation {
@@ -257,7 +271,7 @@ struct retry_step {
   checkout::step step;
 };
 RESALEHUB_DESCRIBE(wanted_line, listing, quantity, buyer_price)
-RESALEHUB_DESCRIBE(start, cart, lines, offer, coupons, terms, offer_fees)
+RESALEHUB_DESCRIBE(start, cart, lines, offer, coupons, terms, offer_fees, email_key)
 RESALEHUB_DESCRIBE(update, body)
 RESALEHUB_DESCRIBE(extend, reservation_ms)
 RESALEHUB_DESCRIBE(reserve, reservation_ms)
@@ -319,6 +333,10 @@ struct charge_started {
 struct payment_resumed {};
 struct payment_dropped {};  ///< The payment will never pay for this checkout.
 struct payment_refused {};
+struct clearing_started {};
+struct decline_noted {
+  std::string decline_code;
+};
 struct voiding_started {
   checkout::release_target release_target;
 };
@@ -358,16 +376,20 @@ struct orphan_reservation_released {
 };
 struct cart_emptied {};  ///< everything in the cart was bought; the next step is `close_cart`
 struct completed {};
-using event = std::variant<started, updated, extended, reserving_started, line_held, line_refused,
-                           take_over_started, take_over_finished, reserved, payment_started,
-                           cart_claimed, buyer_check_started, buyer_checked, payment_refused,
-                           voiding_started, payment_captured, cancel_requested, releasing_started,
-                           line_released, reopened, expired, cancelled, step_finished, step_refused,
-                           step_retried, orphan_reservation_released, cart_emptied, completed,
-                           charge_started, payment_resumed, payment_dropped>;
+struct order_cancelled {
+  order_id order;
+};
+using event = std::variant<
+    started, updated, extended, reserving_started, line_held, line_refused, take_over_started,
+    take_over_finished, reserved, payment_started, cart_claimed, buyer_check_started, buyer_checked,
+    payment_refused, voiding_started, payment_captured, cancel_requested, releasing_started,
+    line_released, reopened, expired, cancelled, step_finished, step_refused, step_retried,
+    orphan_reservation_released, cart_emptied, completed, charge_started, payment_resumed,
+    payment_dropped, order_cancelled, clearing_started, decline_noted>;
 RESALEHUB_DESCRIBE(started, id, purchase)
 RESALEHUB_DESCRIBE(updated, address, shipments, total)
 RESALEHUB_DESCRIBE(extended, expires_at)
+RESALEHUB_DESCRIBE(order_cancelled, order)
 RESALEHUB_DESCRIBE(reserving_started, waiting, at, expires_at, payment_method)
 RESALEHUB_DESCRIBE(line_held, line)
 RESALEHUB_DESCRIBE(line_refused, line, why)
@@ -375,6 +397,7 @@ RESALEHUB_DESCRIBE(take_over_started, line, other)
 RESALEHUB_DESCRIBE(take_over_finished, line)
 RESALEHUB_DESCRIBE(payment_started, waiting, payment_method)
 RESALEHUB_DESCRIBE(charge_started, id)
+RESALEHUB_DESCRIBE(decline_noted, decline_code)
 RESALEHUB_DESCRIBE(voiding_started, release_target)
 RESALEHUB_DESCRIBE(payment_captured, group, orders, at)
 RESALEHUB_DESCRIBE(cancel_requested, waiting)
@@ -418,18 +441,24 @@ struct view {
   instant created_at;
   std::uint64_t version;
   std::vector<std::string> allowed_actions;
+  bool is_payment_clearing = false;
+  std::optional<std::string> decline_code = {};
+  std::optional<resalehub::payment_id> dropped_payment_id = {};
+  static constexpr std::string_view packed_only_if_set[] = {"is_payment_clearing", "decline_code",
+                                                            "dropped_payment_id"};
 };
 RESALEHUB_DESCRIBE(event_data, buyer_id, amount)
 RESALEHUB_DESCRIBE(order_group_data, order_group_id, buyer_id, title, amount)
 RESALEHUB_DESCRIBE(view, id, status, lines, offer_id, coupons, shipments, address, requirements,
                    totals, reservation_expires_at, order_group_id, order_ids, payment_id,
-                   created_at, version, allowed_actions)
+                   created_at, version, allowed_actions, is_payment_clearing, decline_code,
+                   dropped_payment_id)
 
 RESALEHUB_PROTOCOL(
     checkout_id, view,
-    command_list<
-        client_reply<view, start, update, reserve, extend, complete, cancel>,
-        no_reply<give_way, expire_reservation, report_payment, retry_step, receive_answer>>,
+    command_list<client_reply<view, start, update, reserve, extend, complete, cancel>,
+                 no_reply<give_way, report_cancelled, expire_reservation, report_payment,
+                          retry_step, receive_answer>>,
     query_list<client_reply<view, read>>)
 
 }  // namespace resalehub::checkout

@@ -5,6 +5,7 @@
 #include "actors/accounts/user.hpp"
 #include "actors/money/payment.hpp"
 #include "actors/trade/cart.hpp"
+#include "actors/trade/coupon_uses.hpp"
 #include "actors/trade/order.hpp"
 #include "base/check.hpp"
 
@@ -16,6 +17,10 @@ problem reservation_expired_problem() {
 
 problem checkout_completed_problem() {
   return {code::checkout_completed, "this checkout is completed"};
+}
+
+problem payment_pending_problem() {
+  return {code::payment_pending, "the bank is completing the payment of this checkout"};
 }
 
 // -- steps: what is sent --------------------------------------------------------------------------
@@ -35,9 +40,7 @@ const line_item* item_of_line(const state& s, std::uint32_t line) {
 }
 
 entity_id counter_of_line(const state& s, const context& ctx, std::uint32_t line) {
-  const auto limit = coupon_limits_of(s.purchase).at(line);
-  if (limit.is_per_person) return coupon_counter::derive_id(limit.code, s.purchase.buyer);
-  return coupon::derive_id(limit.code, ctx.parts);
+  return counter_of(coupon_limits_of(s.purchase).at(line), s.purchase, ctx.parts);
 }
 
 /// Sends a command to the entity at which a line is reserved: a listing, an offer or the counter of
@@ -363,6 +366,8 @@ void saga::on_claim_cart_answer(const receive_answer& c) {
 namespace {
 
 problem payment_declined_problem(std::string decline_code) {
+  if (decline_code == psp::provider_refused)
+    return {code::payment_refused, "the payment provider has refused the request"};
   return problem{code::payment_declined, "the payment was declined; try another method"}
       .with("decline_code", std::move(decline_code))
       .with("next_step", "try_another_method");
@@ -388,11 +393,26 @@ void saga::handle(const report_payment& c) {
       return;
     case payment_outcome::authorized: return resume_payment();
     case payment_outcome::captured: return on_payment_captured();
-    case payment_outcome::failed:
-      add_event(payment_dropped{});
-      if (is_awaited) refuse_payment(payment_declined_problem(c.decline_code));
-      else if (current_.phase == phase::voiding) finish_voiding();
+    case payment_outcome::failed: return on_payment_failed(c.decline_code);
+    case payment_outcome::clearing:
+      if (current_.is_payment_clearing) return;
+      reply_to_deferred_requests(payment_pending_problem(), payment_pending_problem());
+      add_event(clearing_started{});
   }
+}
+
+void saga::on_payment_failed(const std::string& decline_code) {
+  const bool was_clearing = current_.is_payment_clearing;
+  add_event(payment_dropped{});
+  if (!current_.waiting && decline_code != "cancelled" && has_provider_books(ctx_.format))
+    add_event(decline_noted{decline_code});
+  if (current_.phase == phase::voiding) return finish_voiding();
+  if (current_.phase != phase::awaiting_payment) return;
+  refuse_payment(payment_declined_problem(decline_code));
+  // The timer may have been ignored meanwhile.
+  if (was_clearing)
+    add_effect(set_timer_at<command>(hold_timer, std::max(*current_.expires_at, ctx_.now),
+                                     expire_reservation{current_.round}));
 }
 
 /// Claims the cart again and has the payment captured.
@@ -512,6 +532,7 @@ void saga::unclaim_cart(std::uint32_t attempt) {
 
 void saga::handle(const expire_reservation& c) {
   if (c.round != current_.round) return;  // this timer belongs to an earlier reservation
+  if (current_.is_payment_clearing) return;
   const bool is_cancelled = current_.release_target == release_target::cancelled;
   if (current_.phase == phase::reserving)  // a listing has not answered in time
     release_reserved_stock(is_cancelled ? release_target::cancelled : release_target::expired);

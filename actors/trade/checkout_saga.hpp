@@ -9,7 +9,9 @@
 /// and no payment stays captured without orders.
 ///
 /// A payment that needs a second step returns the checkout to `reserved`, so that the buyer can
-/// also choose another method. That payment is captured only if the checkout resumes it.
+/// also choose another method. That payment is captured only if the checkout resumes it;
+/// money that the bank has sent at once is refunded otherwise. While a debit is clearing, the
+/// reservation does not expire and the checkout cannot be cancelled.
 ///
 /// If the buyer has reserved a wanted item in another checkout, that one is cancelled first and the
 /// item reserved again (`take_over`): a buyer who starts again is not blocked by the first
@@ -64,6 +66,7 @@ inline constexpr auto table = make_state_machine<phase>({
 
 problem reservation_expired_problem();
 problem checkout_completed_problem();
+problem payment_pending_problem();
 
 /// Builds one decision of a checkout. Each event is applied to `current_state()` as soon as it is
 /// added, so the following functions work with the new state.
@@ -123,6 +126,7 @@ class saga {
   void resume_payment();
   void finish_voiding();
   void on_payment_captured();
+  void on_payment_failed(const std::string& decline_code);
   void refuse_payment(problem why);
   void cancel_payment(release_target next);
   void release_reserved_stock(release_target next);

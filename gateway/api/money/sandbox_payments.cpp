@@ -60,6 +60,10 @@ api_resource sandbox_payment_routes() {
                .description =
                    "`amount` is in minor units. Without it, all that is left is disputed.",
                .problems = {code::refund_exceeds_captured, code::invalid_transition}})),
+          api::command<sandbox_charge::warn_of_fraud>(
+              admin_route({.at = {http_method::post, "/sandbox/payments/{id}/fraud-warning"},
+                           .summary = "Lets the buyer's bank warn that the card may be stolen.",
+                           .problems = {code::invalid_transition}})),
       }};
 }
 

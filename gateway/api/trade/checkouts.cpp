@@ -2,6 +2,8 @@
 #include "actors/trade/checkout.hpp"
 #include "actors/trade/offer.hpp"
 #include "gateway/api/catalog/listing_quotes.hpp"
+#include "gateway/api/money/declines.hpp"
+#include "gateway/api/trade/coupons.hpp"
 #include "gateway/routing/entity_lists.hpp"
 #include "gateway/routing/route_templates.hpp"
 
@@ -71,12 +73,19 @@ task<result<checkout::start>> make_start_command(const request_context& context,
 handler_result start_checkout(request_context& context, const checkout::start_body& body) {
   CO_TRY_VOID(checkout::check_field_combination(body));
   auto start = co_await make_start_command(context, body);
-  if (start) start->terms = context.services().options.order_terms;
+  if (start)
+    start->terms = context.services().options.order_terms.in_format(
+        context.services().ports.entities.cluster_format());
   const auto& codes = body.coupon_codes;
   for (std::size_t i = 0; start && codes && i < codes->size(); ++i) {
     const auto terms = co_await fetch_coupon(context, (*codes)[i].value);
     if (terms) start->coupons.push_back(*terms);
     else start = terms.problem();
+  }
+  if (start) {
+    const auto key = co_await fetch_email_key(context, start->coupons);
+    if (key) start->email_key = *key;
+    else start = key.problem();
   }
   const checkout_id id{context.user().slot, context.ulid_from_idempotency_key("checkout")};
   // Send the command even if the cart or listing could not be read: a retry still gets its first
@@ -97,8 +106,11 @@ handler_result reserve_or_extend(request_context& context) {
 
 handler_result complete_checkout(request_context& context, const checkout::complete_body& body) {
   checkout::complete command{.payment_method = {}, .reservation_ms = reservation_duration(context)};
-  if (body.payment_method) command.payment_method = body.payment_method->value;
-  return context.relay_to_path(command);
+  if (body.payment_method) {
+    CO_TRY_VOID(co_await check_recent_declines(context));
+    command.payment_method = body.payment_method->value;
+  }
+  co_return co_await context.relay_to_path(command);
 }
 
 handler_result list_checkouts(request_context& context) {
@@ -125,6 +137,7 @@ api_resource checkout_routes() {
         "id": "1",
         "title": "City bicycle, 28 inches",
         "display_name": "Mara",
+        "is_payment_clearing": false, "decline_code": null, "dropped_payment_id": null,
         "order_ids": [], "coupons": [], "requirements": [],
         "allowed_actions": ["reserve", "complete", "cancel", "update"],
         "cart_id": "crt_VF413HFM8DKN4HV8VW6KXXS31Z5N3",
@@ -157,7 +170,7 @@ api_resource checkout_routes() {
                .description = "The items of one seller are one shipment. While `requirements` has "
                               "`address`, the checkout cannot be paid.",
                .problems = {code::reservation_expired, code::checkout_completed,
-                            code::invalid_transition},
+                            code::invalid_transition, code::payment_pending},
                .example_values = R"({
                  "address": {"name": "Mara Example", "line1": "Harbour Street 5", "line2": null,
                    "postal_code": "20095", "city": "Hamburg", "country": "DE", "phone": null,
@@ -175,7 +188,7 @@ api_resource checkout_routes() {
            .responses = {json_response_spec<checkout::view>()},
            .problems = {code::insufficient_stock, code::price_changed, code::reservation_expired,
                         code::checkout_completed, code::invalid_transition, code::forbidden,
-                        code::coupon_unavailable},
+                        code::coupon_unavailable, code::payment_pending},
            .example_values = R"({
              "status": "reserved",
              "reservation_expires_at": "2027-03-01T12:15:00.000Z",
@@ -188,7 +201,7 @@ api_resource checkout_routes() {
            .handler = reserve_or_extend<checkout::extend>,
            .responses = {json_response_spec<checkout::view>()},
            .problems = {code::reservation_expired, code::checkout_completed,
-                        code::invalid_transition},
+                        code::invalid_transition, code::payment_pending},
            .example_values = R"({
              "status": "reserved",
              "reservation_expires_at": "2027-03-01T12:25:00.000Z",
@@ -201,14 +214,16 @@ api_resource checkout_routes() {
                "each seller. If the payment is declined, the reservation stays until it "
                "expires, so you can send another payment method with a new key. A checkout with "
                "a total of 0 needs no `payment_method`. After `payment_action_required`, confirm "
-               "the payment that `meta.payment_id` names.",
+               "the payment that `meta.payment_id` names. After `payment_pending`, the checkout "
+               "has `is_payment_clearing` until the money arrives or the debit fails.",
            .key = idempotency_key_rule::required,
            .handler = with_body<complete_checkout>,
            .responses = {json_response_spec<checkout::view>()},
            .problems = {code::payment_declined, code::limit_exceeded, code::payment_action_required,
                         code::provider_error, code::insufficient_stock, code::price_changed,
                         code::reservation_expired, code::checkout_completed,
-                        code::invalid_transition, code::forbidden, code::coupon_unavailable},
+                        code::invalid_transition, code::forbidden, code::coupon_unavailable,
+                        code::payment_refused, code::payment_pending, code::amount_too_small},
            .example_values = R"({
              "status": "completed",
              "order_group_id": "grp_VF413HFM8DKN4HV8VW6KXXS31Z5N3",
@@ -222,7 +237,7 @@ api_resource checkout_routes() {
                    "Its reserved items are available to others again. A completed checkout "
                    "cannot be cancelled.",
                .problems = {code::checkout_completed, code::reservation_expired,
-                            code::invalid_transition},
+                            code::invalid_transition, code::payment_pending},
                .example_values = R"({"status": "cancelled", "allowed_actions": []})"}),
       }};
 }

@@ -35,6 +35,7 @@ TEST_CASE("a malformed token is refused as payment method") {
     CHECK(refusal->errors.at(0).pointer == "/payment_method");
   }
   CHECK(!psp::check_payment_method("pm_card_visa"));
+  CHECK(!psp::check_payment_method("ctoken_1Nx9Yz"));
 }
 
 TEST_CASE("the payment method chooses the sandbox's answer") {
@@ -76,6 +77,35 @@ TEST_CASE("cancelling a silent charge answers its authorisation") {
   g.when(runtime_caller, psp::cancel{}).completes_deferred(nth_request(1));
 }
 
+TEST_CASE("the sandbox keeps a fee, delays the funds, and withholds a disputed amount") {
+  auto g = taken("pm_sandbox_fees");
+  const auto row = [&] { return unpack_trusted<capture_row>(g.rows().at(0).value); };
+  CHECK((row().fee == 55 && row().is_pending));
+  g.after(self, end_delay{});
+  CHECK(!row().is_pending);
+  g.after(operator_caller, set_chargeback{psp::chargeback_status::needs_response, 400});
+  CHECK(line_of(self, row()).amount.amount == 600);
+  g.after(operator_caller, set_chargeback{psp::chargeback_status::won});
+  CHECK((line_of(self, row()).amount == ten && row().fee == 1555));
+}
+
+TEST_CASE("the row of a capture without fees has the bytes of the previous version") {
+  const auto members = [](const std::string& row) { return row.at(0) & 0x0f; };  // a fixmap
+  CHECK(members(taken().rows().at(0).value) == 3);
+}
+
+TEST_CASE("a bank's payment is captured without a capture, and a debit cannot be cancelled") {
+  const auto after = [](const char* method, const command& c) {
+    return came(absent().after(runtime_caller, by(method)).when(runtime_caller, c));
+  };
+  CHECK(after("pm_sandbox_bank", psp::confirm{}).captured == 1000);
+  CHECK(after("pm_sandbox_bank", psp::cancel{}).status == status::cancelled);
+  CHECK(after("pm_sandbox_bank_late", psp::cancel{}).captured == 1000);
+  CHECK(after("pm_sandbox_debit", psp::cancel{}).is_clearing);
+  CHECK(came(taken("pm_sandbox_debit").when(self, end_delay{})).captured == 1000);
+  CHECK(came(taken("pm_sandbox_debit_fails").when(self, end_delay{})).status == status::failed);
+}
+
 TEST_CASE("a sandbox charge takes every transition of its table") {
   std::vector<given_charge> starts{absent()};
   starts.push_back(absent()
@@ -98,7 +128,8 @@ TEST_CASE("golden bytes of sandbox_charge events decode") {
                       {requested{self, by("pm_card_visa")}, waiting_changed{nth_request(1)},
                        action_required{}, authorized{}, captured{}, declined{}, cancelled{},
                        refund_changed{{"refund_1", "a", 1, psp::refund_status::pending}},
-                       chargeback_changed{{"chargeback_1", 1, psp::chargeback_status::won}}});
+                       chargeback_changed{{"chargeback_1", 1, psp::chargeback_status::won}},
+                       funds_released{}, fraud_suspected{}});
 }
 
 }  // namespace resalehub::sandbox_charge

@@ -251,6 +251,34 @@ TEST_CASE("a payment is captured after its second step only if the checkout stil
   }
 }
 
+TEST_CASE("a refusal by the provider is no decline, and a failed second step is kept") {
+  paying()
+      .when(charge, report_payment{payment_outcome::failed, std::string{psp::provider_refused}})
+      .completes_deferred(nth_request(1), code::payment_refused);
+  auto g = paying().after(charge, needs_action).after(charge, has_failed);
+  CHECK(view_of(g.state(), bob).decline_code == "generic_decline");
+  CHECK(view_of(g.state(), bob).dropped_payment_id == charge);
+  g.with_request_id(nth_request(2)).after(bob, complete{"pm_card_visa", reservation_ms});
+  CHECK(!view_of(g.state(), bob).decline_code);
+}
+
+TEST_CASE("the items stay reserved while a debit is clearing") {
+  const report_payment is_clearing{payment_outcome::clearing};
+  paying().when(charge, is_clearing).completes_deferred(nth_request(1), code::payment_pending);
+  const instant days_later = noon + std::chrono::days{5};
+  auto g = paying().after(charge, is_clearing).at(days_later).with_request_id(nth_request(2));
+  g.when(charge, is_clearing).then();
+  g.when(self, expire_reservation{1}).then();
+  g.when(bob, cancel{}).refused(code::payment_pending);
+  g.when(bob, complete{"pm_card_visa", reservation_ms}).refused(code::payment_pending);
+  g.when(charge, was_captured).then_a<payment_captured>();
+  CHECK(g.when(charge, has_failed).effects<set_timer>().at(0).at == days_later);
+  CHECK(g.after(charge, has_failed).when(self, expire_reservation{1}).state().phase ==
+        phase::releasing);
+  CHECK(voiding_one().after(charge, is_clearing).when(charge, has_failed).state().phase ==
+        phase::releasing);
+}
+
 TEST_CASE("a captured payment creates one order per seller and closes the cart") {
   const auto d = paying().when(charge, was_captured);
   d.then_a<payment_captured>();

@@ -167,7 +167,9 @@ TEST_CASE("only the buyer can see a checkout") {
                      R"("order_group_id":null,"order_ids":[],"payment_id":null,)"
                      R"("created_at":"2026-01-01T12:00:00.000Z",)"
                      R"("version":1,)"
-                     R"("allowed_actions":["reserve","complete","cancel","update"]})"));
+                     R"("allowed_actions":["reserve","complete","cancel","update"],)"
+                     R"("is_payment_clearing":false,"decline_code":null,)"
+                     R"("dropped_payment_id":null})"));
   CHECK(reserved_one().view_for(bob).find(
             R"("reservation_expires_at":"2026-01-01T12:15:00.000Z")") != std::string::npos);
   CHECK(completed_one().view_for(bob).find(R"("order_ids":[")" + to_text(nth<order_id>(1))) !=
@@ -401,7 +403,10 @@ TEST_CASE("golden bytes of checkout events decode") {
        cart_emptied{},
        cart_claimed{},
        buyer_check_started{},
-       buyer_checked{}});
+       buyer_checked{},
+       order_cancelled{nth<order_id>(1)},
+       clearing_started{},
+       decline_noted{"generic_decline"}});
 }
 
 }  // namespace resalehub::checkout
