@@ -18,6 +18,8 @@ interface CapturePage {
 
 const faults = [
   { name: 'Refund at the provider', route: 'refunds', body: {} },
+  { name: 'Warn of fraud', route: 'fraud-warning', body: {} },
+  { name: 'Open an inquiry', route: 'chargeback', body: { status: 'warning_needs_response' } },
   { name: 'Open a chargeback', route: 'chargeback', body: { status: 'needs_response' } },
   { name: 'Win it', route: 'chargeback', body: { status: 'won' } },
   { name: 'Lose it', route: 'chargeback', body: { status: 'lost' } },

@@ -12,15 +12,16 @@ import { Link, useNavigate, useParams, useSearchParams } from 'react-router-dom'
 
 import { api, bodyOf, keyed, Problem, serverNow } from '../api/client';
 import type { Checkout } from '../api/types';
-import { formatCountdown, formatMoney } from '../texts/format';
-import { useTexts } from '../texts/language';
+import { formatCountdown, formatMoney, type Money } from '../texts/format';
+import { type Texts, useTexts } from '../texts/language';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
+import { EmailPrompt } from '../ui/email_prompt';
 import { Icon } from '../ui/icons';
 import { LinePicture } from '../ui/line_picture';
 import { Load, Loading, Message, Page } from '../ui/page';
 import { ProblemNote, problemText } from '../ui/problem';
-import { type Card, CardForm, stripeKey } from './checkout_card';
+import { type PaymentEntry, PaymentForm, stripeKey } from './checkout_card';
 import { SecondStep } from './checkout_second_step';
 import { Totals } from './totals';
 import { Shipping, shippingMutation } from './checkout_shipping';
@@ -52,11 +53,12 @@ export default function CheckoutPage() {
   const query = useQuery({
     queryKey: checkoutKey(id),
     queryFn: () => bodyOf(api.GET('/v1/checkouts/{id}', { params: { path: { id } } })),
-    refetchInterval: ({ state }) => (state.data && isPassing(state.data) ? 1000 : false),
+    refetchInterval: ({ state: { data } }) => !!data && isPassing(data) && (data.is_payment_clearing ? 5000 : 1000),
   });
   const status = query.data?.status ?? '';
+  const hasOwnHeading = final.includes(status) || query.data?.is_payment_clearing;
   return (
-    <Page title={status === 'completed' ? t.checkout.bought : t.checkout.title} ownHeading={final.includes(status)}>
+    <Page title={status === 'completed' ? t.checkout.bought : t.checkout.title} ownHeading={hasOwnHeading}>
       <Load query={query} ghost={<Loading shape="block" count={2} />}>
         {(checkout) => (
           <div className="two-columns">
@@ -117,6 +119,7 @@ function Steps({ checkout }: { checkout: Checkout }) {
     show(await bodyOf(api.DELETE('/v1/checkouts/{id}', { params: { path: params.path } })));
   });
 
+  if (checkout.is_payment_clearing) return <Clearing />;
   switch (checkout.status) {
     case 'completed':
     case 'completing':
@@ -206,6 +209,17 @@ function Countdown({ until, onEnd, onExtend }: { until: string; onEnd: () => voi
   );
 }
 
+function refusalText(t: Texts, error: Error): string {
+  const meta = error instanceof Problem ? error.meta : {};
+  if (meta.reason === 'too_many_declines') return t.checkout.tooManyDeclines;
+  if (meta.min) return t.checkout.belowMinimum({ price: formatMoney(meta.min as Money) });
+  return problemText(t, error);
+}
+
+/** Explains a payment that has failed while no request of this page waited for it. */
+const declineText = (t: Texts, code: string) =>
+  code === 'authentication_failed' ? t.problems.payment_action_required : t.problems.payment_declined;
+
 interface PaymentProps {
   checkout: Checkout;
   isPending: boolean;
@@ -218,18 +232,20 @@ function Payment({ checkout, isPending: isPaying, error, onPay }: PaymentProps) 
   const [method, setMethod] = useState<string>(methods[0]);
   const isReady = useIsMutating(shippingMutation) === 0 && checkout.requirements.length === 0;
   const isFree = checkout.totals.total.amount === 0;
-  const needsCard = !isFree && !!stripeKey;
-  const [card, setCard] = useState<Card>();
-  const readCard = useAction((entered: Card) => entered.createMethod());
-  const isPending = isPaying || readCard.isPending;
+  const needsForm = !isFree && !!stripeKey;
+  const [entry, setEntry] = useState<PaymentEntry>();
+  const readForm = useAction((entered: PaymentEntry) => entered.createToken(checkout.address));
+  const isPending = isPaying || readForm.isPending;
+  const declined = checkout.decline_code;
+  const refusal = declined ? declineText(t, declined) : error && refusalText(t, error);
   function pay() {
-    if (card) readCard.run(card, { onSuccess: (id) => onPay(id) });
+    if (entry) readForm.run(entry, { onSuccess: (id) => onPay(id) });
     else onPay(isFree ? noPayment : method);
   }
   return (
     <>
-      {needsCard && <CardForm onChange={setCard} />}
-      {!isFree && !needsCard && (
+      {needsForm && <PaymentForm total={checkout.totals.total} onChange={setEntry} />}
+      {!isFree && !needsForm && (
         <RadioGroup className="methods" value={method} onChange={setMethod} isDisabled={isPending}>
           <Label>{t.checkout.payWith}</Label>
           {methods.map((one) => (
@@ -240,14 +256,14 @@ function Payment({ checkout, isPending: isPaying, error, onPay }: PaymentProps) 
           ))}
         </RadioGroup>
       )}
-      {readCard.error && <ProblemNote>{readCard.error.message || t.problems.internal}</ProblemNote>}
-      {error && !readCard.error && !isPending && (
+      {readForm.error && <ProblemNote>{readForm.error.message || t.problems.internal}</ProblemNote>}
+      {refusal && !readForm.error && !isPending && (
         <ProblemNote>
-          <p>{problemText(t, error)}</p>
-          {error instanceof Problem && error.status === 402 && <p>{t.checkout.stillReserved}</p>}
+          <p>{refusal}</p>
+          {(declined || (error instanceof Problem && error.status === 402)) && <p>{t.checkout.stillReserved}</p>}
         </ProblemNote>
       )}
-      <Button kind="primary" isDisabled={!isReady || (needsCard && !card)} isPending={isPending} onPress={pay}>
+      <Button kind="primary" isDisabled={!isReady || (needsForm && !entry)} isPending={isPending} onPress={pay}>
         {isPending
           ? t.checkout.paying
           : isFree
@@ -255,6 +271,19 @@ function Payment({ checkout, isPending: isPaying, error, onPay }: PaymentProps) 
             : t.checkout.pay({ price: formatMoney(checkout.totals.total) })}
       </Button>
     </>
+  );
+}
+
+function Clearing() {
+  const t = useTexts();
+  return (
+    <div role="status">
+      <Message icon="clock" title={t.checkout.clearing} text={t.checkout.clearingText} isHeading>
+        <Link className="button secondary" to="/">
+          {t.actions.browse}
+        </Link>
+      </Message>
+    </div>
   );
 }
 
@@ -278,6 +307,7 @@ function Bought({ checkout }: { checkout: Checkout }) {
           {t.actions.browse}
         </Link>
       </Message>
+      <EmailPrompt />
       <PushSwitch offer={t.notifications.push.afterPurchase} />
     </div>
   );
@@ -315,11 +345,24 @@ function WayOn({ checkout, quantity, text }: { checkout: Checkout; quantity?: nu
   );
 }
 
+/** The bank's money may arrive a moment after the buyer, so the page looks for it this often. */
+const lateMoneyReadsMax = 15;
+
 function Ended({ checkout, title, text }: { checkout: Checkout; title: string; text: string }) {
   const t = useTexts();
+  const id = checkout.dropped_payment_id;
+  const { data: payment } = useQuery({
+    queryKey: ['dropped payment', id],
+    queryFn: () => bodyOf(api.GET('/v1/payments/{id}', { params: { path: { id: id! } } })),
+    enabled: !!id,
+    refetchInterval: ({ state }) =>
+      state.data?.status === 'voided' && state.dataUpdateCount < lateMoneyReadsMax && 2000,
+  });
+  let explanation = checkout.decline_code ? declineText(t, checkout.decline_code) : text;
+  if (payment?.captured.amount) explanation = t.checkout.paidTooLate({ price: formatMoney(payment.captured) });
   return (
     <div role="status">
-      <Message icon="clock" title={title} text={text} isHeading>
+      <Message icon="clock" title={title} text={explanation} isHeading>
         <WayOn checkout={checkout} text={t.checkout.again} />
       </Message>
     </div>

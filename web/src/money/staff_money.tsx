@@ -1,0 +1,135 @@
+/** The payments that need attention and, for the owner, the latest comparison with the payment provider. */
+import './staff_money.css';
+
+import { useQuery } from '@tanstack/react-query';
+
+import { api, bodyOf } from '../api/client';
+import type { components } from '../api/schema';
+import { formatMoney } from '../texts/format';
+import { useToolTexts } from '../texts/tool_texts';
+import { formatMoment } from '../ui/access';
+import { ActionButton } from '../ui/action_button';
+import { Load } from '../ui/page';
+import { ProblemNote } from '../ui/problem';
+import { Rows, usePages } from '../ui/rows';
+import { StaffPage, useHasRole } from '../ui/staff';
+
+type Schemas = components['schemas'];
+
+export default function StaffMoney() {
+  const { books: t, staff } = useToolTexts();
+  const isOwner = useHasRole()('administrator');
+  const payments = usePages(['payments needing attention'], (cursor) =>
+    bodyOf(api.GET('/v1/admin/payments', { params: { query: { cursor } } })),
+  );
+  return (
+    <StaffPage title={staff.money}>
+      <section className="books">
+        <h2>{t.attention}</h2>
+        <Rows query={payments} none={t.noAttention}>
+          {(one) => <Payment key={one.id} payment={one} mayDismiss={isOwner} onChange={payments.refetch} />}
+        </Rows>
+      </section>
+      {isOwner && <Books />}
+    </StaffPage>
+  );
+}
+
+interface PaymentProps {
+  payment: Schemas['payment_view'];
+  mayDismiss: boolean;
+  onChange: () => Promise<unknown>;
+}
+
+function Payment({ payment, mayDismiss, onChange }: PaymentProps) {
+  const t = useToolTexts().books;
+  const { id, amount, attention, chargebacks } = payment;
+  const [deadline] = chargebacks
+    .flatMap(({ status, respond_by }) => (respond_by && status.endsWith('needs_response') ? [respond_by] : []))
+    .sort();
+  async function dismiss() {
+    await bodyOf(api.POST('/v1/admin/payments/{id}/dismiss-warning', { params: { path: { id } }, body: {} }));
+    await onChange();
+  }
+  return (
+    <li className="row">
+      <span className="row-text">
+        <strong>{formatMoney(amount)}</strong>
+        {attention.map((reason) => (
+          <span key={reason}>{t.reasons[reason]}</span>
+        ))}
+        {deadline && <strong className="deadline">{t.respondBy({ time: formatMoment(deadline) })}</strong>}
+        <span className="quiet">{payment.provider_ref ?? id}</span>
+      </span>
+      {mayDismiss && attention.includes('fraud_warning') && <ActionButton action={dismiss}>{t.dismiss}</ActionButton>}
+    </li>
+  );
+}
+
+function Books() {
+  const t = useToolTexts().books;
+  const query = useQuery({ queryKey: ['books'], queryFn: () => bodyOf(api.GET('/v1/admin/books')), staleTime: 0 });
+  return (
+    <section className="books">
+      <h2>{t.title}</h2>
+      <Load query={query}>
+        {({ compared_at, failure, difference_count, currencies, differences }) => (
+          <>
+            {failure && <ProblemNote>{t.failure({ reason: failure })}</ProblemNote>}
+            {difference_count > 0 && <ProblemNote>{t.differences({ count: difference_count })}</ProblemNote>}
+            <p className="quiet">{compared_at ? t.comparedAt({ time: formatMoment(compared_at) }) : t.notCompared}</p>
+            {currencies.map((one) => (
+              <Sums key={one.currency} sums={one} />
+            ))}
+            {differences.map((one) => (
+              <Difference key={`${one.source_id} ${one.currency}`} {...one} />
+            ))}
+          </>
+        )}
+      </Load>
+    </section>
+  );
+}
+
+const sumNames = ['balance', 'pending', 'owed', 'income', 'provider_fees', 'withdrawn', 'seller_debts'] as const;
+
+function Sums({ sums }: { sums: Schemas['books_currency_view'] }) {
+  const t = useToolTexts().books.sums;
+  const names = [...sumNames, ...(sums.unlisted ? (['unlisted'] as const) : []), 'withdrawable' as const];
+  return (
+    <dl className="summary totals">
+      {names.map((name) => (
+        <div key={name} className={name === 'withdrawable' ? 'total' : undefined}>
+          <dt>{t[name]}</dt>
+          <dd>{formatMoney({ amount: sums[name], currency: sums.currency })}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+function Difference({ source_id, currency, statement, ledger, transactions }: Schemas['books_difference']) {
+  const t = useToolTexts().books;
+  const inCurrency = (amount: number) => formatMoney({ amount, currency });
+  return (
+    <details>
+      <summary>
+        {t.difference({ statement: inCurrency(statement), ledger: inCurrency(ledger) })}{' '}
+        <span className="quiet">{source_id ?? t.foreign}</span>
+      </summary>
+      <ul className="rows">
+        {transactions.map(({ side, name, amount, at }, index) => (
+          <li key={index} className="row">
+            <span className="row-text">
+              <span>
+                {t.sides[side]}: {name}
+              </span>
+              <span className="quiet">{formatMoment(at)}</span>
+            </span>
+            <strong>{inCurrency(amount)}</strong>
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}
