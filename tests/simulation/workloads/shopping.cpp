@@ -4,6 +4,7 @@
 #include <array>
 
 #include "actors/accounts/user.hpp"
+#include "actors/money/payment.hpp"
 #include "actors/trade/cart.hpp"
 #include "base/json.hpp"
 
@@ -27,6 +28,7 @@ struct shopping::purchase_attempt {
   std::size_t number = 0;  ///< index in `purchases_`
   milliseconds hold{0};
   std::uint32_t tries = 0;
+  bool pays_by_bank = false;
 };
 
 shopping::shopping(simulated_cluster& cluster, shop_plan plan)
@@ -51,6 +53,11 @@ shopping::item* shopping::item_of(const listing_id& id) {
   for (auto& one : items_)
     if (one.id == id) return &one;
   return nullptr;
+}
+
+bool shopping::is_payment_of_buyer(const entity_id& id) const {
+  return payment_id::has_same_kind(id) &&
+         std::ranges::any_of(buyers_, [&](const user_id& who) { return who.slot == id.slot; });
 }
 
 milliseconds shopping::draw_hold_time() {
@@ -268,6 +275,15 @@ void shopping::pay(const shopper& who) {
     method =
         random_.chance(500'000) ? "pm_card_visa_chargeDeclined" : "pm_card_authenticationRequired";
   else if (dice < (limit += plan_.unanswered_percent)) method = "pm_sandbox_timeout";
+  who->pays_by_bank = plan_.bank_percent > 0 && random_.below(100) < plan_.bank_percent;
+  if (who->pays_by_bank) {
+    static constexpr std::array with_fees{"pm_sandbox_fees", "pm_sandbox_bank",
+                                          "pm_sandbox_bank_late", "pm_sandbox_debit",
+                                          "pm_sandbox_debit_fails"};
+    // A debit cannot be cancelled, and one that began while a clock was far ahead would not end.
+    const bool clocks_fail = cluster_.options().has(fault_class::clocks);
+    method = with_fees[random_.below(with_fees.size() - (clocks_fail ? 2 : 0))];
+  }
   send(
       command_of<checkout::command>(purchases_[who->number].id, who->buyer,
                                     checkout::complete{method, who->hold}, fresh_key()),
@@ -283,11 +299,26 @@ void shopping::paid(const shopper& who, const client_response& response) {
   if (!response) return schedule_next(who->client);
   if (*response) return schedule_next(who->client);
   const auto why = response->problem().code;
+  if (why == code::payment_pending) return schedule_next(who->client);
+  if (why == code::payment_action_required && who->pays_by_bank && random_.chance(600'000))
+    return return_from_bank(who, response->problem());
   if (why != code::payment_declined && why != code::payment_action_required) return clear_cart(who);
   const auto dice = random_.below(100);
   if (dice < 60 && ++who->tries < 3 && !stopped()) return pay(who);
   if (dice < 80) return cancel(who, [this, who] { clear_cart(who); });
   schedule_next(who->client);
+}
+
+/// The reservation may have ended by then, and another buyer may have the items.
+void shopping::return_from_bank(const shopper& who, const problem& second_step) {
+  const auto named = std::ranges::find(second_step.meta, "payment_id", &meta_entry::name);
+  const auto id = *id_from_text<payment_id>(std::get<std::string>(named->value));
+  cluster_.time().after(random_.between(0, who->hold.count()) * millisecond_ns, [this, who, id] {
+    if (stopped()) return;
+    send(
+        command_of<payment::command>(id, who->buyer, payment::confirm{}, fresh_key()),
+        [this, who](const client_response&) { schedule_next(who->client); }, checkout_retries);
+  });
 }
 
 void shopping::cancel(const shopper& who, std::function<void()> then) {
@@ -317,7 +348,7 @@ namespace {
 constexpr std::array purchase_refusals{code::payment_declined,    code::payment_action_required,
                                        code::insufficient_stock,  code::price_changed,
                                        code::reservation_expired, code::invalid_transition,
-                                       code::checkout_completed};
+                                       code::checkout_completed,  code::payment_pending};
 
 bool is_expected_refusal(code why) {
   return std::find(purchase_refusals.begin(), purchase_refusals.end(), why) !=

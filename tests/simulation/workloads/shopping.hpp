@@ -32,6 +32,7 @@ struct shop_plan {
   std::uint32_t cancelled_percent = 10;    ///< cancelled by another device during the payment
   std::uint32_t abandoned_percent = 10;    ///< reserved, but never paid
   std::uint32_t price_change_percent = 0;  ///< of all actions: a seller changes a price instead
+  std::uint32_t bank_percent = 0;          ///< with fees, delayed funds and captures at once
 };
 
 class shopping : public client_workload {
@@ -39,6 +40,10 @@ class shopping : public client_workload {
   shopping(simulated_cluster& cluster, shop_plan plan);
   void start() override;
   void check() override;
+
+ protected:
+  bool is_payment_of_buyer(const entity_id& id) const;
+  machine_number any_machine();
 
  private:
   struct item {
@@ -77,6 +82,7 @@ class shopping : public client_workload {
   void reserve(const shopper& who);
   void pay(const shopper& who);
   void paid(const shopper& who, const client_response& response);
+  void return_from_bank(const shopper& who, const problem& second_step);
   void cancel(const shopper& who, std::function<void()> then);
   void clear_cart(const shopper& who);
   void record_response(std::size_t number, const client_response& response);
@@ -93,7 +99,7 @@ class shopping : public client_workload {
   void check_stock(const item& one);
   std::string describe_missing_sales();
   void read_captures();
-  machine_number any_machine();
+  std::string describe_kept_money();
 
   const shop_plan plan_;
   std::vector<item> items_;
@@ -102,6 +108,7 @@ class shopping : public client_workload {
   std::vector<user_id> buyers_;    ///< by client
   std::uint32_t setups_left_ = 0;  ///< sellers and buyers that are not ready yet
   std::map<checkout_id, std::vector<money>> captures_;
+  std::uint64_t refunded_captures_ = 0;
   std::map<listing_id, std::int64_t> sold_;
   std::map<user_id, std::set<order_id>> sales_;
 };

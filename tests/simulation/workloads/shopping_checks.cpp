@@ -16,6 +16,8 @@ namespace {
 constexpr virtual_ns list_lag_ns = 30 * second_ns;
 /// For purchases that the check itself cancels.
 constexpr virtual_ns cancel_limit_ns = 20 * second_ns;
+/// A cancellation and a refund, each of which may wait behind calls that are never answered.
+constexpr virtual_ns late_refund_limit_ns = 180 * second_ns;
 
 bool has_ended(checkout::phase now) {
   switch (now) {
@@ -70,7 +72,8 @@ void shopping::check() {
   check_eventually("L4", left, [this] { return describe_unfinished(); });
   if (cluster_.first_violation()) return;
   cluster_.run_for(2 * second_ns);  // until lists show the last changes
-  read_captures();
+  if (plan_.bank_percent == 0) read_captures();
+  else check_eventually("P4", late_refund_limit_ns, [this] { return describe_kept_money(); });
   for (const auto& one : purchases_) {
     if (cluster_.first_violation()) return;
     check_phases(one);
@@ -138,14 +141,28 @@ void shopping::check_phases(const purchase& one) {
 // -- money and orders -----------------------------------------------------------------------------
 
 void shopping::read_captures() {
+  captures_.clear();
   scan request;
   request.index = sandbox_charge::captures_index;
   request.limit = all_rows;
   for (const auto& row : rows_of(any_machine(), request)) {
     sandbox_charge::capture_row capture;
     if (!unpack(row.value, capture)) return report_violation("P4", "a capture cannot be read");
-    captures_[capture.checkout_id].push_back(capture.amount);
+    // Only a method that captures at once may take money that has to be refunded.
+    const bool is_refunded = capture.fee > 0 && capture.returned == capture.amount.amount;
+    if (!is_refunded) captures_[capture.checkout_id].push_back(capture.amount);
+    else if (plan_.bank_percent > 0) ++refunded_captures_;
   }
+}
+
+std::string shopping::describe_kept_money() {
+  refunded_captures_ = 0;
+  read_captures();
+  for (const auto& one : purchases_)
+    if (captures_[one.id].size() > (one.last->status == checkout::phase::completed ? 1U : 0U))
+      return "money for " + to_text(one.id) + " has neither paid for orders nor been refunded";
+  cluster_.counts()["captures at once refunded"] += refunded_captures_;
+  return {};
 }
 
 void shopping::check_complete(const purchase& one) {
