@@ -46,6 +46,7 @@ add_library(resalehub_runtime STATIC
   runtime/partition_map.cpp
   runtime/ports/index_rows_port.cpp
   runtime/ports/sandbox_ports.cpp
+  runtime/ports/sandbox_statement_port.cpp
   runtime/privacy/erasure_step.cpp
   runtime/privacy/holder_reader.cpp
   runtime/privacy/personal_export.cpp
@@ -139,6 +140,8 @@ add_library(resalehub_actors STATIC
   market/moderation.cpp
   money/balance.cpp
   money/bank_account.cpp
+  money/books.cpp
+  money/books_comparison.cpp
   money/earning.cpp
   money/ledger.cpp
   money/payment.cpp
@@ -157,11 +160,14 @@ add_library(resalehub_actors STATIC
   trade/checkout_saga.cpp
   trade/coupon.cpp
   trade/coupon_counter.cpp
+  trade/coupon_uses.cpp
+  trade/departure.cpp
   trade/dispute.cpp
   trade/fee_preview.cpp
   trade/offer.cpp
   trade/order.cpp
   trade/order_amounts.cpp
+  trade/order_shares.cpp
   trade/pricing.cpp
   trade/sale_line.cpp
   trade/sale_terms.cpp

@@ -13,8 +13,10 @@ struct index_rows_request {
   slot_number slot;
   std::string after;  ///< the last key of the previous page; empty: the first page
   std::uint32_t limit;
+  /// Ignores `slot`, and merges the rows of all partitions. These may lag by a second.
+  bool reads_all_slots = false;
 };
-RESALEHUB_DESCRIBE(index_rows_request, index, slot, after, limit)
+RESALEHUB_DESCRIBE(index_rows_request, index, slot, after, limit, reads_all_slots)
 
 /// The answer: keys and values, in the order of the keys.
 using index_rows_page = std::vector<std::pair<std::string, std::string>>;

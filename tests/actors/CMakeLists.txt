@@ -32,6 +32,7 @@ resalehub_test(actors
   market/presets_test.cpp
   market/settings_test.cpp
   money/balance_test.cpp
+  money/books_test.cpp
   money/earning_test.cpp
   money/ledger_test.cpp
   money/payment_test.cpp
@@ -52,6 +53,7 @@ resalehub_test(actors
   trade/checkout_simulation_test.cpp
   trade/checkout_test.cpp
   trade/coupon_test.cpp
+  trade/departure_test.cpp
   trade/dispute_test.cpp
   trade/offer_test.cpp
   trade/order_test.cpp

@@ -1,5 +1,6 @@
 #include "tests/support/simulated_node.hpp"
 
+#include <algorithm>
 #include <caf/send.hpp>
 #include <cstring>
 #include <utility>
@@ -25,6 +26,30 @@ class collecting_sink final : public response_sink, public scan_sink {
   void deliver_scan(scan_response response) override { scans.push_back(std::move(response)); }
   std::vector<response_envelope> responses;
   std::vector<scan_response> scans;
+};
+
+/// Answers an ascending scan with the merged rows of all partitions.
+class merging_sink final : public scan_sink {
+ public:
+  merging_sink(scan whole, std::uint32_t partitions)
+      : whole_(std::move(whole)), missing_(partitions) {}
+  void deliver_scan(scan_response response) override {
+    if (missing_ == 0) return;
+    missing_ = response.outcome ? missing_ - 1 : 0;
+    if (response.outcome) {
+      for (auto& row : *response.outcome) rows_.push_back(std::move(row));
+      if (missing_ > 0) return;
+      std::ranges::sort(rows_, {}, &listed_row::key);
+      rows_.resize(std::min<std::size_t>(rows_.size(), whole_.limit));
+      response.outcome = std::move(rows_);
+    }
+    whole_.sink->deliver_scan(std::move(response));
+  }
+
+ private:
+  scan whole_;
+  std::uint32_t missing_;
+  std::vector<listed_row> rows_;
 };
 
 problem no_leader() { return {code::shard_unavailable, "this node does not lead the partition"}; }
@@ -221,8 +246,13 @@ void simulated_node::send(request_envelope request) {
 }
 
 void simulated_node::list(scan request) {
-  check(request.slot || request.partition, "a simulated node has no scans over all partitions");
-  node_->context->send_to_partition(std::move(request));
+  if (request.reads_one_partition()) return node_->context->send_to_partition(std::move(request));
+  check(!request.descending, "a simulated node merges only ascending scans");
+  request.sink = std::make_shared<merging_sink>(request, partitions());
+  for (std::uint32_t n = 0; n < partitions(); ++n) {
+    request.partition = static_cast<keys::partition_number>(n);
+    node_->context->send_to_partition(request);
+  }
 }
 
 std::optional<result<answer>> simulated_node::response_to(request_envelope request) {

@@ -37,7 +37,7 @@ void scan_index_rows(entity_router& entities, const std::string& request, steady
   rows.index = wanted.index;
   if (!wanted.after.empty()) rows.from = wanted.after + '\0';
   rows.limit = wanted.limit;
-  rows.slot = wanted.slot;
+  if (!wanted.reads_all_slots) rows.slot = wanted.slot;
   rows.deadline = deadline;
   rows.sink = make_port_scan_sink(pack_index_rows_page, std::move(done));
   entities.list(std::move(rows));

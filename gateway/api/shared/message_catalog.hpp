@@ -14,8 +14,8 @@ namespace resalehub {
 
 /// The parts of a template's text, in their order. Each but the first is a sentence about a value
 /// that a notice may lack.
-inline constexpr std::string_view template_text_parts[] = {"text", "seller_gets", "tracking",
-                                                           "deadline"};
+inline constexpr std::string_view template_text_parts[] = {"text",        "pieces",   "cause",
+                                                           "seller_gets", "tracking", "deadline"};
 std::string template_key(std::string_view name, std::string_view part);
 
 using messages_by_key = std::map<std::string, std::string>;

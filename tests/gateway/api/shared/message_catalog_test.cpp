@@ -70,6 +70,7 @@ TEST_CASE("each notification has texts that its event fills", "[notifications]")
       CHECK((name == "id" || data.contains(name)));
     const user_id recipient{1, ulid{1}};
     data["by"] = "system";
+    if (type.starts_with("offer.")) data["quantity"] = 2;
     data["seller_id"] = rule.to == audience::seller ? to_text(recipient) : "";
     const auto notice = notice_of({.type = type, .data = data.dump()}, recipient).value();
     auto used = placeholders_of_key(template_key(type, "subject"));
@@ -77,7 +78,7 @@ TEST_CASE("each notification has texts that its event fills", "[notifications]")
       used.merge(placeholders_of_key(template_key(type, part)));
     used.erase("market");
     for (const auto& name : used) {
-      CHECK(data.contains(name));
+      CHECK(data.contains(name == "pieces" || name == "piece_price" ? "quantity" : name));
       CHECK_THAT(notice.values, Catch::Contains('"' + name + "\":"));
     }
   }
