@@ -9,7 +9,7 @@
 ///
 /// `verify` compares index rows by their bytes, so a new member must not change the rows that an
 /// earlier version has written. A struct lists such members in `packed_only_if_set`: they are left
-/// out while they are empty or false. This has no effect on a group or an alternative of a variant.
+/// out while they are empty, 0 or false. This has no effect on a group or a variant's alternative.
 
 #include <string>
 #include <string_view>

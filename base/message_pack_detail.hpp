@@ -90,9 +90,13 @@ std::uint64_t members_to_pack(const T& value) {
   members_of<T>.for_each([&](auto member) {
     using type = typename decltype(member)::type;
     bool is_packed = true;
-    if constexpr (is_optional<type> || std::is_same_v<type, bool>)
-      for (const auto name : T::packed_only_if_set)
-        if (name == member.name) is_packed = static_cast<bool>(member.of(&value));
+    for (const auto name : T::packed_only_if_set) {
+      if (name != member.name) continue;
+      if constexpr (is_optional<type> || std::is_integral_v<type>)
+        is_packed = static_cast<bool>(member.of(&value));
+      else if constexpr (is_sequence<type> || is_map<type> || std::is_same_v<type, std::string>)
+        is_packed = !member.of(&value).empty();
+    }
     present |= std::uint64_t{is_packed} << n++;
   });
   return present;

@@ -40,6 +40,8 @@ RESALEHUB_CODE(invalid_otp, 401, false, "The one-time code is wrong or no longer
     "Enter the code again, or request a new one.")
 RESALEHUB_CODE(payment_declined, 402, false, "The payment was declined",
     "Choose another payment method. You were not charged.")
+RESALEHUB_CODE(payment_refused, 402, false, "The payment provider refused the request before any bank saw it",
+    "Enter the payment method again, or tell the operator, whose log has the reason. You were not charged.")
 RESALEHUB_CODE(payment_action_required, 402, false, "The payment has to be confirmed by its owner",
     "Confirm the payment with your bank, or choose another payment method.")
 RESALEHUB_CODE(forbidden, 403, false, "You are not allowed to do this",
@@ -82,6 +84,8 @@ RESALEHUB_CODE(money_open, 409, false, "The account still has open orders or mon
                "Wait until the orders are closed and the balance is paid out, then try again.")
 RESALEHUB_CODE(price_changed, 409, false, "The price has changed",
     "Show the new price, which is in the member meta, and ask the buyer to confirm it.")
+RESALEHUB_CODE(payment_pending, 409, false, "The bank takes days to complete this payment",
+    "Wait. The items stay reserved, and the checkout completes by itself when the money arrives.")
 RESALEHUB_CODE(checkout_completed, 409, false, "The purchase is already complete",
     "Nothing is left to do: the orders exist. Start a new cart to buy more.")
 RESALEHUB_CODE(currency_mismatch, 409, false, "The prices are in different currencies",
@@ -134,6 +138,8 @@ RESALEHUB_CODE(limit_exceeded, 422, false, "A limit is reached",
     "The detail names the limit. Remove something first, or use less.")
 RESALEHUB_CODE(idempotency_key_reused, 422, false, "The Idempotency-Key was already used for another request",
     "Use a new key for each new request.")
+RESALEHUB_CODE(amount_too_small, 422, false, "The total is below the smallest amount that the payment provider takes",
+    "Buy more at once. The member meta has the smallest amount.")
 RESALEHUB_CODE(refund_exceeds_captured, 422, false, "The refund is larger than what is left of the payment",
     "Refund less. The member meta says how much can still be refunded.")
 RESALEHUB_CODE(content_blocked, 422, false, "The text is against the rules of the marketplace",

@@ -12,6 +12,7 @@
 #include "gateway/api/catalog/picture_decoder.hpp"
 #include "gateway/api/live/live_messages.hpp"
 #include "gateway/api/live/live_session.hpp"
+#include "gateway/api/money/books_watch.hpp"
 #include "gateway/api/search_aids/missed_search_counter.hpp"
 #include "gateway/api/shared/routes.hpp"
 #include "gateway/auth/worker_pool.hpp"
@@ -103,6 +104,7 @@ struct gateway::parts {
         admin(shared, listener::admin, api_resources(), nullptr),
         pushes(shared) {
     shared.missed_searches = std::make_shared<missed_search_counter>(ports.clock, ports.entropy);
+    shared.books = std::make_shared<books_metrics>();
     if (ports.broadcast == nullptr) shared.ports.broadcast = &pushes;
   }
 
@@ -126,6 +128,7 @@ gateway::~gateway() = default;
 
 http_application& gateway::public_application() { return parts_->public_api; }
 http_application& gateway::admin_application() { return parts_->admin; }
+const metric_list& gateway::metrics() const { return parts_->shared.books->all; }
 push_sink& gateway::pushes() { return parts_->pushes; }
 
 std::unique_ptr<external_port> gateway::make_picture_download_port(
@@ -143,6 +146,9 @@ void gateway::start() {
   for (const auto& loop : shared.loops)
     repeat(*loop, milliseconds{shared.options.session_recheck_ms}, recheck_all_live_sessions);
   repeat(shared.first_loop(), missed_searches_store_interval, store_missed_searches);
+  repeat(shared.first_loop(),
+         std::min(books_watch_interval, *shared.options.set->payments_comparison_interval_ms),
+         watch_books);
 }
 
 void gateway::stop() {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "actors/runtime/request.hpp"
+#include "config/metric.hpp"
 #include "gateway/auth/secrets.hpp"
 #include "gateway/routing/gateway_options.hpp"
 #include "gateway/routing/loop_state.hpp"
@@ -33,10 +34,12 @@ class gateway {
   std::unique_ptr<external_port> make_picture_download_port(decltype(gateway_ports::fetch) fetch);
 
   /// Starts the work at intervals: it checks whether the sessions of live connections still exist,
-  /// and stores the searches that found nothing.
+  /// stores the searches that found nothing, and compares the books with the payment provider.
   void start();
   /// Ends the work that `start` has begun. Call it while the event loops are running.
   void stop();
+
+  const metric_list& metrics() const;
 
   /// Number of open live connections. Any thread.
   std::size_t count_live_connections() const;

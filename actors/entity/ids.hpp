@@ -34,6 +34,7 @@ using message_id = id<kind_prefix{"msg"}.packed>;
 using payment_id = id<kind_prefix{"pay"}.packed>;
 using refund_id = id<kind_prefix{"rfd"}.packed>;
 using provider_event_id = id<kind_prefix{"pev"}.packed>;
+using books_id = id<kind_prefix{"bks"}.packed>;
 using charge_id = id<kind_prefix{"sch"}.packed>;  ///< a payment inside the sandbox
 
 /// The text of an id in a request body. It accepts any text, so that a malformed id is refused by

@@ -13,10 +13,11 @@ const category_field* resolved_category::find_field(std::string_view id) const {
 }
 
 active_settings::active_settings(market_settings document, std::uint64_t revision,
-                                 bool has_payments)
+                                 bool has_payments, charge_limits limits)
     : document_(std::move(document)),
       revision_(revision),
       has_payments_(has_payments),
+      limits_(std::move(limits)),
       palette_(derive_palette(document_.colour.value)) {
   add_categories(document_.categories, {});
 }
@@ -63,7 +64,19 @@ bool active_settings::allows_country(std::string_view code) const {
 }
 
 bool active_settings::allows_currency(const currency& unit) const {
-  return document_.currencies.empty() || std::ranges::count(document_.currencies, unit) > 0;
+  const auto is_in = [&](const std::vector<currency>& allowed) {
+    return allowed.empty() || std::ranges::count(allowed, unit) > 0;
+  };
+  return is_in(document_.currencies) && is_in(limits_.currencies) &&
+         (!limits_.is_main_currency_only || unit == document_.currency);
+}
+
+std::vector<currency> active_settings::currencies() const {
+  if (limits_.is_main_currency_only) return {document_.currency};
+  if (limits_.currencies.empty()) return document_.currencies;
+  auto allowed = limits_.currencies;
+  std::erase_if(allowed, [&](const currency& unit) { return !allows_currency(unit); });
+  return allowed;
 }
 
 const market_language* active_settings::find_language(std::string_view tag) const {

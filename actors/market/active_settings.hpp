@@ -28,18 +28,27 @@ struct resolved_category {
   const category_field* find_field(std::string_view id) const;
 };
 
+/// What the payment provider can charge. It follows from the options, not from the document.
+struct charge_limits {
+  std::vector<currency> currencies = {};  ///< empty: all, unless `is_main_currency_only`
+  bool is_main_currency_only = false;
+  std::vector<money> minimums = {};
+};
+
 class active_settings {
  public:
   /// The document must have passed `check_settings`. Revision 0 stands for the defaults from the
   /// options, in a market that has never saved its settings. Without a payment provider, all
   /// categories have the way `contact`, whatever the document says.
-  active_settings(market_settings document, std::uint64_t revision, bool has_payments = true);
+  active_settings(market_settings document, std::uint64_t revision, bool has_payments = true,
+                  charge_limits limits = {});
   active_settings(const active_settings&) = delete;
   active_settings& operator=(const active_settings&) = delete;
 
   const market_settings& document() const { return document_; }
   std::uint64_t revision() const { return revision_; }
   bool has_payments() const { return has_payments_; }
+  const charge_limits& limits() const { return limits_; }
   const market::palette& palette() const { return palette_; }
 
   /// Returns null for an unknown id. A listing may name a category that was deleted.
@@ -54,6 +63,8 @@ class active_settings {
 
   bool allows_country(std::string_view code) const;
   bool allows_currency(const currency& unit) const;
+  /// Returns the currencies that both the document and the provider allow. Empty: all.
+  std::vector<currency> currencies() const;
 
   /// Returns the language for a tag such as "de-AT", or null if the market does not have it.
   const market_language* find_language(std::string_view tag) const;
@@ -67,6 +78,7 @@ class active_settings {
   market_settings document_;
   std::uint64_t revision_;
   bool has_payments_;
+  charge_limits limits_;
   market::palette palette_;
   std::map<std::string, resolved_category, std::less<>> categories_;
 };

@@ -25,15 +25,28 @@ class settings_copy final : public settings_source {
   void set_loaded(bool is_loaded) { is_loaded_ = is_loaded; }
 
   /// Does nothing unless the revision is newer than the current one.
-  void install(market_settings document, std::uint64_t revision) {
-    const auto next = std::make_shared<const active_settings>(std::move(document), revision,
-                                                              defaults_->has_payments());
+  void install(const market_settings& document, std::uint64_t revision) {
     auto seen = current();
     while (revision > seen->revision())
-      if (std::atomic_compare_exchange_strong(&latest_, &seen, next)) return;
+      if (replace(seen, document, revision, seen->limits())) return;
+  }
+
+  /// Call it before the node serves clients.
+  void set_charge_limits(const charge_limits& limits) {
+    auto seen = current();
+    while (!replace(seen, seen->document(), seen->revision(), limits)) {
+    }
   }
 
  private:
+  /// Returns false, and updates `seen`, if another thread has replaced the settings first.
+  bool replace(settings_pointer& seen, const market_settings& document, std::uint64_t revision,
+               const charge_limits& limits) {
+    const auto next = std::make_shared<const active_settings>(document, revision,
+                                                              defaults_->has_payments(), limits);
+    return std::atomic_compare_exchange_strong(&latest_, &seen, next);
+  }
+
   const settings_pointer defaults_;
   settings_pointer latest_;
   std::atomic<bool> is_loaded_{true};

@@ -18,10 +18,10 @@ entity_id entity_of_record(std::string_view key) {
 
 bool is_trade_kind(kind_prefix prefix) {
   static const std::set<std::string_view> names{
-      "approval",       "balance", "bank_account",   "campaign",      "cart",
-      "checkout",       "coupon",  "coupon_counter", "dispute",       "earning",
-      "offer",          "order",   "payment",        "payout",        "payout_account",
-      "provider_event", "review",  "sandbox_bank",   "sandbox_charge"};
+      "approval",       "balance", "bank_account",   "campaign",       "cart",
+      "checkout",       "coupon",  "coupon_counter", "dispute",        "earning",
+      "offer",          "order",   "payment",        "payout",         "payout_account",
+      "provider_event", "review",  "sandbox_bank",   "sandbox_charge", "books"};
   const auto* kind = find_entity_kind(prefix);
   return kind != nullptr && names.contains(kind->name);
 }
@@ -33,11 +33,31 @@ bool names_trade_entity(std::string_view text) {
 
 bool is_trade_index_row(std::string_view key) {
   // The names of the indexes, up to their first slash.
-  static const std::set<std::string_view> names{
-      "ad_bids",         "approvals", "campaigns", "captures",     "checkouts",
-      "coupons",         "days",      "disputes",  "ledger",       "offers",
-      "orders",          "payable",   "payments",  "payout_items", "payouts",
-      "provider_events", "refunds",   "reviews",   "sales",        "stuck_payouts"};
+  static const std::set<std::string_view> names{"ad_bids",
+                                                "approvals",
+                                                "campaigns",
+                                                "captures",
+                                                "checkouts",
+                                                "coupons",
+                                                "days",
+                                                "disputes",
+                                                "ledger",
+                                                "offers",
+                                                "orders",
+                                                "payable",
+                                                "payments",
+                                                "payout_items",
+                                                "payouts",
+                                                "provider_events",
+                                                "refunds",
+                                                "reviews",
+                                                "sales",
+                                                "stuck_payouts",
+                                                "debts",
+                                                "declines",
+                                                "provider_accounts",
+                                                "sandbox_statement",
+                                                "statement"};
   const auto rest = key.substr(sizeof(keys::partition_number));
   const auto index = rest.substr(0, rest.find('\0'));
   const auto name = index.substr(0, index.find('/'));

@@ -27,6 +27,7 @@ class missed_search_counter;
 class object_bucket;
 class picture_decoder;
 class worker_pool;
+struct books_metrics;
 struct loop_state;
 namespace market {
 class settings_copy;
@@ -78,6 +79,7 @@ struct gateway_services {
   std::shared_ptr<worker_pool> verify_thread;  ///< its queue has no limit
   std::shared_ptr<worker_pool> import_thread;  ///< reads files of listings
   std::shared_ptr<missed_search_counter> missed_searches = {};
+  std::shared_ptr<books_metrics> books = {};
   std::vector<std::unique_ptr<loop_state>> loops{};
 
   loop_state& first_loop() const { return *loops.front(); }

@@ -4,6 +4,7 @@
 #include "actors/ports/sandbox_payment.hpp"
 #include "actors/ports/sandbox_payout.hpp"
 #include "actors/runtime/ports/port_response_sink.hpp"
+#include "actors/runtime/ports/sandbox_statement_port.hpp"
 
 namespace resalehub {
 namespace {
@@ -24,7 +25,6 @@ class sandbox_port : public external_port {
     entities_.send(std::move(request));
   }
 
- private:
   entity_router& entities_;
 };
 
@@ -33,6 +33,7 @@ struct sandbox_payment_port final : sandbox_port {
 
   void perform(const std::string& key, const std::string& request, steady_instant deadline,
                callback done) override {
+    if (read_sandbox_statement(entities_, request, deadline, done)) return;
     // Only a deferred reply needs an idempotency record. Other calls must see the current state.
     std::variant<psp::authorize> may_be_deferred;
     forward(unpack(request, may_be_deferred)
@@ -42,6 +43,7 @@ struct sandbox_payment_port final : sandbox_port {
   }
   std::optional<request_envelope> as_entity_request(const std::string& key,
                                                     const std::string& request) override {
+    if (key.starts_with("bks_")) return std::nullopt;  // the books read the statement
     return make_request(sandbox_charge::derive_id(key), request,
                         derive_request_id("sandbox_payment", key, request));
   }

@@ -25,7 +25,7 @@ storefront storefront_of(const active_settings& settings) {
                  .time_zone = document.time_zone.value,
                  .countries = document.countries,
                  .currency = document.currency,
-                 .currencies = document.currencies,
+                 .currencies = settings.currencies(),
                  .categories = document.categories,
                  .classified_days = document.classified_days.value,
                  .fees = document.fees,
