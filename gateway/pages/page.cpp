@@ -13,18 +13,15 @@ namespace {
 constexpr milliseconds page_wait_max{2'000};
 
 /// No other site can show the pages in a frame, and they load nothing from other servers except the
-/// card form (https://docs.stripe.com/security/guide). All pages allow it, because the browser
-/// reaches the checkout without a new document. React sets styles through the DOM, which is
-/// allowed.
+/// payment form. All pages allow it, because the browser reaches the checkout without a new
+/// document. React sets styles through the DOM, which is allowed.
 std::string security_policy_of(const gateway_services& shared,
                                const market::active_settings& settings) {
   auto sources = "style-src 'self' " + palette_style_source(settings) + "; connect-src 'self'";
   if (shared.ports.bucket != nullptr) sources += ' ' + shared.ports.bucket->origin();  // uploads
-  if (!shared.options.set->stripe_publishable_key->empty())
-    sources +=
-        " https://api.stripe.com; "
-        "script-src 'self' https://js.stripe.com https://*.js.stripe.com; "
-        "frame-src https://js.stripe.com https://*.js.stripe.com https://hooks.stripe.com";
+  if (const auto& form = shared.options.payment_form; !form.script_hosts.empty())
+    sources += ' ' + form.connect_hosts + "; script-src 'self' " + form.script_hosts +
+               "; frame-src " + form.frame_hosts;
   return "default-src 'self'; img-src 'self' data: blob:; " + sources +
          "; object-src 'none'; base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
 }
@@ -51,8 +48,8 @@ market_edition::market_edition(const gateway_services& shared, settings_pointer 
       ending(make_html("{}{}", settings_elements(*settings, language),
                        shop_document_frame().after_root)
                  .release()) {
-  if (const auto& key = *shared.options.set->stripe_publishable_key; !key.empty())
-    head.add(R"(<meta name="stripe-key" content="{}">)", key);
+  for (const auto& [name, content] : shared.options.payment_form.meta_elements)
+    head.add(R"(<meta name="{}" content="{}">)", name, content);
 }
 
 page_visit::page_visit(loop_state& state, page_cache& kept, const http_request& sent)
