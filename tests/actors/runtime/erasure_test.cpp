@@ -191,14 +191,25 @@ TEST_CASE_METHOD(erasure_fixture, "an erasure waits for a sale and pays its earn
                  "[erasure]") {
   onboard(seller, std::chrono::days{365});
   const auto bought = buy(buyer, bicycle);
+  REQUIRE(send<order::command>(bought, seller, order::ship{{"DHL"}})->ok());
   erase(seller);
   skip({});
   CHECK(has_status(seller, "erasing"));
-  receive(buyer, seller, bought);
+  REQUIRE(send<order::command>(bought, buyer, order::confirm_receipt{})->ok());
   for (int hours = 0; hours < 6; ++hours) skip(std::chrono::hours{1});
   CHECK(has_status(seller, "erased"));
   const auto left = read<balance::query>(balance::derive_id(seller), seller, balance::read{});
   CHECK(decode_any_format<balance::view>((*left)->bytes)->balances.at(0).available.amount == 0);
+  CHECK(is_sound());
+}
+
+TEST_CASE_METHOD(erasure_fixture, "an erasure cancels a sale that is not sent yet", "[erasure]") {
+  const auto bought = buy(buyer, bicycle);
+  erase(seller);
+  for (int hours = 0; hours < 2; ++hours) skip(std::chrono::hours{1});
+  const auto shown = read<order::query>(bought, buyer, order::read{});
+  CHECK(decode_any_format<order::view>((*shown)->bytes)->status == order::phase::cancelled);
+  CHECK(has_status(seller, "erased"));
   CHECK(is_sound());
 }
 

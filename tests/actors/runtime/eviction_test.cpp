@@ -19,12 +19,14 @@
 #include "actors/market/market.hpp"
 #include "actors/market/missed_searches.hpp"
 #include "actors/market/presets.hpp"
+#include "actors/money/books.hpp"
 #include "actors/money/payout_account.hpp"
 #include "actors/promotion/campaign.hpp"
 #include "actors/staff/approval.hpp"
 #include "actors/staff/moderation_case.hpp"
 #include "actors/staff/rule_book.hpp"
 #include "actors/staff/support_ticket.hpp"
+#include "actors/trade/departure.hpp"
 #include "actors/trade/offer.hpp"
 #include "actors/trade/order.hpp"
 #include "tests/support/marketplace_fixture.hpp"
@@ -92,11 +94,15 @@ class reload_checking_entity final : public loaded_entity {
   std::vector<std::string> events_;
 };
 
-constexpr std::size_t kinds_max = 48;
+constexpr std::size_t kind_count = 0
+#define ENTITY_KIND(name, routes) +1
+#include "actors/entity_kinds.inc"
+#undef ENTITY_KIND
+    ;
 
 template <std::size_t... Numbers>
 const entity_kind* checked_kind(kind_prefix prefix, std::index_sequence<Numbers...>) {
-  static const std::array<std::unique_ptr<loaded_entity> (*)(), kinds_max> factories{
+  static const std::array<std::unique_ptr<loaded_entity> (*)(), kind_count> factories{
       []() -> std::unique_ptr<loaded_entity> {
         return std::make_unique<reload_checking_entity>(entity_kinds()[Numbers]);
       }...};
@@ -111,7 +117,7 @@ const entity_kind* checked_kind(kind_prefix prefix, std::index_sequence<Numbers.
 }
 
 const entity_kind* reload_checking_kind(kind_prefix prefix) {
-  return checked_kind(prefix, std::make_index_sequence<kinds_max>{});
+  return checked_kind(prefix, std::make_index_sequence<kind_count>{});
 }
 
 /// Three users who send random commands, valid or not.
@@ -143,6 +149,10 @@ class random_marketplace {
       send<deletion::command>(deletion::derive_id(who), who, deletion::cancel{});
       run_consumer(to_text(who));
     }
+    send<books::command>(books::derive_id({}), gateway_caller, books::start{});
+    const auto gone = market_.sign_up("gone");
+    send<departure::command>(departure::departure_id{gone.slot, gone.unique}, gone,
+                             departure::account_closed);
   }
 
   void send_random_command() {
