@@ -20,7 +20,8 @@ export function More({ query }: { query: Pages }) {
   const canLoad = hasNextPage && !isFetching && !isFetchNextPageError;
   useEffect(() => {
     if (!canLoad || !end.current) return;
-    const observer = new IntersectionObserver(([entry]) => entry?.isIntersecting && fetchNextPage(), {
+    // A busy browser reports several changes at once, the latest one last.
+    const observer = new IntersectionObserver((entries) => entries.at(-1)?.isIntersecting && fetchNextPage(), {
       rootMargin: '900px',
     });
     observer.observe(end.current);
