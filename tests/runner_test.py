@@ -89,7 +89,7 @@ def test_broken_variants_run_where_the_program_supports_them(tmp_path):
     program = tmp_path / "tests" / "simulation" / "simulation_breakable"
     program.parent.mkdir(parents=True)
     program.touch()
-    assert len(list(runner.broken_jobs(tmp_path, "", "", tmp_path))) == 6
+    assert len(list(runner.broken_jobs(tmp_path, "", "", tmp_path))) == 8
     assert list(runner.broken_jobs(tmp_path, "", "money", tmp_path)) == []
     assert list(runner.broken_jobs(tmp_path, "address", "", tmp_path)) == []
     table = (runner.ROOT / "base" / "bugs.inc").read_text()

@@ -149,6 +149,7 @@ def test_the_open_gate_keeps_the_previous_version_out(previous, start_node):
 def test_a_backup_of_the_previous_version_is_restored(previous, start_node, monkeypatch, tmp_path):
     backups = Backups(tmp_path)
     node = start_node(OPTIONS, program=previous)
+    document.document_of(node.admin)  # before the restored node gives its own
     market = Market(node.http)
     buyer = market.person()
     [order] = buyer.buy(market.seller().sell())["order_ids"]

@@ -3,9 +3,10 @@
 import collections
 import copy
 import functools
+import random
+import string
 import threading
 import time
-import uuid
 
 DAY_S = 86_400
 PER_EURO = {"eur": 1, "usd": 1.1, "gbp": 0.85, "pln": 4.3, "sek": 11.4, "huf": 397.3}
@@ -64,7 +65,9 @@ class Store:
 
     def add(self, kind, prefix, request=None, owner=None, **fields):
         form = request.form if request else {}
-        made = {"id": f"{prefix}_{uuid.uuid4().hex}", "object": kind, "created": self.now(),
+        # As at Stripe. A hexadecimal id often has as many digits in a row as a card number.
+        unique = "".join(random.choices(string.ascii_letters + string.digits, k=24))
+        made = {"id": f"{prefix}_{unique}", "object": kind, "created": self.now(),
                 "metadata": {name[9:-1]: value for name, value in form.items()
                              if name.startswith("metadata[")}}
         if "amount" in form:
