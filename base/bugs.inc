@@ -35,6 +35,8 @@ RESALEHUB_BUG(event_applied_twice, "loading an entity applies the last event of 
 
 // -- effects of decisions -------------------------------------------------------------------------
 RESALEHUB_BUG(index_row_not_deleted, "an outdated index row is not deleted")
+RESALEHUB_BUG(list_misses_waiting_rows, "a search or merged list does not wait for the applier's round")
+RESALEHUB_BUG(synced_before_round, "the log drops the entries of a round that was written after the sync of the state")
 RESALEHUB_BUG(listed_before_applied, "a list does not wait until all committed entries are applied")
 RESALEHUB_BUG(delivered_with_fresh_ids, "a repeated delivery has another request id")
 RESALEHUB_BUG(outbox_not_loaded, "a new leader does not load the outbox")

@@ -14,6 +14,7 @@ add_library(resalehub_storage STATIC
   market_record.cpp
   partition_snapshot.cpp
   rocks_options.cpp
+  row_changes.cpp
   scratch_folder.cpp
   state_batch.cpp
   state_reader.cpp

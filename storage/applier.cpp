@@ -1,7 +1,9 @@
 #include "storage/applier.hpp"
 
+#include "base/bug.hpp"
 #include "base/this_thread.hpp"
 
+#include <atomic>
 #include <map>
 #include <thread>
 #include <utility>
@@ -16,7 +18,18 @@ struct drop_request {
   keys::partition_number partition;
 };
 struct sync_request {};
-using apply_work = std::variant<committed_entries, snapshot_chunk, drop_request, sync_request>;
+struct round_request {
+  std::function<void()> then;
+};
+using apply_work =
+    std::variant<committed_entries, snapshot_chunk, drop_request, sync_request, round_request>;
+
+/// Counts entries without rows, too.
+std::size_t weight_of(const committed_entries& entries) {
+  std::size_t bytes = 1;
+  for (const auto& list : entries.lists) bytes += list->size();
+  return bytes;
+}
 
 /// Processes the work that was queued for one round. Both appliers use it: applier_thread and
 /// manual_applier.
@@ -25,16 +38,24 @@ class apply_work_processor {
   apply_work_processor(state_store& store, std::size_t sync_every_bytes, applied_callback applied)
       : store_(store), sync_every_bytes_(sync_every_bytes), on_applied_(std::move(applied)) {}
 
+  /// Any thread calls this before it queues entries. Returns true if they make the round full.
+  bool count_waiting(const committed_entries& entries) {
+    return (waiting_bytes_ += weight_of(entries)) >= applier::round_bytes;
+  }
+  /// Returns true if entries are queued or being written. Any thread may call this.
+  bool has_waiting_entries() const { return waiting_bytes_ > 0; }
+
   void run(std::vector<apply_work>& queued) {
     sync_requested_ = false;
     for (auto& work : queued) std::visit([this](auto& one) { process(one); }, work);
     finish_round();
+    for (const auto& then : std::exchange(after_round_, {})) then();
     if (sync_requested_ || unsynced_bytes_ >= sync_every_bytes_) sync();
   }
 
   void sync() {
     if (unsynced_.empty()) return;
-    store_.sync();
+    if (!has_bug(bug::synced_before_round)) store_.sync();
     unsynced_bytes_ = 0;
     for (auto& [partition, notice] : unsynced_) notice.state_synced = true;
     report_progress(unsynced_);
@@ -71,11 +92,17 @@ class apply_work_processor {
 
   void process(sync_request) { sync_requested_ = true; }
 
+  void process(round_request& request) {
+    if (request.then) after_round_.push_back(std::move(request.then));
+  }
+
   void apply_pending_entries() {
     if (pending_entries_.empty()) return;
+    if (has_bug(bug::synced_before_round)) store_.sync();
     store_.apply(pending_entries_);
     for (const auto& entries : pending_entries_) {
       record_progress(entries.partition);
+      waiting_bytes_ -= weight_of(entries);
       for (const auto& list : entries.lists) unsynced_bytes_ += list->size();
     }
     pending_entries_.clear();
@@ -113,69 +140,90 @@ class apply_work_processor {
   const std::size_t sync_every_bytes_;
   const applied_callback on_applied_;
   std::vector<committed_entries> pending_entries_;
+  std::atomic<std::size_t> waiting_bytes_{0};
+  std::vector<std::function<void()>> after_round_;
   notice_map round_progress_;  ///< each partition's progress in this round, not yet reported
   notice_map unsynced_;        ///< each partition's progress since the last sync to disk
   std::size_t unsynced_bytes_ = 0;
   bool sync_requested_ = false;
 };
 
-class applier_thread final : public applier {
+/// What both appliers do with a submission: they differ only in `enqueue`.
+template <class Interface>
+class queueing_applier : public Interface {
  public:
-  applier_thread(state_store& store, std::size_t sync_every_bytes, applied_callback applied)
-      : round_(store, sync_every_bytes, std::move(applied)), thread_([this] { run(); }) {}
+  queueing_applier(state_store& store, std::size_t sync_every_bytes, applied_callback applied)
+      : round_(store, sync_every_bytes, std::move(applied)) {}
+
+  void submit(committed_entries entries) override {
+    const bool is_urgent = round_.count_waiting(entries) || entries.members;
+    enqueue(std::move(entries), is_urgent);
+  }
+  void submit(snapshot_chunk chunk) override { enqueue(std::move(chunk), true); }
+  void drop_partition(keys::partition_number partition) override {
+    enqueue(drop_request{partition}, true);
+  }
+  void hurry(std::function<void()> then) override {
+    if (round_.has_waiting_entries()) enqueue(round_request{std::move(then)}, true);
+    else if (then) then();
+  }
+  void sync_now() override { enqueue(sync_request{}, true); }
+
+ protected:
+  virtual void enqueue(apply_work&& work, bool is_urgent) = 0;
+  apply_work_processor& round() { return round_; }
+
+ private:
+  apply_work_processor round_;
+};
+
+class applier_thread final : public queueing_applier<applier> {
+ public:
+  using queueing_applier::queueing_applier;
 
   ~applier_thread() override {
     queue_.close();
     thread_.join();
   }
 
-  void submit(committed_entries entries) override {
-    const bool is_urgent = entries.is_urgent;
-    queue_.add(std::move(entries), is_urgent);
-  }
-  void submit(snapshot_chunk chunk) override { queue_.add(std::move(chunk)); }
-  void drop_partition(keys::partition_number partition) override {
-    queue_.add(drop_request{partition});
-  }
-  void sync_now() override { queue_.add(sync_request{}); }
-
  private:
+  void enqueue(apply_work&& work, bool is_urgent) override { queue_.add(std::move(work), is_urgent); }
+
   void run() {
     name_thread("applier");
     std::vector<apply_work> queued;
-    while (queue_.take(queued)) round_.run(queued);
-    round_.sync();
+    while (queue_.take(queued)) round().run(queued);
+    round().sync();
   }
 
-  apply_work_processor round_;
-  work_queue<apply_work> queue_;
-  std::thread thread_;  // declared last, because the thread uses the other members
+  work_queue<apply_work> queue_{round_interval};
+  std::thread thread_{[this] { run(); }};  // declared last, because it uses the other members
 };
 
-class manual_applier final : public inline_applier {
+class manual_applier final : public queueing_applier<inline_applier> {
  public:
-  manual_applier(state_store& store, std::size_t sync_every_bytes, applied_callback applied)
-      : round_(store, sync_every_bytes, std::move(applied)) {}
+  using queueing_applier::queueing_applier;
 
-  void submit(committed_entries entries) override { queued_.emplace_back(std::move(entries)); }
-  void submit(snapshot_chunk chunk) override { queued_.emplace_back(std::move(chunk)); }
-  void drop_partition(keys::partition_number partition) override {
-    queued_.emplace_back(drop_request{partition});
-  }
-  void sync_now() override { queued_.emplace_back(sync_request{}); }
   bool idle() const override { return queued_.empty(); }
+  bool has_urgent_work() const override { return has_urgent_work_; }
 
   bool run_once() override {
     if (queued_.empty()) return false;
     // Empty the queue first, because the callback may submit more work during the round.
     auto queued = std::exchange(queued_, {});
-    round_.run(queued);
+    has_urgent_work_ = false;
+    round().run(queued);
     return true;
   }
 
  private:
-  apply_work_processor round_;
+  void enqueue(apply_work&& work, bool is_urgent) override {
+    queued_.push_back(std::move(work));
+    has_urgent_work_ = has_urgent_work_ || is_urgent;
+  }
+
   std::vector<apply_work> queued_;
+  bool has_urgent_work_ = false;
 };
 
 }  // namespace

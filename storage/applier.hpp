@@ -4,9 +4,14 @@
 /// each partition is applied. It syncs the store after every `sync_every_bytes` and then reports up
 /// to which entry each log may be compacted.
 ///
-/// `submit`, `drop_partition` and `sync_now` may be called from any thread and never wait for the
-/// disk. The submissions of one partition are applied in their order.
+/// Large rounds are cheaper, so entries wait until `round_interval` has passed since the previous
+/// round, or until `round_bytes` wait. Whoever needs their rows sooner calls `hurry`
+/// (docs/internals/decisions/0029-rows-are-applied-in-large-rounds.md).
+///
+/// All functions of `applier` may be called from any thread and never wait for the disk. The
+/// submissions of one partition are applied in their order.
 
+#include <chrono>
 #include <functional>
 #include <memory>
 #include <vector>
@@ -33,6 +38,9 @@ using applied_callback = std::function<void(std::vector<applied_notice>)>;
 
 class applier {
  public:
+  static constexpr std::chrono::milliseconds round_interval{100};
+  static constexpr std::size_t round_bytes = 1u << 20;  ///< as they are in the log
+
   virtual ~applier() = default;
   virtual void submit(committed_entries entries) = 0;
   /// Installs one chunk of a snapshot, in order with the other submissions. The last chunk is
@@ -42,6 +50,9 @@ class applier {
   /// Deletes a partition's rows, in order with the other submissions. The deletion is synced and
   /// reported with index 0 before anything submitted later is applied.
   virtual void drop_partition(keys::partition_number partition) = 0;
+  /// Starts a round now. `then`, if set, is called when the entries submitted so far are applied:
+  /// on the applier's thread, or at once if none is waiting.
+  virtual void hurry(std::function<void()> then) = 0;
   /// Syncs everything submitted before this call, without waiting for `sync_every_bytes`.
   virtual void sync_now() = 0;
 };
@@ -60,6 +71,8 @@ class inline_applier : public applier {
   /// Returns false if nothing was queued.
   virtual bool run_once() = 0;
   virtual bool idle() const = 0;
+  /// Returns true if an applier with a thread would not wait for the end of `round_interval`.
+  virtual bool has_urgent_work() const = 0;
 };
 std::unique_ptr<inline_applier> make_inline_applier(state_store& store,
                                                     std::size_t sync_every_bytes,

@@ -129,7 +129,7 @@ rocksdb::ColumnFamilyOptions state_family_options(family column_family,
   auto table = table_options();
   table.block_cache = std::move(cache);
   // Most lookups in these families are for missing keys, which a Bloom filter answers cheaply.
-  if (column_family == family::records || column_family == family::requests) {
+  if (column_family != family::events && column_family != family::rows) {
     chosen.memtable_prefix_bloom_size_ratio = 0.02;
     chosen.memtable_whole_key_filtering = true;
     table.filter_policy.reset(rocksdb::NewBloomFilterPolicy(10));

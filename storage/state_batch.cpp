@@ -14,30 +14,6 @@ namespace {
 
 constexpr std::string_view building = "building a batch for the state";
 
-/// Collects the keys of all puts in a write batch that lie within a range.
-class put_key_collector final : public rocksdb::WriteBatch::Handler {
- public:
-  put_key_collector(std::uint32_t family, std::string_view from, std::string_view to)
-      : family_(family), from_(from), to_(to) {}
-
-  rocksdb::Status PutCF(std::uint32_t family, const rocksdb::Slice& key,
-                        const rocksdb::Slice&) override {
-    const auto at = key.ToStringView();
-    if (family == family_ && at >= from_ && at < to_) found.emplace_back(at);
-    return rocksdb::Status::OK();
-  }
-  rocksdb::Status DeleteCF(std::uint32_t, const rocksdb::Slice&) override {
-    return rocksdb::Status::OK();
-  }
-
-  std::vector<std::string> found;
-
- private:
-  const std::uint32_t family_;
-  const std::string_view from_;
-  const std::string_view to_;
-};
-
 }  // namespace
 
 std::string members_key(keys::partition_number partition) {
@@ -55,6 +31,7 @@ state_batch::~state_batch() = default;
 
 void state_batch::clear() {
   batch_->Clear();
+  changes_.clear();
   watched_keys_.clear();
 }
 
@@ -65,22 +42,20 @@ void state_batch::record_if_watched(family column_family, std::string_view key) 
 }
 
 void state_batch::put(family column_family, std::string_view key, std::string_view value) {
-  require_ok(batch_->Put(families_.at(column_family), key, value), building);
+  changes_.put(column_family, key, value);
   record_if_watched(column_family, key);
   if (changed_keys_ != nullptr) changed_keys_->erase(column_family, key);
 }
 
 void state_batch::erase(family column_family, std::string_view key) {
-  require_ok(batch_->Delete(families_.at(column_family), key), building);
+  changes_.erase(column_family, key);
   if (!has_bug(bug::search_ignores_erasures)) record_if_watched(column_family, key);
   if (changed_keys_ != nullptr && !has_bug(bug::backup_misses_erasures))
     changed_keys_->erase(column_family, key);
 }
 
 void state_batch::erase_range(family column_family, std::string_view from, std::string_view to) {
-  put_key_collector gathered(families_.at(column_family)->GetID(), from, to);
-  require_ok(batch_->Iterate(&gathered), building);
-  for (const auto& key : gathered.found) erase(column_family, key);
+  for (const auto& key : changes_.keys_put_in(column_family, from, to)) erase(column_family, key);
   (void)erase_at_most(column_family, from, to, SIZE_MAX);
 }
 
@@ -98,6 +73,28 @@ bool state_batch::erase_at_most(family column_family, std::string_view from, std
     erase(column_family, row->key().ToStringView());
   require_ok(row->status(), "reading the state");
   return !row->Valid();
+}
+
+rocksdb::WriteBatch& state_batch::finish() {
+  changes_.for_each_row([this](const row_changes::change& row) {
+    auto* handle = families_.at(row.column_family);
+    if (row.what == row_changes::outcome::put)
+      require_ok(batch_->Put(handle, row.key, row.value), building);
+    else if (needs_tombstone(row)) require_ok(batch_->Delete(handle, row.key), building);
+  });
+  return *batch_;
+}
+
+/// Most outbox rows and many timers begin and end within a round. But a put may also have replaced a
+/// stored row, so the store is asked; its Bloom filters usually answer.
+bool state_batch::needs_tombstone(const row_changes::change& row) const {
+  if (row.what == row_changes::outcome::erased || row.column_family != family::queue) return true;
+  rocksdb::PinnableSlice value;
+  const auto status =
+      database_.Get(reading_options(), families_.at(row.column_family), row.key, &value);
+  if (status.IsNotFound()) return false;
+  require_ok(status, "reading the state");
+  return true;
 }
 
 void state_batch::put_position(keys::partition_number partition, const applied_position& position) {

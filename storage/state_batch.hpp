@@ -10,6 +10,7 @@
 #include <array>
 #include <memory>
 
+#include "storage/row_changes.hpp"
 #include "storage/state_store.hpp"
 
 namespace rocksdb {
@@ -61,14 +62,17 @@ class state_batch final : public write_visitor {
   const std::vector<std::string>& watched_keys() const { return watched_keys_; }
 
   void clear();
-  rocksdb::WriteBatch& rocksdb_batch() { return *batch_; }
+  /// Returns the finished batch. Call it once, and `clear` before the next use.
+  rocksdb::WriteBatch& finish();
 
  private:
   void record_if_watched(family column_family, std::string_view key);
+  bool needs_tombstone(const row_changes::change& row) const;
 
   rocksdb::DB& database_;
   const state_families families_;
   const std::unique_ptr<rocksdb::WriteBatch> batch_;
+  row_changes changes_;
   std::vector<std::string> watched_indexes_;
   std::vector<std::string> watched_keys_;
   write_list* changed_keys_ = nullptr;

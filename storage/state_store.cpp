@@ -310,6 +310,7 @@ void rocks_state_store::erase_in_batches(family column_family, const std::string
 }
 
 void rocks_state_store::write_batch() {
+  auto& finished = batch_.finish();
   error_monitor_->require_healthy();
   const std::lock_guard writing(write_mutex_);
   if (unflushed_bytes_ >= write_buffer_bytes_) try_flush();
@@ -319,9 +320,8 @@ void rocks_state_store::write_batch() {
     changed_keys_.insert(changed_keys_.end(), watched.begin(), watched.end());
     has_changed_keys_ = true;
   }
-  require_ok(database_->Write(rocksdb::WriteOptions{}, &batch_.rocksdb_batch()),
-             "writing the state");
-  unflushed_bytes_ += batch_.rocksdb_batch().GetDataSize();
+  require_ok(database_->Write(rocksdb::WriteOptions{}, &finished), "writing the state");
+  unflushed_bytes_ += finished.GetDataSize();
 }
 
 /// RocksDB starts a new write-ahead file with each flush. If the old file were not synced by then,

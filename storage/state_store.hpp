@@ -46,8 +46,6 @@ struct committed_entries {
   std::uint64_t term = 0;                                 ///< Raft term of the final entry
   std::vector<std::shared_ptr<const std::string>> lists;  ///< encoded write_lists, in log order
   std::optional<std::string> members;  ///< the group's members, if one of the entries changed them
-  /// False on a follower: no request waits for the entries, so the applier may collect more.
-  bool is_urgent = true;
 };
 
 /// The last log entry that was applied to a partition's stored state.

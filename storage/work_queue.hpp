@@ -13,10 +13,10 @@ namespace resalehub {
 template <class Work>
 class work_queue {
  public:
-  /// Work that is not urgent waits this long for more work, so that the consumer wakes less often.
-  static constexpr std::chrono::milliseconds delay_max{10};
+  /// Work that is not urgent is taken no sooner than `interval` after the previous `take`.
+  explicit work_queue(std::chrono::milliseconds interval = {}) : interval_(interval) {}
 
-  void add(Work work, bool is_urgent = true) {
+  void add(Work&& work, bool is_urgent = true) {
     bool must_wake = false;
     {
       std::lock_guard lock(mutex_);
@@ -42,13 +42,16 @@ class work_queue {
     taken.clear();
     std::unique_lock lock(mutex_);
     wake_.wait(lock, [this] { return !queue_.empty() || closed_; });
-    wake_.wait_for(lock, delay_max, [this] { return has_urgent_work_ || closed_; });
+    wake_.wait_until(lock, taken_at_ + interval_, [this] { return has_urgent_work_ || closed_; });
+    taken_at_ = std::chrono::steady_clock::now();
     has_urgent_work_ = false;
     std::swap(taken, queue_);
     return !taken.empty();
   }
 
  private:
+  const std::chrono::milliseconds interval_;
+  std::chrono::steady_clock::time_point taken_at_;
   std::mutex mutex_;
   std::condition_variable wake_;
   std::vector<Work> queue_;

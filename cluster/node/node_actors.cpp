@@ -136,10 +136,11 @@ void node_actors::end_actors(stop_mode mode) {
 void node_actors::stop() {
   end_actors(stop_mode::graceful);
   context_.ports.system->await_all_actors_done();
-  context_.reader.reset();
   context_.writer.reset();
   context_.state_applier.reset();
-  context_.search_worker.reset();  // last, because the applier wakes it
+  // The readers end last, because the applier gives them work.
+  context_.reader.reset();
+  context_.search_worker.reset();
 }
 
 bool node_actors::ready() const {

@@ -6,6 +6,7 @@
 
 #include "actors/ports/erasure.hpp"
 #include "actors/runtime/host/slot_ownership.hpp"
+#include "base/bug.hpp"
 #include "cluster/node/leader_directory.hpp"
 #include "cluster/node/local_list.hpp"
 #include "cluster/node/partition_actor.hpp"
@@ -166,7 +167,22 @@ void node_context::send_to_peer_router(scan request) {
   send_or_refuse(peer_router, peer_router_queue, limits.pending_requests_max, std::move(request));
 }
 
+/// Waits for the applier first, so that the list or search has every change that this node has
+/// acknowledged.
 void node_context::list_local_rows(remote_scan request, std::shared_ptr<scan_sink> sink) {
+  if (list_queue.load() >= limits.pending_requests_max)
+    return sink->deliver_scan(
+        {request.ticket, problem{code::overloaded, "too many lists wait for the disk"}});
+  if (has_bug(bug::list_misses_waiting_rows))
+    return read_local_rows(std::move(request), std::move(sink));
+  ++list_queue;
+  state_applier->hurry([this, request = std::move(request), sink = std::move(sink)]() mutable {
+    --list_queue;
+    read_local_rows(std::move(request), std::move(sink));
+  });
+}
+
+void node_context::read_local_rows(remote_scan request, std::shared_ptr<scan_sink> sink) {
   const bool is_stale = request.accepts_stale && ages.is_enabled();
   const auto* usable = is_stale ? &ages.intact() : &readable;
   if (is_stale) {
@@ -193,9 +209,6 @@ void node_context::list_local_rows(remote_scan request, std::shared_ptr<scan_sin
          .sink = std::move(sink),
          .readable = usable});
   }
-  if (list_queue.load() >= limits.pending_requests_max)
-    return sink->deliver_scan(
-        {request.ticket, problem{code::overloaded, "too many lists wait for the disk"}});
   ++list_queue;
   reader->submit([this, usable, request = std::move(request),
                   sink = std::move(sink)](const state_store& store) {

@@ -165,6 +165,8 @@ struct node_context {
   std::unique_ptr<state_reader> reader;
 
  private:
+  void read_local_rows(remote_scan request, std::shared_ptr<scan_sink> sink);
+
   std::shared_ptr<const local_cluster_view> view_;
 };
 

@@ -298,6 +298,7 @@ void partition_actor::flush() {
     confirm_leadership();
     transfer_leadership_if_drained();
     replica_.process_ready();
+    if (host_.waits_for_applier() || backup_.is_paused()) replica_.hurry_applier();
     age_.publish(replica_.applied_index());
   }
   if (!replica_.is_leader()) handover_.reset();
@@ -381,6 +382,7 @@ void partition_actor::report_idleness() {
 
 void partition_actor::on_read_confirmed(const read_confirmation& read) {
   age_.on_read_confirmed(read.context, read.index);
+  if (!replica_.is_leader()) replica_.hurry_applier();  // the proof counts once it is applied
   backup_.on_read_confirmed(read.context);
   auto reads = unconfirmed_reads_.extract(read.context);
   if (!reads.empty()) host_.on_leadership_proved(reads.mapped());

@@ -127,7 +127,7 @@ void replica::write_log_reset(std::uint64_t ready, const log_reset& reset) {
 void replica::start_group(const stored_log& stored, const applied_position& at) {
   auto started = raft_group::start(group_options(at), stored, at.index);
   role_ = raft_role::follower;
-  committed_ = applied_ = state_synced_ = at.index;
+  committed_ = hurried_ = applied_ = state_synced_ = at.index;
   silent_ticks_ = 0;
   if (!started) {
     // The state is older than the log allows, so the disk has lost writes that it had synced. The
@@ -459,8 +459,7 @@ void replica::apply_committed(raft_ready& ready) {
                             .index = ready.committed.back().index,
                             .term = ready.committed.back().term,
                             .lists = {},
-                            .members = {},
-                            .is_urgent = is_leader()};
+                            .members = {}};
   for (auto& entry : ready.committed)
     if (carries_writes(entry)) entries.lists.push_back(std::move(entry.data));
   committed_ = entries.index;
@@ -470,7 +469,13 @@ void replica::apply_committed(raft_ready& ready) {
     choose_election_timeout(ready.leader);  // election timeouts depend on the members
   }
   ports_.applier->submit(std::move(entries));
+  if (is_leader() && !leading_) hurry_applier();
   owner_.on_committed(committed_);
+}
+
+void replica::hurry_applier() {
+  if (applied_ < committed_ && std::exchange(hurried_, committed_) != committed_)
+    ports_.applier->hurry({});
 }
 
 // -- leadership -----------------------------------------------------------------------------------
@@ -487,6 +492,7 @@ void replica::update_role_and_leader(const raft_ready& ready) {
   if (role_ == raft_role::follower && ready.role == raft_role::pre_candidate)
     early_ticks_ = std::max(early_ticks_, idle_announcement::extra_ticks);
   role_ = ready.role;
+  if (role_ != raft_role::follower && !leading_) hurry_applier();  // while the election runs
   if (led && !is_leader()) stop_leading();
   if (!led && is_leader()) count(ports_.counters, &runtime_metrics::elections);
   if (has_bug(bug::leads_before_applying)) start_leading_if_caught_up();

@@ -93,6 +93,8 @@ class replica {
   /// Deletes log entries that the synced state contains. Keeps entries that an active member still
   /// lacks, unless the log has grown to four times its limit: then that member gets a snapshot.
   void compact_log();
+  /// Has the committed entries applied now, instead of with the applier's next regular round.
+  void hurry_applier();
 
   /// Stores, sends and applies whatever the inputs have made ready.
   void process_ready();
@@ -171,6 +173,7 @@ class replica {
   /// acknowledgements, may still be travelling between regions.
   std::deque<std::uint64_t> recent_log_ends_;
   std::uint64_t committed_ = 0;
+  std::uint64_t hurried_ = 0;  ///< the applier was asked to hurry with the entries up to this one
   std::uint64_t applied_ = 0;
   std::uint64_t state_synced_ = 0;  ///< the state on disk contains all entries up to this one
   /// After an incomplete snapshot, the rows are inconsistent until this log index is applied.

@@ -69,9 +69,11 @@ class watched_applier final : public inline_applier {
     checker_.dropping(machine_, partition);
     inner_->drop_partition(partition);
   }
+  void hurry(std::function<void()> then) override { inner_->hurry(std::move(then)); }
   void sync_now() override { inner_->sync_now(); }
   bool run_once() override { return inner_->run_once(); }
   bool idle() const override { return inner_->idle(); }
+  bool has_urgent_work() const override { return inner_->has_urgent_work(); }
 
  private:
   log_checker& checker_;

@@ -84,6 +84,7 @@ class process {
   /// their work.
   bool log_pending() const { return !writer_->idle(); }
   bool state_pending() const { return !applier_->idle(); }
+  bool is_state_urgent() const { return applier_->has_urgent_work(); }
   bool read_pending() const { return !reader_->idle(); }
   void run_log_writer();
   void run_applier();

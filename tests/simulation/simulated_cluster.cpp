@@ -425,16 +425,29 @@ void simulated_cluster::plan_disk_work(simulated_machine& of) {
          (200 + static_cast<virtual_ns>(cost_random_.below(2000))) * microsecond_ns *
              of.log_slowdown,
          [](process& who) { who.run_log_writer(); });
-  if (of.running->state_pending())
+  if (of.running->state_pending() && (of.is_round_due || of.running->is_state_urgent()))
     plan(of.state_planned,
          (50 + static_cast<virtual_ns>(cost_random_.below(3000))) * microsecond_ns *
              of.state_slowdown,
-         [](process& who) { who.run_applier(); });
+         [this, &of](process& who) {
+           who.run_applier();
+           start_round_interval(of);
+         });
   if (of.running->read_pending())
     plan(of.read_planned,
          of.read_delay + (20 + static_cast<virtual_ns>(cost_random_.below(300))) * microsecond_ns *
                              of.state_slowdown,
          [](process& who) { who.run_one_read(); });
+}
+
+void simulated_cluster::start_round_interval(simulated_machine& of) {
+  of.is_round_due = false;
+  const auto end = time_.now() + applier::round_interval.count() * millisecond_ns;
+  time_.at(end, [this, &of, round = ++of.rounds] {
+    if (of.rounds != round) return;
+    of.is_round_due = true;
+    if (of.running) plan_disk_work(of);
+  });
 }
 
 simulated_machine* simulated_cluster::choose_next() {

@@ -40,6 +40,8 @@ struct simulated_machine {
   bool absent = false;         ///< not part of the cluster yet
   bool log_planned = false;    ///< an event will run the log writer
   bool state_planned = false;  ///< an event will run the applier
+  bool is_round_due = true;    ///< the applier's interval has passed since its last round
+  std::uint64_t rounds = 0;
   bool read_planned = false;   ///< an event will run a read
   bool has_flipped_bit = false;
   std::uint64_t disks = 1;  ///< counts the disks so far
@@ -125,6 +127,7 @@ class simulated_cluster {
   void tick(simulated_machine& of, std::uint64_t generation);
   void handle_one_message(simulated_machine& of);
   void plan_disk_work(simulated_machine& of);
+  void start_round_interval(simulated_machine& of);
   simulated_machine* choose_next();
 
   void apply(const fault& one);

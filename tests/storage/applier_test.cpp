@@ -1,5 +1,6 @@
 #include "storage/applier.hpp"
 
+#include <array>
 #include <catch2/catch.hpp>
 #include <future>
 #include <mutex>
@@ -162,18 +163,65 @@ TEST_CASE("a dropped partition is reported as empty before later submissions", "
   CHECK(open_state(*next_disk)->applied(1).index != 3);
 }
 
-TEST_CASE("a threaded applier applies a follower's entries without further work", "[applier]") {
+TEST_CASE("entries wait for their round until somebody hurries or the round is full", "[applier]") {
   const auto disk = crash_test_env::make();
   const auto store = open_state(*disk);
-  std::promise<void> applied;
+  const auto applier = make_inline_applier(*store, 1u << 30, [](auto) {});
+  std::vector<std::uint64_t> seen;
+  const auto look = [&] { seen.push_back(store->applied(1).index); };
+  applier->hurry(look);
+  CHECK(applier->idle());
+
+  applier->submit(step(1, 1));
+  CHECK_FALSE(applier->has_urgent_work());
+  applier->hurry(look);
+  CHECK(applier->has_urgent_work());
+  applier->run_once();
+  CHECK(seen == std::vector<std::uint64_t>{0, 1});
+
+  const std::string half(applier::round_bytes / 2, 'x');
+  applier->submit(committed(1, 2, put(family::records, "a", half)));
+  CHECK_FALSE(applier->has_urgent_work());
+  applier->submit(committed(1, 3, put(family::records, "b", half)));
+  CHECK(applier->has_urgent_work());
+}
+
+TEST_CASE("a row of the queue that a round puts and erases is not written", "[applier]") {
+  const auto disk = crash_test_env::make();
+  const auto store = open_state(*disk);
+  const auto applier = make_inline_applier(*store, 1u << 30, [](auto) {});
+  std::uint64_t index = 0;
+  const auto put_and_erase = [&](const std::string& key) {
+    write_list erasure;
+    erasure.erase(family::queue, key);
+    applier->submit(committed(1, ++index, put(family::queue, key, "value")));
+    applier->submit(committed(1, ++index, std::move(erasure)));
+    const auto before = disk->unsynced_bytes();
+    applier->run_once();
+    CHECK_FALSE(store->get(family::queue, key));
+    return disk->unsynced_bytes() - before;
+  };
+  const std::string key(1000, 'k');
+  CHECK(put_and_erase(key) < key.size());
+
+  applier->submit(committed(1, ++index, put(family::queue, key, "stored earlier")));
+  applier->run_once();
+  CHECK(put_and_erase(key) > key.size());
+}
+
+TEST_CASE("a threaded applier starts the next round by itself", "[applier]") {
+  const auto disk = crash_test_env::make();
+  const auto store = open_state(*disk);
+  std::array<std::promise<void>, 2> applied;
   const auto applier = make_applier(*store, 1u << 20, [&](const auto& notices) {
-    if (!notices.front().state_synced) applied.set_value();
+    if (!notices.front().state_synced) applied.at(notices.front().index - 1).set_value();
   });
-  auto entries = step(1, 3);
-  entries.is_urgent = false;
-  applier->submit(std::move(entries));
-  REQUIRE(applied.get_future().wait_for(std::chrono::seconds{30}) == std::future_status::ready);
-  CHECK(store->applied(1).index == 3);
+  for (const std::uint64_t index : {1, 2}) {
+    applier->submit(step(1, index));
+    REQUIRE(applied.at(index - 1).get_future().wait_for(std::chrono::seconds{30}) ==
+            std::future_status::ready);
+    CHECK(store->applied(1).index == index);
+  }
 }
 
 TEST_CASE("a threaded applier keeps the order of chunks and drops", "[applier]") {

@@ -3,6 +3,7 @@
 /// closes and advances them; its parts add rows to the open one. Used by the partition's actor
 /// only.
 
+#include <algorithm>
 #include <cstdint>
 #include <deque>
 #include <string>
@@ -29,10 +30,17 @@ struct decision_batches {
   std::deque<decision_batch> in_flight;  ///< closed, and not applied yet
   std::uint64_t committed = 0;           ///< number of the latest committed batch
   std::uint64_t applied = 0;             ///< number of the latest batch that the state store has
+  mutable std::uint64_t awaited = 0;     ///< number of the latest batch that somebody waits for
 
   /// Returns the number of the latest batch that has rows.
   std::uint64_t last() const { return open.number - (open.rows.empty() ? 1 : 0); }
-  bool is_applied(std::uint64_t batch) const { return batch <= applied; }
+  /// Has the batch applied as soon as it is committed, instead of with the next regular round.
+  void await(std::uint64_t batch) const { awaited = std::max(awaited, batch); }
+  /// Whoever asks this needs the rows, so it awaits the batch.
+  bool is_applied(std::uint64_t batch) const {
+    await(batch);
+    return batch <= applied;
+  }
 };
 
 }  // namespace resalehub

@@ -145,7 +145,7 @@ void entity_cache::evict_over_budget(std::uint64_t applied_batch) {
     --candidate;
     auto found = slots_.find(*candidate);
     if (!can_evict(found->second, applied_batch)) {
-      if (++skipped == busy_skipped_max) return;
+      if (++skipped == busy_skipped_max) break;
       continue;
     }
     auto next = std::next(candidate);
@@ -153,6 +153,7 @@ void entity_cache::evict_over_budget(std::uint64_t applied_batch) {
     count(ports_.metrics, &runtime_metrics::entity_evictions);
     candidate = next;
   }
+  stays_over_budget_ = bytes_ > memory_bytes_;
 }
 
 void entity_cache::evict_if_never_created(const entity_id& id, std::uint64_t applied_batch) {
@@ -193,6 +194,7 @@ bool entity_cache::try_evict_slots(slot_range slots) {
 void entity_cache::evict_all() {
   for (auto at = slots_.begin(); at != slots_.end();) at = evict(at);
   failed_.clear();
+  stays_over_budget_ = false;
 }
 
 }  // namespace resalehub

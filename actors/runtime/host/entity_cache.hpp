@@ -74,6 +74,8 @@ class entity_cache {
   /// that is still being loaded.
   bool try_evict_slots(slot_range slots);
   void set_memory_budget(std::size_t bytes) { memory_bytes_ = bytes; }
+  /// Returns true if entities may be loaded again, or evicted, only after the next apply.
+  bool waits_for_applier() const { return !failed_.empty() || stays_over_budget_; }
 
  private:
   using entity_map = std::unordered_map<entity_id, cached_entity>;
@@ -89,6 +91,7 @@ class entity_cache {
   background_reads& reads_;
   loaded_callback on_loaded_;
   std::size_t bytes_ = 0;
+  bool stays_over_budget_ = false;  ///< the last eviction did not free enough
   entity_map slots_;
   std::list<entity_id> recent_;  ///< the loaded entities, most recently used first
   std::vector<entity_id> failed_;

@@ -12,6 +12,7 @@
 #include "base/data_format.hpp"
 #include "base/log.hpp"
 #include "base/trace_context.hpp"
+#include "storage/applier.hpp"
 #include "storage/keys.hpp"
 
 namespace resalehub {
@@ -495,6 +496,7 @@ void entity_host::respond_after_leadership_proof(std::uint64_t number, pending_r
   entry.outcome = std::move(outcome);
   entry.phase = request_phase::confirming;
   entry.after_batch = entities_.find(entry.envelope.to)->last_batch;
+  if (entry.envelope.mode == request_mode::inspect) batches_.await(entry.after_batch);
   if (has_bug(bug::reads_uncommitted) && !is_command(entry.envelope)) entry.after_batch = 0;
   unconfirmed_.push_back(number);
   if (entry.after_batch == batches_.open.number) {
@@ -535,6 +537,8 @@ void entity_host::on_committed(std::uint64_t index) {
     if (batch.index > index) break;
     if (batch.number <= batches_.committed) continue;
     batches_.committed = batch.number;
+    if (batch.effects.earliest_timer < ports_.clock->now() + applier::round_interval)
+      batches_.await(batch.number);
     for (auto& delivery : batch.effects.deliveries) enqueue_if_served(std::move(delivery));
     if (ports_.pushes != nullptr && !batch.effects.pushes.empty())
       ports_.pushes->publish(std::move(batch.effects.pushes));
@@ -604,6 +608,12 @@ void entity_host::erase_if_finished(std::uint64_t number, const pending_request&
 }
 
 // -- step 7: after the entry is applied -----------------------------------------------------------
+
+/// Answered requests stay in the table until they are applied, and must not fill it.
+bool entity_host::waits_for_applier() const {
+  return batches_.awaited > batches_.applied || scans_.awaited_index() > applied_index_ ||
+         entities_.waits_for_applier() || requests_.size() > limits_.pending_requests_max / 2;
+}
 
 void entity_host::on_applied(std::uint64_t index) {
   applied_index_ = index;

@@ -87,6 +87,8 @@ class entity_host {
   void on_leadership_proved(const std::vector<std::uint64_t>& numbers);
 
   void deliver_responses() { requests_.deliver_responses(); }
+  /// Returns true if something waits for committed rows to reach the state store.
+  bool waits_for_applier() const;
   void on_applied(std::uint64_t index);
 
   // -- scans, deliveries, timers and failures -----------------------------------------------------

@@ -27,6 +27,8 @@ class scan_queue {
   /// Call this when the reads are cancelled.
   void refuse_all(const problem& why);
   bool has_scans_of(slot_range slots) const;
+  /// Returns the log index that the newest scan needs; 0 without a scan.
+  std::uint64_t awaited_index() const { return scans_.empty() ? 0 : scans_.rbegin()->second.index; }
   std::size_t size() const { return scans_.size(); }
 
  private:

@@ -24,6 +24,7 @@ struct recording_applier final : applier {
   void submit(committed_entries) override { entries_after_chunks += chunks.empty() ? 0 : 1; }
   void submit(snapshot_chunk chunk) override { chunks.push_back(std::move(chunk)); }
   void drop_partition(keys::partition_number) override { ++drops; }
+  void hurry(std::function<void()>) override {}
   void sync_now() override {}
 };
 

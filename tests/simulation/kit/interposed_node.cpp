@@ -36,6 +36,7 @@ class interposed_applier final : public applier {
   void drop_partition(keys::partition_number partition) override {
     inner_->drop_partition(partition);
   }
+  void hurry(std::function<void()> then) override { inner_->hurry(std::move(then)); }
   void sync_now() override { inner_->sync_now(); }
 
  private:

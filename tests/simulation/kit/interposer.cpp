@@ -305,7 +305,8 @@ void interposer::on_commit(process& at, const committed_entries& entries) {
   const auto leader = leaders_.find(entries.partition);
   const bool has_decided =
       !written.found.empty() && leader != leaders_.end() && leader->second == at.machine();
-  const bool leads_move = written.moves_slots && entries.is_urgent;
+  const bool leads_move =
+      written.moves_slots && at.actors().shared_context().leads[entries.partition];
   if (!has_decided && !leads_move) return;
   for (auto one = partition_kills_.begin(); one != partition_kills_.end(); ++one) {
     if (one->partition != entries.partition || --one->commits_left > 0) continue;

@@ -18,9 +18,9 @@ namespace {
 
 constexpr std::uint32_t page = 4;
 constexpr std::uint32_t listings_of_a_client = 12;
-/// How far lists that are merged from all partitions may lag behind. Faults that delay a replica
-/// increase the lag, because it does not know that its leader has committed more.
-constexpr virtual_ns lag_ns_max = 2 * second_ns;
+/// How far lists that are merged from all partitions may lag behind: a leader that has handed over
+/// answers them until it learns of that. Faults that delay a replica lengthen this time.
+constexpr virtual_ns lag_ns_max = 20 * millisecond_ns;
 constexpr virtual_ns lag_ns_max_with_faults = 30 * second_ns;
 constexpr std::array classes_that_delay{fault_class::links_slow,    fault_class::links_broken,
                                         fault_class::links_garbled, fault_class::disks_stalled,
