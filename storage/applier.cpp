@@ -148,8 +148,8 @@ class apply_work_processor {
   bool sync_requested_ = false;
 };
 
-/// What both appliers do with a submission: they differ only in `enqueue`.
-template <class Interface>
+/// What both appliers do with a submission: they differ only in their queue.
+template <class Interface, class Queue>
 class queueing_applier : public Interface {
  public:
   queueing_applier(state_store& store, std::size_t sync_every_bytes, applied_callback applied)
@@ -157,27 +157,24 @@ class queueing_applier : public Interface {
 
   void submit(committed_entries entries) override {
     const bool is_urgent = round_.count_waiting(entries) || entries.members;
-    enqueue(std::move(entries), is_urgent);
+    queue_.add(std::move(entries), is_urgent);
   }
-  void submit(snapshot_chunk chunk) override { enqueue(std::move(chunk), true); }
+  void submit(snapshot_chunk chunk) override { queue_.add(std::move(chunk)); }
   void drop_partition(keys::partition_number partition) override {
-    enqueue(drop_request{partition}, true);
+    queue_.add(drop_request{partition});
   }
   void hurry(std::function<void()> then) override {
-    if (round_.has_waiting_entries()) enqueue(round_request{std::move(then)}, true);
+    if (round_.has_waiting_entries()) queue_.add(round_request{std::move(then)});
     else if (then) then();
   }
-  void sync_now() override { enqueue(sync_request{}, true); }
+  void sync_now() override { queue_.add(sync_request{}); }
 
  protected:
-  virtual void enqueue(apply_work&& work, bool is_urgent) = 0;
-  apply_work_processor& round() { return round_; }
-
- private:
   apply_work_processor round_;
+  Queue queue_;
 };
 
-class applier_thread final : public queueing_applier<applier> {
+class applier_thread final : public queueing_applier<applier, work_queue<apply_work>> {
  public:
   using queueing_applier::queueing_applier;
 
@@ -187,43 +184,40 @@ class applier_thread final : public queueing_applier<applier> {
   }
 
  private:
-  void enqueue(apply_work&& work, bool is_urgent) override { queue_.add(std::move(work), is_urgent); }
-
   void run() {
     name_thread("applier");
     std::vector<apply_work> queued;
-    while (queue_.take(queued)) round().run(queued);
-    round().sync();
+    while (queue_.take(queued, round_interval)) round_.run(queued);
+    round_.sync();
   }
 
-  work_queue<apply_work> queue_{round_interval};
-  std::thread thread_{[this] { run(); }};  // declared last, because it uses the other members
+  std::thread thread_{[this] { run(); }};
 };
 
-class manual_applier final : public queueing_applier<inline_applier> {
+struct manual_queue {
+  template <class Work>
+  void add(Work&& more, bool is_urgent = true) {
+    work.emplace_back(std::forward<Work>(more));
+    has_urgent_work = has_urgent_work || is_urgent;
+  }
+  std::vector<apply_work> work;
+  bool has_urgent_work = false;
+};
+
+class manual_applier final : public queueing_applier<inline_applier, manual_queue> {
  public:
   using queueing_applier::queueing_applier;
 
-  bool idle() const override { return queued_.empty(); }
-  bool has_urgent_work() const override { return has_urgent_work_; }
+  bool idle() const override { return queue_.work.empty(); }
+  bool has_urgent_work() const override { return queue_.has_urgent_work; }
 
   bool run_once() override {
-    if (queued_.empty()) return false;
+    if (idle()) return false;
     // Empty the queue first, because the callback may submit more work during the round.
-    auto queued = std::exchange(queued_, {});
-    has_urgent_work_ = false;
-    round().run(queued);
+    auto queued = std::exchange(queue_, {});
+    round_.run(queued.work);
     return true;
   }
-
- private:
-  void enqueue(apply_work&& work, bool is_urgent) override {
-    queued_.push_back(std::move(work));
-    has_urgent_work_ = has_urgent_work_ || is_urgent;
-  }
-
-  std::vector<apply_work> queued_;
-  bool has_urgent_work_ = false;
 };
 
 }  // namespace

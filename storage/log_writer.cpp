@@ -65,7 +65,12 @@ class log_writer_thread final : public threaded_log_writer {
     name_thread("log writer");
     use_batch_scheduling();
     std::vector<log_append> taken;
-    while (queue_.take(taken)) round_.run(taken);
+    while (queue_.take(taken)) {
+      round_.run(taken);
+      // Under load, the threads that wait for this core go first, and add to the next batch. If
+      // none waits, this takes no time.
+      for (int turn = 0; turn < 2 && queue_.has_work(); ++turn) std::this_thread::yield();
+    }
   }
 
   log_batch_writer round_;

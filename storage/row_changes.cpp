@@ -42,9 +42,9 @@ void row_changes::for_each_row(const std::function<void(const change&)>& visit) 
   for (auto one = operations_.begin(); one != operations_.end(); ++one) {
     const auto key = key_of(*one);
     was_put = was_put || one->is_put;
-    if (const auto next = one + 1;
-        next != operations_.end() && next->column_family == one->column_family &&
-        key_of(*next) == key)
+    if (const auto next = one + 1; next != operations_.end() &&
+                                   next->column_family == one->column_family &&
+                                   key_of(*next) == key)
       continue;
     const auto erasure = was_put ? outcome::put_and_erased : outcome::erased;
     visit({.column_family = one->column_family,

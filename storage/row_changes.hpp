@@ -1,6 +1,6 @@
 #pragma once
-/// The puts and erasures of one round of the applier, reduced to the last one of each row and sorted
-/// by key, the order in which RocksDB inserts them fastest. Keeps its memory between rounds.
+/// The puts and erasures of one round of the applier, reduced to the last one of each row and
+/// sorted by key, the order in which RocksDB inserts them fastest. Keeps its memory between rounds.
 
 #include <cstdint>
 #include <functional>

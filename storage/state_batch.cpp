@@ -85,8 +85,8 @@ rocksdb::WriteBatch& state_batch::finish() {
   return *batch_;
 }
 
-/// Most outbox rows and many timers begin and end within a round. But a put may also have replaced a
-/// stored row, so the store is asked; its Bloom filters usually answer.
+/// Most outbox rows and many timers begin and end within a round. But a put may also have replaced
+/// a stored row, so the store is asked; its Bloom filters usually answer.
 bool state_batch::needs_tombstone(const row_changes::change& row) const {
   if (row.what == row_changes::outcome::erased || row.column_family != family::queue) return true;
   rocksdb::PinnableSlice value;

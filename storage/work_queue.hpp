@@ -13,18 +13,21 @@ namespace resalehub {
 template <class Work>
 class work_queue {
  public:
-  /// Work that is not urgent is taken no sooner than `interval` after the previous `take`.
-  explicit work_queue(std::chrono::milliseconds interval = {}) : interval_(interval) {}
-
-  void add(Work&& work, bool is_urgent = true) {
+  template <class Given>
+  void add(Given&& work, bool is_urgent = true) {
     bool must_wake = false;
     {
       std::lock_guard lock(mutex_);
       must_wake = queue_.empty() || (is_urgent && !has_urgent_work_);
       has_urgent_work_ = has_urgent_work_ || is_urgent;
-      queue_.push_back(std::move(work));
+      queue_.emplace_back(std::forward<Given>(work));
     }
     if (must_wake) wake_.notify_one();
+  }
+
+  bool has_work() {
+    std::lock_guard lock(mutex_);
+    return !queue_.empty();
   }
 
   /// Tells the consumer to stop: `take` returns false as soon as the queue is empty.
@@ -37,12 +40,13 @@ class work_queue {
   }
 
   /// Waits until there is work and moves all of it to `taken`, whose old contents are dropped and
-  /// whose memory is reused. Returns false if the queue is closed and empty.
-  bool take(std::vector<Work>& taken) {
+  /// whose memory is reused. Returns false if the queue is closed and empty. Work that is not
+  /// urgent is taken no sooner than `interval` after the previous call has returned.
+  bool take(std::vector<Work>& taken, std::chrono::milliseconds interval = {}) {
     taken.clear();
     std::unique_lock lock(mutex_);
     wake_.wait(lock, [this] { return !queue_.empty() || closed_; });
-    wake_.wait_until(lock, taken_at_ + interval_, [this] { return has_urgent_work_ || closed_; });
+    wake_.wait_until(lock, taken_at_ + interval, [this] { return has_urgent_work_ || closed_; });
     taken_at_ = std::chrono::steady_clock::now();
     has_urgent_work_ = false;
     std::swap(taken, queue_);
@@ -50,7 +54,6 @@ class work_queue {
   }
 
  private:
-  const std::chrono::milliseconds interval_;
   std::chrono::steady_clock::time_point taken_at_;
   std::mutex mutex_;
   std::condition_variable wake_;

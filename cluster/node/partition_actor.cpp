@@ -267,6 +267,7 @@ void partition_actor::advance_move() {
 
 void partition_actor::tick() {
   if (ticks_without_work_ < node_.options.raft.election_ticks) ++ticks_without_work_;
+  is_proof_running_ = false;
   replica_.tick();
   host_.tick();
   if (sender_) sender_->tick();
@@ -298,6 +299,10 @@ void partition_actor::flush() {
     confirm_leadership();
     transfer_leadership_if_drained();
     replica_.process_ready();
+    if (is_proof_due()) {  // the previous proof has just ended
+      confirm_leadership();
+      replica_.process_ready();
+    }
     if (host_.waits_for_applier() || backup_.is_paused()) replica_.hurry_applier();
     age_.publish(replica_.applied_index());
   }
@@ -346,12 +351,18 @@ void partition_actor::confirm_leadership() {
     age_.on_proof_requested(next_read_context_++);
   if (backup_.needs_leadership_proof() && replica_.read_index(next_read_context_))
     backup_.on_proof_requested(next_read_context_++);
-  if (!host_.needs_leadership_proof()) return;
+  if (!is_proof_due()) return;
   auto requests = host_.take_requests_awaiting_proof();
   if (has_bug(bug::reads_unconfirmed)) return host_.on_leadership_proved(requests);
-  if (replica_.read_index(next_read_context_))
-    unconfirmed_reads_.emplace(next_read_context_++, std::move(requests));
+  is_proof_running_ = replica_.read_index(next_read_context_);
+  if (is_proof_running_) unconfirmed_reads_.emplace(next_read_context_++, std::move(requests));
   else host_.retry_leadership_proof(std::move(requests));
+}
+
+/// While one proof runs, further reads gather for the next one, for at most a tick. Between home
+/// regions a round trip takes too long for that.
+bool partition_actor::is_proof_due() const {
+  return host_.needs_leadership_proof() && (!is_proof_running_ || node_.ages.is_enabled());
 }
 
 /// Returns nothing while the partition needs ticks. A partition that has just had work keeps them,
@@ -385,7 +396,9 @@ void partition_actor::on_read_confirmed(const read_confirmation& read) {
   if (!replica_.is_leader()) replica_.hurry_applier();  // the proof counts once it is applied
   backup_.on_read_confirmed(read.context);
   auto reads = unconfirmed_reads_.extract(read.context);
-  if (!reads.empty()) host_.on_leadership_proved(reads.mapped());
+  if (reads.empty()) return;
+  is_proof_running_ = false;
+  host_.on_leadership_proved(reads.mapped());
 }
 
 void partition_actor::on_started_leading() {

@@ -108,6 +108,7 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   void propose();
   void propose_batch_if_full();
   void confirm_leadership();
+  bool is_proof_due() const;
   std::optional<idle_state> current_idle_state() const;
   void report_idleness();
 
@@ -169,6 +170,7 @@ class partition_actor : public caf::event_based_actor, private replica_owner {
   std::uint64_t next_read_context_;
   /// The requests that wait for a proof of leadership, by the id of their ReadIndex request.
   std::map<std::uint64_t, std::vector<std::uint64_t>> unconfirmed_reads_;
+  bool is_proof_running_ = false;
   std::optional<handover> handover_;
   /// Requests that wait until this or another node leads.
   std::deque<request_envelope> held_requests_;

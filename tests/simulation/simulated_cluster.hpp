@@ -42,7 +42,7 @@ struct simulated_machine {
   bool state_planned = false;  ///< an event will run the applier
   bool is_round_due = true;    ///< the applier's interval has passed since its last round
   std::uint64_t rounds = 0;
-  bool read_planned = false;   ///< an event will run a read
+  bool read_planned = false;  ///< an event will run a read
   bool has_flipped_bit = false;
   std::uint64_t disks = 1;  ///< counts the disks so far
 };
