@@ -2,7 +2,7 @@
 # Runs benchmarks. Where possible, each figure is printed beside an upper limit that was measured in
 # the same run, such as RocksDB without Resale Hub.
 #
-#   ./bench.sh            all benchmarks; prints a table and writes JSON to bench/results/
+#   ./bench.sh            all but `endurance`; prints a table and writes JSON to bench/results/
 #   ./bench.sh NAME...    some of them
 #   ./bench.sh --list     list the benchmarks
 #   ./bench.sh NAME... --against PATH
@@ -12,13 +12,14 @@
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")"
 source deploy/setup.sh
+mkdir -p build
 
 if [ "${1:-}" = --plot ]; then
-  mkdir -p build
   install_missing python3-matplotlib
   exec /usr/bin/python3 bench/plot.py "${@:2}"
 fi
 
+install_missing libpq-dev
 set_up build benchmarks
 ulimit -n "$(ulimit -Hn)"  # a benchmark opens thousands of connections
 exec build/bench/resalehub_bench --programs build --directory build/bench/data "$@"

@@ -8,10 +8,13 @@ add_executable(resalehub_bench EXCLUDE_FROM_ALL
   cluster_costs.cpp
   cluster_failover.cpp
   cluster_growth.cpp
+  cluster_latency.cpp
   cluster_purchases.cpp
   cluster_reads.cpp
   commits.cpp
+  comparison.cpp
   consumer.cpp
+  endurance.cpp
   harness.cpp
   hot.cpp
   load.cpp
@@ -21,6 +24,7 @@ add_executable(resalehub_bench EXCLUDE_FROM_ALL
   others/etcd.cpp
   others/meilisearch.cpp
   others/postgres.cpp
+  others/postgres_client.cpp
   others/purchase_sql.cpp
   pages.cpp
   process.cpp
@@ -28,11 +32,12 @@ add_executable(resalehub_bench EXCLUDE_FROM_ALL
   reads.cpp
   report.cpp
   search.cpp
+  search_visible.cpp
   shoppers.cpp
   test_data.cpp
   websocket.cpp
 )
-target_link_libraries(resalehub_bench PRIVATE resalehub_search resalehub_actors rocksdb)
+target_link_libraries(resalehub_bench PRIVATE resalehub_search resalehub_actors rocksdb pq)
 
 # Programs that use only Beast or only RocksDB. Benchmarks print their speed as the upper limit for
 # Resale Hub.

@@ -10,11 +10,13 @@ namespace resalehub::bench {
 void measure_commits(const settings& all, report& into);
 void measure_reads(const settings& all, report& into);
 void measure_pages(const settings& all, report& into);
-void measure_checkout(const settings& all, report& into);
+void measure_checkout_purchases(const settings& all, report& into);
+void measure_checkout_add(const settings& all, report& into);
 void measure_hot(const settings& all, report& into);
 void measure_channel(const settings& all, report& into);
 void measure_consumer(const settings& all, report& into);
 void measure_search_queries(const settings& all, report& into);
+void measure_search_visible(const settings& all, report& into);
 void measure_search_meilisearch(const settings& all, report& into);
 void measure_search_fields(const settings& all, report& into);
 void measure_search_rebuild(const settings& all, report& into);
@@ -26,9 +28,12 @@ void measure_cluster_commands(const settings& all, report& into);
 void measure_cluster_purchases(const settings& all, report& into);
 void measure_cluster_reads(const settings& all, report& into);
 void measure_cluster_costs(const settings& all, report& into);
+void measure_cluster_idle(const settings& all, report& into);
+void measure_cluster_latency(const settings& all, report& into);
 void measure_cluster_failover(const settings& all, report& into);
 void measure_cluster_ban(const settings& all, report& into);
 void measure_cluster_join(const settings& all, report& into);
 void measure_cluster_recovery(const settings& all, report& into);
+void measure_endurance(const settings& all, report& into);
 
 }  // namespace resalehub::bench

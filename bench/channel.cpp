@@ -148,12 +148,15 @@ void measure_channel(const settings& all, report& into) {
     wait_for_listener(at, process);
     channels.push_back(connect_to_broker(kind, at, process.id()));
   }
-  for (int round = 0; round < all.rounds; ++round)
+  for (int round = 0; round < all.rounds; ++round) {
+    all.take_turn();
     for (auto& channel : channels) measure_round(all.seconds / 2, channel);
+  }
   const auto& own = channels.front();
   const figure alone{.name = "channel.messages",
                      .value = median(own.per_s),
                      .unit = "messages/s",
+                     .rounds = own.per_s,
                      .details = {{"server_us", median(own.server_us)},
                                  {"message_bytes", static_cast<double>(message.size())}}};
   into.add(alone);

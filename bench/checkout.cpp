@@ -1,6 +1,6 @@
-// The benchmark `checkout`: complete purchases of 1 to 5 lines, and the time to add the first and
-// the fiftieth line to a cart. The ceiling of purchases is how many RocksDB alone could store, with
-// one entry for each commit of a purchase.
+// Two benchmarks on one node. `checkout.purchases`: complete purchases and what they write. Their
+// ceiling is how many RocksDB alone could store, with one entry for each commit of a purchase.
+// `checkout.add`: the time to add the first and the fiftieth line to a cart.
 
 #include "bench/benchmarks.hpp"
 #include "bench/shoppers.hpp"
@@ -10,6 +10,8 @@ namespace {
 
 constexpr double flat_within = 2;
 constexpr double log_entries_max = 12;
+constexpr double rows_max = 70, rows_goal = 50;
+constexpr double kilobytes_max = 18, kilobytes_goal = 10;
 
 // -- adding to a cart -----------------------------------------------------------------------------
 
@@ -64,6 +66,7 @@ void report_adding(const settings& all, const endpoint& to, const std::vector<st
                    report& into) {
   latency_histogram first, fiftieth;
   for (int round = 0; round < all.rounds; ++round) {
+    all.take_turn();
     first.add(add_at(all, to, 1, ids));
     fiftieth.add(add_at(all, to, 50, ids));
   }
@@ -80,52 +83,66 @@ void report_adding(const settings& all, const endpoint& to, const std::vector<st
   compare("checkout.add_p99", 0.99);
 }
 
+// -- purchases ------------------------------------------------------------------------------------
+
+void report_rows(const purchase_series& carts, report& into) {
+  const bool is_counted = carts.each(&usage::rows) > 0;
+  into.add({.name = "checkout.rows",
+            .value = is_counted ? carts.each(&usage::rows) : unmeasured,
+            .unit = "rows",
+            .most = rows_max,
+            .goal = rows_goal});
+  into.add({.name = "checkout.row_bytes",
+            .value = is_counted ? carts.each(&usage::row_bytes) / 1000 : unmeasured,
+            .unit = "kB",
+            .most = kilobytes_max,
+            .goal = kilobytes_goal});
+}
+
 /// Counts the log entries of a purchase. There is only one buyer, because several share entries.
 void report_log_entries(const settings& all, const server& node, const shop& where, report& into) {
-  const auto before = usage_of(node);
-  const auto run = buy_for(all.seconds, {node.http()}, where, 1);
-  const auto after = usage_of(node);
-  figure found{.name = "checkout.log_entries",
-               .value = (after.log_entries - before.log_entries) / static_cast<double>(run.count),
-               .unit = "entries",
-               .most = log_entries_max};
-  add_latency(found, run.latency);
-  add_costs(found, before, after, run.count);
-  into.add(std::move(found));
+  purchase_series alone({.buyers = 1, .seconds = all.seconds});
+  alone.measure(node, where);
+  into.add({.name = "checkout.log_entries",
+            .value = alone.each(&usage::log_entries),
+            .unit = "entries",
+            .most = log_entries_max,
+            .details = alone.rate({}).details});
 }
 
 }  // namespace
 
-void measure_checkout(const settings& all, report& into) {
+void measure_checkout_purchases(const settings& all, report& into) {
   const work_directory place(all.directory);
   const server node(all, place.path());
   const shop where(node.http());
+  wait_until_quiet(node);
 
-  std::vector<double> per_s, requests_per_s, ceiling_per_s;
-  latency_histogram latency;
-  usage before, after;
-  std::uint64_t count = 0;
+  purchase_series carts({.seconds = all.seconds});
+  std::vector<double> ceiling_per_s;
   for (int round = 0; round < all.rounds; ++round) {
-    ceiling_per_s.push_back(measure_rocksdb(all, {}));
-    before += usage_of(node);
-    const auto run = buy_for(all.seconds, {node.http()}, where);
-    after += usage_of(node);
-    per_s.push_back(run.per_s);
-    requests_per_s.push_back(run.requests_per_s);
-    latency.add(run.latency);
-    count += run.count;
+    all.take_turn();
+    if (!all.compares_programs) ceiling_per_s.push_back(measure_rocksdb(all, {}));
+    carts.measure(node, where);
   }
-  const auto commits_each = (after.commits - before.commits) / static_cast<double>(count);
-  figure found{.name = "checkout.purchases",
-               .value = median(per_s),
-               .unit = "purchases/s",
-               .ceiling = median(ceiling_per_s) / commits_each};
-  add_latency(found, latency);
-  add_costs(found, before, after, count);
-  found.details.emplace_back("requests_per_s", median(requests_per_s));
+  auto found = carts.rate("checkout.purchases");
+  if (!ceiling_per_s.empty()) found.ceiling = median(ceiling_per_s) / carts.each(&usage::commits);
   into.add(std::move(found));
+  report_rows(carts, into);
+
+  all.take_turn();
+  purchase_series mixed({.kind = purchase_kind::mixed_cart, .seconds = all.seconds});
+  mixed.measure(node, where);
+  into.add(mixed.rate("checkout.mixed_carts"));
   report_log_entries(all, node, where, into);
-  report_adding(all, node.http(), where.listings, into);
+  into.note("A cart has 1 to 5 listings of one seller; a mixed one has a seller for each line.");
+}
+
+void measure_checkout_add(const settings& all, report& into) {
+  const work_directory place(all.directory);
+  const server node(all, place.path());
+  const auto seller = sign_up_seller(node.http());
+  report_adding(all, node.http(), publish_listings(node.http(), seller, {.listings = 50}), into);
 }
 
 }  // namespace resalehub::bench

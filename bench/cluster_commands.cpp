@@ -14,7 +14,7 @@ constexpr std::size_t node_count = 3;
 /// The measurements with one number of connections.
 struct series {
   std::size_t connections;
-  std::optional<double> floor;
+  std::optional<double> floor, goal;
   std::vector<double> per_s, puts_per_s;
   latency_histogram latency, put_latency;
   usage before, after;
@@ -29,6 +29,7 @@ load_plan plan_of(const settings& all, const series& one) {
 void measure_ours(const settings& all, const local_nodes& nodes, chat_load& messages, series& one) {
   one.before += usage_of(nodes);
   const auto run = run_load(nodes.endpoints(), plan_of(all, one), messages.requests());
+  wait_until_quiet(nodes);
   one.after += usage_of(nodes);
   one.per_s.push_back(run.per_s());
   one.latency.add(run.latency);
@@ -46,15 +47,15 @@ void measure_puts(const settings& all, const etcd_nodes& etcd, series& one) {
 }
 
 figure figure_of(const series& one) {
-  figure found{.name = "cluster.commands_" + std::to_string(one.connections),
-               .value = median(one.per_s),
-               .unit = "commands/s"};
+  auto found =
+      median_figure("cluster.commands_" + std::to_string(one.connections), one.per_s, "commands/s");
+  found.floor = one.floor;
+  found.goal = one.goal;
   add_latency(found, one.latency);
   add_costs(found, one.before, one.after, one.answers);
   found.details.emplace_back("repeated", static_cast<double>(one.repeats));
   if (one.puts == 0) return found;
   found.ceiling = median(one.puts_per_s);
-  found.floor = one.floor;
   found.details.emplace_back("etcd_us", 1e6 * one.puts_s / static_cast<double>(one.puts));
   found.details.emplace_back("etcd_p50_us", one.put_latency.quantile_us(0.50));
   found.details.emplace_back("etcd_p99_us", one.put_latency.quantile_us(0.99));
@@ -70,12 +71,14 @@ void measure_cluster_commands(const settings& all, report& into) {
   chat_load messages(market.rooms);
   std::optional<etcd_nodes> etcd;
   if (const auto reason = etcd_nodes::missing_reason()) into.note(*reason);
-  else etcd.emplace(all, comparison.path());
+  else if (!all.compares_programs) etcd.emplace(all, comparison.path());
+  wait_until_quiet(nodes);
 
   series all_series[] = {{.connections = 1},
-                         {.connections = 64, .floor = 1.0},
-                         {.connections = 256, .floor = 0.8}};
+                         {.connections = 64, .floor = 1.4, .goal = 3},
+                         {.connections = 256, .floor = 1.4, .goal = 3}};
   for (int round = 0; round < all.rounds; ++round) {
+    all.take_turn();
     for (auto& one : all_series) {
       measure_ours(all, nodes, messages, one);
       if (etcd) measure_puts(all, *etcd, one);

@@ -1,5 +1,5 @@
-// The benchmark `cluster.costs`: processor time of a thousand commands and of a thousand purchases
-// on one, three and five nodes, and of three idle nodes.
+// Two benchmarks. `cluster.costs`: processor time of a thousand commands and of a thousand
+// purchases on one, three and five nodes. `cluster.idle`: that of three idle nodes.
 
 #include <chrono>
 #include <functional>
@@ -28,9 +28,12 @@ figure measure_cost(const std::string& name, const settings& all, const local_no
   std::vector<double> per_s;
   usage before, after;
   std::uint64_t count = 0;
+  wait_until_quiet(nodes);
   for (int round = 0; round < all.rounds; ++round) {
+    all.take_turn();
     before += usage_of(nodes);
     const auto finished = run_round();
+    wait_until_quiet(nodes);
     after += usage_of(nodes);
     per_s.push_back(finished.per_s);
     count += finished.count;
@@ -58,26 +61,9 @@ figure measure_command_cost(const settings& all, const local_nodes& nodes) {
 figure measure_purchase_cost(const settings& all, const local_nodes& nodes) {
   const shop where(nodes.endpoints().front());
   return measure_cost("purchase_cost", all, nodes, [&] {
-    const auto run = buy_for(all.seconds, nodes.endpoints(), where);
+    const auto run = buy(nodes.endpoints(), where, {.seconds = all.seconds});
     return finished_work{.count = run.count, .per_s = run.per_s};
   });
-}
-
-void measure_idle(const settings& all, const local_nodes& nodes, report& into) {
-  std::this_thread::sleep_for(idle_wait);
-  const auto used = [&] {
-    double sum = 0;
-    for (const auto& one : nodes.nodes()) sum += processor_s(one.id);
-    return sum;
-  };
-  const auto idle_s = 2 * all.seconds;
-  const auto before = used();
-  std::this_thread::sleep_for(std::chrono::duration<double>(idle_s));
-  const auto nodes_count = static_cast<double>(nodes.nodes().size());
-  into.add({.name = "cluster.idle_" + std::to_string(nodes.nodes().size()),
-            .value = 100 * (used() - before) / idle_s / nodes_count,
-            .unit = "% of core",
-            .most = idle_percent_max});
 }
 
 }  // namespace
@@ -86,10 +72,25 @@ void measure_cluster_costs(const settings& all, report& into) {
   for (const std::size_t count : {1, 3, 5}) {
     const work_directory place(all.directory);
     const local_nodes nodes(all, place.path(), count);
-    if (count == idle_nodes) measure_idle(all, nodes, into);
     into.add(measure_command_cost(all, nodes));
     into.add(measure_purchase_cost(all, nodes));
   }
+}
+
+void measure_cluster_idle(const settings& all, report& into) {
+  const work_directory place(all.directory);
+  const local_nodes nodes(all, place.path(), idle_nodes);
+  std::this_thread::sleep_for(idle_wait);
+  std::vector<double> percent;
+  for (int round = 0; round < all.rounds; ++round) {
+    all.take_turn();
+    const auto before = nodes.used_s();
+    std::this_thread::sleep_for(std::chrono::duration<double>(all.seconds));
+    percent.push_back(100 * (nodes.used_s() - before) / all.seconds / double{idle_nodes});
+  }
+  auto found = median_figure("cluster.idle", percent, "% of core");
+  found.most = idle_percent_max;
+  into.add(std::move(found));
 }
 
 }  // namespace resalehub::bench

@@ -2,7 +2,9 @@
 // between two acknowledged writes to a partition that it led.
 
 #include <algorithm>
-#include <map>
+#include <set>
+#include <span>
+#include <stdexcept>
 
 #include "bench/benchmarks.hpp"
 #include "bench/chat_load.hpp"
@@ -12,24 +14,26 @@ namespace resalehub::bench {
 namespace {
 
 constexpr std::size_t node_count = 3;
-constexpr std::size_t rooms_watched = 8;  ///< each in another partition
+constexpr std::size_t rooms_watched = 8;
 constexpr double before_kill_s = 0.5;
-constexpr double after_kill_s = 3;
-constexpr double median_ms_max = 600;
+constexpr double after_kill_s = 1.5;  ///< the run also waits for the requests that are open then
+constexpr double median_ms_max = 250;
 constexpr double longest_ms_max = 1500;
 
-/// Returns one room for each of several partitions that the node leads.
+/// Returns rooms that the node leads, in as many different partitions as possible.
 std::vector<owned> rooms_led_by(const local_nodes& nodes, std::size_t leader,
                                 const std::vector<owned>& rooms) {
-  std::map<double, owned> found;
-  for (const auto& room : rooms) {
+  std::set<double> partitions;
+  std::vector<owned> chosen, others;
+  // A room is in its buyer's partition, and each buyer has one of the first 64 rooms.
+  for (const auto& room : std::span{rooms}.first(128)) {
     const auto where = nodes.admin_response(leader, "/admin/where/" + room.id);
     if (where.find(R"("leader":")" + nodes.nodes()[leader].name + '"') == where.npos) continue;
-    found.try_emplace(number_in(where, "partition"), room);
-    if (found.size() == rooms_watched) break;
+    (partitions.insert(number_in(where, "partition")).second ? chosen : others).push_back(room);
   }
-  std::vector<owned> chosen;
-  for (const auto& [partition, room] : found) chosen.push_back(room);
+  chosen.insert(chosen.end(), others.begin(), others.end());
+  if (chosen.empty()) throw std::runtime_error(nodes.nodes()[leader].name + " leads no room");
+  chosen.resize(std::min(chosen.size(), rooms_watched));
   return chosen;
 }
 
@@ -108,6 +112,7 @@ void measure_cluster_failover(const settings& all, report& into) {
   std::vector<double> gaps_ms, balanced_s;
   double repeated = 0;
   for (std::size_t kill = 0; kill < all.kills; ++kill) {
+    all.take_turn();
     const auto killed = kill % node_count;
     const auto rooms = rooms_led_by(nodes, killed, market.rooms);
     observed_kill one(nodes, killed, rooms);
@@ -123,6 +128,7 @@ void measure_cluster_failover(const settings& all, report& into) {
             .value = median(gaps_ms),
             .unit = "ms",
             .most = median_ms_max,
+            .rounds = gaps_ms,
             .details = {{"kills", static_cast<double>(all.kills)},
                         {"repeated_writes", repeated},
                         {"back_and_even_s", median(balanced_s)}}});

@@ -31,6 +31,7 @@ void write_entries(const local_nodes& nodes, chat_load& messages, std::uint64_t 
 void measure_cluster_join(const settings& all, report& into) {
   std::vector<double> balanced_s, ready_s;
   for (int round = 0; round < all.rounds; ++round) {
+    all.take_turn();
     const work_directory place(all.directory);
     local_nodes nodes(all, place.path(), node_count);
     const chat_market market(nodes.endpoints().front());
@@ -64,6 +65,7 @@ void measure_cluster_recovery(const settings& all, report& into) {
     std::vector<double> took_s;
     const auto bytes = static_cast<double>(nodes.log_bytes(killed));
     for (int round = 0; round < all.rounds; ++round) {
+      all.take_turn();
       const auto begin = now_ns();
       nodes.kill(killed);
       nodes.start(killed);

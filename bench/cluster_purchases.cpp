@@ -1,5 +1,8 @@
-// The benchmark `cluster.purchases`: complete purchases on three nodes. The ceiling is PostgreSQL
-// with one synchronous standby.
+// The benchmark `cluster.purchases`: complete purchases on three nodes, by cart and in one request.
+// The ceilings are those of PostgreSQL with one synchronous standby.
+
+#include <algorithm>
+#include <cmath>
 
 #include "bench/benchmarks.hpp"
 #include "bench/local_nodes.hpp"
@@ -10,28 +13,41 @@ namespace resalehub::bench {
 namespace {
 
 constexpr std::size_t node_count = 3;
-constexpr double floor_ratio = 0.2;
 
-struct postgres_results {
-  std::vector<double> per_s, stepwise_per_s, processor_us, stepwise_us;
+/// One of our two ways to buy, beside one of PostgreSQL's.
+struct pairing {
+  const char* name;
+  sql_shape shape;
+  std::optional<double> floor, goal;
+  std::vector<postgres_pair::outcome> rounds;
 };
 
-void add_comparison(figure& to, const postgres_results& results) {
-  to.ceiling = median(results.per_s);
-  to.floor = floor_ratio;
-  to.details.emplace_back("postgres_us", median(results.processor_us));
-  to.details.emplace_back("postgres_stepwise_per_s", median(results.stepwise_per_s));
-  to.details.emplace_back("postgres_stepwise_us", median(results.stepwise_us));
+purchase_duties duties_of(const purchase_series& ours) {
+  return {.response_bytes = std::lround(ours.response_bytes()),
+          .events = std::lround(ours.each(&usage::public_events))};
 }
 
-void measure_postgres(const settings& all, const postgres_pair& postgres,
-                      postgres_results& results) {
-  const auto whole = postgres.buy_for(all.seconds, postgres_pair::shape::one_transaction);
-  results.per_s.push_back(whole.per_s);
-  results.processor_us.push_back(whole.processor_us);
-  const auto stepwise = postgres.buy_for(all.seconds, postgres_pair::shape::transaction_per_step);
-  results.stepwise_per_s.push_back(stepwise.per_s);
-  results.stepwise_us.push_back(stepwise.processor_us);
+figure figure_of(const pairing& one, const purchase_series& ours, bool with_our_details) {
+  auto found = ours.rate(one.name);
+  if (!with_our_details) found.details.clear();
+  found.floor = one.floor;
+  found.goal = one.goal;
+  if (one.rounds.empty()) return found;
+  const auto all_of = [&](double postgres_pair::outcome::*what) {
+    std::vector<double> values;
+    for (const auto& round : one.rounds) values.push_back(round.*what);
+    return values;
+  };
+  const auto per_s = all_of(&postgres_pair::outcome::per_s);
+  found.ceiling = median(per_s);
+  found.details.insert(
+      found.details.end(),
+      {{"postgres_lowest", std::ranges::min(per_s)},
+       {"postgres_highest", std::ranges::max(per_s)},
+       {"postgres_us", median(all_of(&postgres_pair::outcome::processor_us))},
+       {"postgres_after_load_share", median(all_of(&postgres_pair::outcome::after_load_share))},
+       {"postgres_connections", static_cast<double>(one.rounds.front().connections)}});
+  return found;
 }
 
 }  // namespace
@@ -40,37 +56,46 @@ void measure_cluster_purchases(const settings& all, report& into) {
   const work_directory place(all.directory);
   const local_nodes nodes(all, place.path(), node_count);
   const shop where(nodes.endpoints().front());
+  const bool has_at_once = sells_at_once(nodes.endpoints().front(), where);
   std::optional<postgres_pair> postgres;
   if (const auto reason = postgres_pair::missing_reason(all)) into.note(*reason);
-  else postgres.emplace(all);
+  else if (!all.compares_programs) postgres.emplace(all);
+  wait_until_quiet(nodes);
 
-  std::vector<double> per_s, requests_per_s;
-  latency_histogram latency;
-  usage before, after;
-  std::uint64_t count = 0, repeats = 0;
-  postgres_results results;
+  purchase_series carts({.seconds = all.seconds});
+  purchase_series at_once({.kind = purchase_kind::at_once, .seconds = all.seconds});
+  pairing of_carts[] = {
+      {.name = "cluster.purchases", .shape = sql_shape::bare_call, .floor = 0.6, .goal = 1},
+      {.name = "cluster.purchases_statements", .shape = sql_shape::bare_statements},
+      {.name = "cluster.purchases_requests", .shape = sql_shape::call_per_request}};
+  pairing of_at_once{.name = "cluster.purchases_at_once",
+                     .shape = sql_shape::at_once,
+                     .floor = 1,
+                     .goal = 2};
+  const auto measure_postgres = [&](pairing& one, const purchase_series& ours) {
+    if (!postgres) return;
+    if (one.rounds.empty()) postgres->prepare(one.shape, duties_of(ours));
+    one.rounds.push_back(postgres->buy_for(all.seconds, one.shape));
+  };
   for (int round = 0; round < all.rounds; ++round) {
-    before += usage_of(nodes);
-    const auto run = buy_for(all.seconds, nodes.endpoints(), where);
-    after += usage_of(nodes);
-    per_s.push_back(run.per_s);
-    requests_per_s.push_back(run.requests_per_s);
-    latency.add(run.latency);
-    count += run.count;
-    repeats += run.repeats;
-    if (postgres) measure_postgres(all, *postgres, results);
+    all.take_turn();
+    carts.measure(nodes, where);
+    for (auto& one : of_carts) measure_postgres(one, carts);
+    if (!has_at_once) continue;
+    at_once.measure(nodes, where);
+    measure_postgres(of_at_once, at_once);
   }
-  figure found{.name = "cluster.purchases", .value = median(per_s), .unit = "purchases/s"};
-  add_latency(found, latency);
-  add_costs(found, before, after, count);
-  found.details.emplace_back("requests_per_s", median(requests_per_s));
-  found.details.emplace_back("repeated", static_cast<double>(repeats));
-  if (postgres) add_comparison(found, results);
-  into.add(std::move(found));
-  if (postgres)
-    into.note(
-        "Ceiling: PostgreSQL with a purchase in one transaction, synced on two disks; "
-        "stepwise: with one transaction for each request.");
+
+  for (const auto& one : of_carts)
+    if (postgres || one.floor) into.add(figure_of(one, carts, one.floor.has_value()));
+  into.add(carts.processor_time("cluster.purchase_time"));
+  into.add(figure_of(of_at_once, at_once, true));
+  if (!has_at_once) into.note("Not measured: the program has no purchase in one request.");
+  if (!postgres) return;
+  into.note("Ceilings: PostgreSQL, synced on two servers. Of purchases: bare SQL in one call.");
+  into.note("Of _statements: the same transaction, with a round trip for each statement.");
+  into.note("Of _requests: a call for each request, with ledger, outbox and stored responses.");
+  into.note("Of _at_once: one listing in one call, with these duties.");
 }
 
 }  // namespace resalehub::bench

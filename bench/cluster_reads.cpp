@@ -39,13 +39,15 @@ struct side {
 void measure_cluster_reads(const settings& all, report& into) {
   side three(all, node_count), one(all, 1);
   for (int round = 0; round < all.rounds; ++round) {
+    all.take_turn();
     three.read(all.seconds);
     one.read(all.seconds);
   }
   figure found{.name = "cluster.reads_64",
                .value = median(three.per_s),
                .unit = "reads/s",
-               .ceiling = median(one.per_s)};
+               .ceiling = median(one.per_s),
+               .rounds = three.per_s};
   add_latency(found, three.latency);
   add_costs(found, three.before, three.after, three.answers);
   found.details.emplace_back("one_node_us", 1e6 * (one.after.server_s - one.before.server_s) /

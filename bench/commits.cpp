@@ -47,14 +47,17 @@ void measure_commits(const settings& all, report& into) {
   series all_series[] = {{.connections = 256, .batch = 32, .floor = 0.30},
                          {.connections = 64, .batch = 32, .floor = 0.25},
                          {.connections = 1, .batch = 1, .floor = 0.45}};
-  for (int round = 0; round < all.rounds; ++round)
+  for (int round = 0; round < all.rounds; ++round) {
+    all.take_turn();
     for (auto& one : all_series) measure_round(all, node, messages, one);
+  }
   for (auto& one : all_series) {
     figure found{.name = "commits." + std::to_string(one.connections),
                  .value = median(one.per_s),
                  .unit = "commands/s",
                  .ceiling = median(one.ceiling_per_s),
-                 .floor = one.floor};
+                 .floor = one.floor,
+                 .rounds = one.per_s};
     add_latency(found, one.latency);
     add_costs(found, one.before, one.after, one.answers);
     found.details.emplace_back("plain_rocksdb", median(one.plain_per_s));

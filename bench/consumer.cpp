@@ -40,10 +40,12 @@ void measure_consumer(const settings& all, report& into) {
   auto& [without, stalled] = shops;
   call_consumer(stalled.node, "PUT", "", R"({"types":["*"]})");
   for (int round = 0; round < all.rounds; ++round) {
+    all.take_turn();
     call_consumer(stalled.node, "POST", "/pull", R"({"limit":100})");
     for (const int turn : {round, round + 1}) {
       auto& one = shops[turn % 2];
-      const auto run = buy_for(all.seconds, {one.node.http()}, one.market, buyers);
+      const auto run =
+          buy({one.node.http()}, one.market, {.buyers = buyers, .seconds = all.seconds});
       one.p99_ms.push_back(run.latency.quantile_us(0.99) / 1000);
     }
   }
@@ -51,6 +53,7 @@ void measure_consumer(const settings& all, report& into) {
             .value = median(stalled.p99_ms),
             .unit = "ms",
             .ceiling = median(without.p99_ms),
+            .rounds = stalled.p99_ms,
             .details = {{"lag", number_in(call_consumer(stalled.node, "GET", "", ""), "lag")}}});
   into.note("Ceiling: the same purchases on a node without a consumer.");
 }

@@ -96,20 +96,32 @@ double metric(std::string_view exposition, std::string_view name) {
 }
 
 usage& usage::operator+=(const usage& other) {
-  for (auto member : {&usage::server_s, &usage::generator_s, &usage::syncs, &usage::commits,
-                      &usage::log_entries, &usage::log_bytes})
+  for (auto member :
+       {&usage::server_s, &usage::generator_s, &usage::syncs, &usage::commits, &usage::log_entries,
+        &usage::log_bytes, &usage::rows, &usage::row_bytes, &usage::public_events})
     this->*member += other.*member;
   return *this;
 }
 
+usage usage_in(std::string_view exposition) {
+  return {.syncs = metric(exposition, "resalehub_log_syncs_total"),
+          .commits = metric(exposition, "resalehub_commits_total"),
+          .log_entries = metric(exposition, "resalehub_batches_total"),
+          .log_bytes = metric(exposition, "resalehub_log_bytes_total"),
+          .rows = metric(exposition, "resalehub_batch_rows_total"),
+          .row_bytes = metric(exposition, "resalehub_batch_row_bytes_total"),
+          .public_events = metric(exposition, "resalehub_feed_events_total")};
+}
+
 usage usage_of(const server& node) {
-  const auto page = node.metrics();
-  return {.server_s = processor_s(node.id()),
-          .generator_s = own_processor_s(),
-          .syncs = metric(page, "resalehub_log_syncs_total"),
-          .commits = metric(page, "resalehub_commits_total"),
-          .log_entries = metric(page, "resalehub_batches_total"),
-          .log_bytes = metric(page, "resalehub_log_bytes_total")};
+  auto used = usage_in(node.metrics());
+  used.server_s = processor_s(node.id());
+  used.generator_s = own_processor_s();
+  return used;
+}
+
+void wait_until_quiet(const server& node) {
+  wait_until_quiet([&] { return processor_s(node.id()); }, 1);
 }
 
 void add_costs(figure& to, const usage& before, const usage& after, std::uint64_t answers) {

@@ -21,13 +21,18 @@ struct settings {
   std::filesystem::path resalehub;  ///< the measured binary
   std::filesystem::path directory;  ///< for temporary directories
   double seconds = 5;               ///< duration of one measurement
-  int rounds = 3;                   ///< the median of them is reported
+  int rounds = 5;                   ///< the median of them is reported
   std::uint64_t listings = 1'000'000;
   std::size_t idle_connections = 10'000;
   std::size_t kills = 50;
   std::uint64_t log_entries = 1'000'000;
   /// "name=value" for the server; override those of the benchmark.
   std::vector<std::string> options;
+  double endurance_s = 600;
+  /// True with --against, where benchmarks start neither etcd nor PostgreSQL.
+  bool compares_programs = false;
+  /// Call this before each round. With --against, it may let the other program measure first.
+  std::function<void()> take_turn = [] {};
 };
 
 // -- the server -----------------------------------------------------------------------------------
@@ -44,6 +49,7 @@ class server {
 
   const endpoint& http() const { return http_; }
   const endpoint& admin() const { return admin_; }
+  std::vector<endpoint> endpoints() const { return {http_}; }
   pid_t id() const { return process_.id(); }
   std::string metrics() const;
 
@@ -62,10 +68,15 @@ double metric(std::string_view exposition, std::string_view name);
 /// difference of two values is the cost of a run.
 struct usage {
   double server_s = 0, generator_s = 0, syncs = 0, commits = 0, log_entries = 0, log_bytes = 0;
+  double rows = 0, row_bytes = 0;  ///< before compression; 0 if the program does not count them
+  double public_events = 0;
 
   usage& operator+=(const usage& other);  ///< adds up several runs
 };
+/// Reads the counters from the metrics of one node. The processor times stay 0.
+usage usage_in(std::string_view exposition);
 usage usage_of(const server& node);
+void wait_until_quiet(const server& node);
 /// Adds the processor time, syncs, commits and log bytes per response to the details of a figure.
 void add_costs(figure& to, const usage& before, const usage& after, std::uint64_t answers);
 void add_latency(figure& to, const latency_histogram& latency);

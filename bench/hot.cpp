@@ -41,7 +41,7 @@ void hold_all(const server& node, const std::vector<owned>& checkouts, side& int
 }
 
 figure figure_of(const char* name, const side& one) {
-  figure found{.name = name, .value = median(one.per_s), .unit = "holds/s"};
+  auto found = median_figure(name, one.per_s, "holds/s");
   add_latency(found, one.latency);
   add_costs(found, one.before, one.after, one.answers);
   return found;
@@ -60,6 +60,7 @@ void measure_hot(const settings& all, report& into) {
 
   side hot, spread;
   for (int round = 0; round < all.rounds; ++round) {
+    all.take_turn();
     // A new listing in each round, so that none has reservations at the start.
     const auto one = publish_listings(http, seller, {.listings = 1});
     hold_all(node, start_checkouts(http, count, people, many), spread);

@@ -63,14 +63,7 @@ bool has_ended(pid_t id) {
 /// Finds the first of several free ports for the public servers. The ports 1000 above (admin) and
 /// 1000 below (links) must be free, too.
 std::uint16_t free_base() {
-  const auto taken = [](std::uint16_t port) {
-    try {
-      ::close(connect_to({.port = port}));
-      return true;
-    } catch (const std::runtime_error&) {
-      return false;
-    }
-  };
+  const auto taken = [](std::uint16_t port) { return !can_bind(port); };
   constexpr int nodes_most = 8, first = 12'000, last = 30'000;
   auto base = static_cast<std::uint16_t>(first + ::getpid() % (last - first));
   for (int free = 0; free < nodes_most;) {
@@ -188,6 +181,11 @@ std::string local_nodes::admin_response(std::size_t which, const std::string& pa
 }
 
 bool local_nodes::balanced() const {
+  // A program that does not resize by itself responds with 404, or with the phase "off".
+  const auto resizing = admin_response(0, "/admin/resizing");
+  const bool resizes =
+      !resizing.starts_with("HTTP/1.1 404") && resizing.find(R"("phase":"off")") == resizing.npos;
+  if (resizes && resizing.find(R"("phase":"settled")") == resizing.npos) return false;
   const auto answer = admin_response(0, "/admin/nodes");
   const auto lines = objects_in(answer);
   if (lines.size() != nodes_.size()) return false;
@@ -197,8 +195,9 @@ bool local_nodes::balanced() const {
     const auto [least, most] = std::minmax_element(counts.begin(), counts.end());
     double sum = 0;
     for (const auto count : counts) sum += count;
-    if (sum == 0 || *most - *least > std::max(2.0, sum / static_cast<double>(10 * counts.size())))
-      return false;
+    const auto mean = sum / static_cast<double>(counts.size());
+    const auto tolerance = mean < 10 ? 1 : std::max(2.0, mean / 10);
+    if (sum == 0 || *most - *least > tolerance || (resizes && *least == 0)) return false;
   }
   return true;
 }
@@ -215,18 +214,23 @@ std::uint64_t local_nodes::log_bytes(std::size_t which) const {
   return sum;
 }
 
+double local_nodes::used_s() const {
+  double sum = 0;
+  for (const auto& one : nodes_) sum += processor_s(one.id);
+  return sum;
+}
+
 usage usage_of(const local_nodes& nodes) {
   usage sum;
-  for (std::size_t i = 0; i < nodes.nodes().size(); ++i) {
-    const auto page = nodes.admin_response(i, "/metrics");
-    sum += {.server_s = processor_s(nodes.nodes()[i].id),
-            .syncs = metric(page, "resalehub_log_syncs_total"),
-            .commits = metric(page, "resalehub_commits_total"),
-            .log_entries = metric(page, "resalehub_batches_total"),
-            .log_bytes = metric(page, "resalehub_log_bytes_total")};
-  }
+  for (std::size_t i = 0; i < nodes.nodes().size(); ++i)
+    sum += usage_in(nodes.admin_response(i, "/metrics"));
+  sum.server_s = nodes.used_s();
   sum.generator_s = own_processor_s();
   return sum;
+}
+
+void wait_until_quiet(const local_nodes& nodes) {
+  wait_until_quiet([&] { return nodes.used_s(); }, nodes.nodes().size());
 }
 
 }  // namespace resalehub::bench

@@ -41,10 +41,12 @@ class local_nodes {
   /// Adds a node and waits until it is ready.
   void add();
 
-  /// Returns whether the nodes have similar numbers of replicas and of leaderships: they differ by
-  /// at most 2, or by a tenth of the mean.
+  /// Returns whether no split or merge is due, and the nodes have similar numbers of replicas and
+  /// of leaderships. Small numbers may differ by 1; from a mean of 10 on, by 2 or a tenth of the
+  /// mean.
   bool balanced() const;
   void wait_until_balanced() const;
+  double used_s() const;  ///< processor time of all nodes
   /// The response of the node's admin server. Empty if it does not answer.
   std::string admin_response(std::size_t which, const std::string& path) const;
   std::uint64_t log_bytes(std::size_t which) const;  ///< size of the log on the disk
@@ -60,5 +62,6 @@ class local_nodes {
 
 /// The usage of all nodes together, and of this process.
 usage usage_of(const local_nodes& nodes);
+void wait_until_quiet(const local_nodes& nodes);
 
 }  // namespace resalehub::bench

@@ -6,6 +6,7 @@
 #include <exception>
 
 #include "bench/benchmarks.hpp"
+#include "bench/comparison.hpp"
 
 namespace {
 
@@ -14,7 +15,8 @@ using namespace resalehub::bench;
 struct benchmark {
   const char* name;
   const char* sentence;
-  void (*measure)(const settings&, report&);
+  measurement measure;
+  bool only_by_name = false;
 };
 
 constexpr benchmark benchmarks[] = {
@@ -25,9 +27,10 @@ constexpr benchmark benchmarks[] = {
      "reads of a listing per second at 64 connections, compared with a minimal Beast server",
      measure_reads},
     {"pages", "pages of listings per second as HTML, compared with their JSON", measure_pages},
-    {"checkout",
-     "complete purchases per second; time to add an item to a cart with 1 and with 50 lines",
-     measure_checkout},
+    {"checkout.purchases", "complete purchases per second on one node, and their rows and bytes",
+     measure_checkout_purchases},
+    {"checkout.add", "time to add an item to a cart with 1 and with 50 lines",
+     measure_checkout_add},
     {"hot", "reservations per second of one listing, compared with reservations of many listings",
      measure_hot},
     {"channel",
@@ -38,9 +41,9 @@ constexpr benchmark benchmarks[] = {
     {"memory",
      "bytes of memory per entity and per connection; a million listings on a node with 512 MB",
      measure_memory},
-    {"search.queries",
-     "searches per second, compared with the index alone; time until a change is found",
+    {"search.queries", "searches per second, compared with the index alone",
      measure_search_queries},
+    {"search.visible", "time until a search finds a change", measure_search_visible},
     {"search.meilisearch", "searches per second with facets, compared with Meilisearch",
      measure_search_meilisearch},
     {"search.fields", "searches per second with five fields, compared with searches without fields",
@@ -51,13 +54,15 @@ constexpr benchmark benchmarks[] = {
      "commands per second on three nodes at 1, 64 and 256 connections, compared with etcd",
      measure_cluster_commands},
     {"cluster.purchases",
-     "complete purchases per second on three nodes, compared with PostgreSQL and a standby",
+     "purchases by cart and in one request on three nodes, compared with PostgreSQL and a standby",
      measure_cluster_purchases},
     {"cluster.reads", "linearizable reads per second on three nodes, compared with one node",
      measure_cluster_reads},
-    {"cluster.costs",
-     "processor time of commands and purchases on 1, 3 and 5 nodes, and of idle nodes",
+    {"cluster.costs", "processor time of commands and purchases on 1, 3 and 5 nodes",
      measure_cluster_costs},
+    {"cluster.idle", "processor time of three idle nodes", measure_cluster_idle},
+    {"cluster.latency", "time of a command and of a purchase for a single client of three nodes",
+     measure_cluster_latency},
     {"cluster.failover", "longest time without an acknowledged write after a leader is killed",
      measure_cluster_failover},
     {"cluster.ban", "time until three busy nodes refuse a banned person", measure_cluster_ban},
@@ -65,6 +70,8 @@ constexpr benchmark benchmarks[] = {
      measure_cluster_join},
     {"cluster.recovery", "time from kill -9 until a node serves again, for logs of different sizes",
      measure_cluster_recovery},
+    {"endurance", "ten minutes of purchases on three nodes, by the minute; runs only if named",
+     measure_endurance, true},
 };
 
 /// True for the name of the benchmark, and for that of its group: `cluster` means all of
@@ -73,56 +80,26 @@ bool is_called(const benchmark& one, const std::string& name) {
   return name == one.name || std::string_view(one.name).starts_with(name + '.');
 }
 
-/// Measures a round with the old and one with the new binary, `all.rounds` times, and reports the
-/// ratio new/old of each figure. The order alternates, so that a steady change of the machine's
-/// speed cancels out.
-void compare(const benchmark& which, const settings& all, const std::filesystem::path& old_binary,
-             report& into) {
-  const auto measure_round = [&](const std::filesystem::path& binary) {
-    settings one_round = all;
-    one_round.rounds = 1;
-    one_round.resalehub = binary;
-    report found(which.name, false);
-    which.measure(one_round, found);
-    return found.figures();
-  };
-  std::vector<std::vector<figure>> old_rounds, new_rounds;
-  for (int round = 0; round < all.rounds; ++round) {
-    const bool old_first = round % 2 == 0;
-    if (old_first) old_rounds.push_back(measure_round(old_binary));
-    new_rounds.push_back(measure_round(all.resalehub));
-    if (!old_first) old_rounds.push_back(measure_round(old_binary));
-  }
-  for (std::size_t i = 0; i < new_rounds.front().size(); ++i) {
-    std::vector<double> old_values, new_values, ratios;
-    for (std::size_t round = 0; round < new_rounds.size(); ++round) {
-      old_values.push_back(old_rounds[round].at(i).value);
-      new_values.push_back(new_rounds[round].at(i).value);
-      ratios.push_back(new_values.back() / old_values.back());
-    }
-    const auto [lowest, highest] = std::minmax_element(ratios.begin(), ratios.end());
-    into.add({.name = new_rounds.front()[i].name,
-              .value = median(ratios),
-              .unit = "new/old",
-              .details = {{"lowest", *lowest},
-                          {"highest", *highest},
-                          {"old", median(old_values)},
-                          {"new", median(new_values)}}});
-  }
-}
-
 /// Runs one benchmark and writes its report. If `old_binary` is given, the report contains ratios
-/// and is named NAME.against. Returns false if a figure misses its target.
-bool run(const benchmark& which, const settings& all, const std::filesystem::path& old_binary,
-         const std::filesystem::path& results) {
+/// and is named NAME.against.
+report run(const benchmark& which, const settings& all, const std::filesystem::path& old_binary,
+           const std::filesystem::path& results) {
   std::printf("-- %s: %s\n", which.name, which.sentence);
+  std::fflush(stdout);
   report found(which.name + std::string(old_binary.empty() ? "" : ".against"));
   const processor_monitor watch;
   if (old_binary.empty()) which.measure(all, found);
-  else compare(which, all, old_binary, found);
+  else compare(which.measure, all, old_binary, found);
   found.end(watch.others_share());
   found.write(results);
-  return found.all_hold();
+  return found;
+}
+
+void print_names(const char* title, const std::vector<figure>& figures, verdict wanted) {
+  std::string names;
+  for (const auto& one : figures)
+    if (one.judge() == wanted) names += ' ' + one.name;
+  if (!names.empty()) std::printf("%s:%s\n", title, names.c_str());
 }
 
 }  // namespace
@@ -131,18 +108,25 @@ int main(int count, char** arguments) {
   CLI::App app{
       "Measures Resale Hub. Where possible, the same run measures a ceiling: what a library or\n"
       "another database reaches alone on the same cores. A figure passes if its ratio to the\n"
-      "ceiling is at least `floor`, or its value is at most `most`."};
+      "ceiling is at least `floor`, or its value is at most `most`. A missed `goal` does not\n"
+      "change the exit status."};
   settings all;
   std::vector<std::string> names;
   std::filesystem::path results = "bench/results", old_binary;
   bool list = false;
-  app.add_option("name", names,
-                 "benchmarks to run, or `cluster` for all of that group; default: all");
+  app.add_option(
+      "name", names,
+      "benchmarks to run, or `cluster` for all of that group; default: all but `endurance`");
   app.add_flag("--list", list, "list the benchmarks and exit");
   app.add_option("--programs", all.programs, "build directory with the programs")->required();
   app.add_option("--directory", all.directory, "directory for temporary data")->required();
   app.add_option("--results", results, "directory for the results in JSON")->capture_default_str();
-  app.add_option("--seconds", all.seconds, "duration of one measurement")->capture_default_str();
+  app.add_option("--seconds", all.seconds, "duration of one measurement")
+      ->capture_default_str()
+      ->check(CLI::Range(0.1, 3600.0));
+  app.add_option("--endurance-seconds", all.endurance_s, "duration of `endurance`")
+      ->capture_default_str()
+      ->check(CLI::Range(1.0, 36000.0));
   app.add_option("--rounds", all.rounds, "number of rounds; the median is reported")
       ->capture_default_str()
       ->check(CLI::Range(1, 99));
@@ -163,8 +147,7 @@ int main(int count, char** arguments) {
       ->allow_extra_args(false);
   app.add_option(
          "--against", old_binary,
-         "earlier resalehub binary to compare with: prints the ratio new/old of each figure; "
-         "use an even number of rounds")
+         "earlier resalehub binary to compare with: prints the ratio new/old of each figure")
       ->check(CLI::ExistingFile);
   CLI11_PARSE(app, count, arguments);
   all.resalehub = all.programs / "resalehub";
@@ -176,19 +159,24 @@ int main(int count, char** arguments) {
     return 2;
   }
   bool all_hold = true;
+  std::vector<figure> figures;
   if (!list) report::print_head();
   for (const auto& one : benchmarks) {
     if (list) std::printf("%-18s %s\n", one.name, one.sentence);
-    const bool wanted =
-        names.empty() || std::any_of(names.begin(), names.end(),
-                                     [&](const std::string& name) { return is_called(one, name); });
+    const bool wanted = (names.empty() && !one.only_by_name) ||
+                        std::any_of(names.begin(), names.end(),
+                                    [&](const std::string& name) { return is_called(one, name); });
     if (list || !wanted) continue;
     try {
-      all_hold &= run(one, all, old_binary, results);
+      const auto found = run(one, all, old_binary, results);
+      all_hold &= found.all_hold();
+      figures.insert(figures.end(), found.figures().begin(), found.figures().end());
     } catch (const std::exception& failure) {
       std::fprintf(stderr, "%s could not be measured: %s\n", one.name, failure.what());
       return 2;
     }
   }
+  print_names("Missed", figures, verdict::missed);
+  print_names("Not measured", figures, verdict::not_measured);
   return all_hold ? 0 : 1;
 }

@@ -35,6 +35,7 @@ figure compare_with_json(const settings& all, const server& node,
   usage before, after;
   std::uint64_t answers = 0;
   for (int round = 0; round < all.rounds; ++round) {
+    all.take_turn();
     json_per_s.push_back(read_for(all.seconds, {node.http()}, for_json).per_s());
     before += usage_of(node);
     const auto run = read_for(all.seconds, {node.http()}, for_html);
@@ -47,7 +48,8 @@ figure compare_with_json(const settings& all, const server& node,
                .value = median(html_per_s),
                .unit = "pages/s",
                .ceiling = median(json_per_s),
-               .floor = floor_ratio};
+               .floor = floor_ratio,
+               .rounds = html_per_s};
   add_latency(found, latency);
   add_costs(found, before, after, answers);
   return found;

@@ -10,7 +10,7 @@ from matplotlib.figure import Figure
 MEASURED_COLOUR, REFERENCE_COLOUR = "#1f6f5c", "#aab2b8"
 # The ceiling of a benchmark, where it has a short name.
 CEILINGS = {"cluster.commands": "etcd", "cluster.purchases": "PostgreSQL",
-            "channel": "broker", "consumer": "no consumer"}
+            "channel": "broker", "consumer": "no consumer", "endurance": "first part"}
 
 
 def format_number(value):
@@ -21,7 +21,7 @@ def describe(benchmark, figure):
     """Returns the title of a figure and its bars by label, the measured one first."""
     name, value, details = figure["name"], figure["value"], figure["details"]
     if figure["unit"] == "new/old":
-        spread = f"{details['lowest']:.2f} to {details['highest']:.2f}"
+        spread = f"{min(figure['rounds']):.2f} to {max(figure['rounds']):.2f}"
         title = f"{name}: median ratio {value:.2f} ({spread})"
         return title, {"new": details["new"], "old": details["old"]}
     bars = {"measured": value}
@@ -62,6 +62,7 @@ def main():
     matplotlib.rcParams.update({"svg.hashsalt": "bench", "svg.fonttype": "none"})
     for file in files:
         result = json.loads(file.read_text())
+        result["figures"] = [one for one in result["figures"] if one["value"] is not None]
         if result["figures"]:
             path = options.images / f"bench-{result['name']}.svg"
             draw(result).savefig(path, metadata={"Date": None})

@@ -11,6 +11,8 @@
 #include <unistd.h>
 
 #include <chrono>
+#include <ctime>
+#include <deque>
 #include <fstream>
 #include <map>
 #include <sstream>
@@ -93,7 +95,14 @@ used_by stat_of(const std::string& id) {
 
 }  // namespace
 
-double processor_s(pid_t id) { return stat_of(std::to_string(id)).own_s; }
+double processor_s(pid_t id) {
+  // /proc counts in steps of 10 ms, which is about what an idle node uses in a second.
+  clockid_t clock = 0;
+  timespec used{};
+  if (::clock_getcpuclockid(id, &clock) != 0 || ::clock_gettime(clock, &used) != 0)
+    throw std::runtime_error("the measured process has ended");
+  return static_cast<double>(used.tv_sec) + static_cast<double>(used.tv_nsec) / 1e9;
+}
 
 double tree_processor_s(pid_t root) {
   std::map<pid_t, used_by> all;
@@ -149,6 +158,22 @@ std::uint64_t status_bytes(pid_t id, std::string_view name) {
 
 double own_processor_s() { return processor_s_of(RUSAGE_SELF); }
 
+void wait_until_quiet(const std::function<double()>& used_s, std::size_t servers) {
+  constexpr std::chrono::milliseconds step{100};
+  constexpr std::size_t steps = 5, steps_max = 1'200;
+  const double quiet_s =
+      0.05 * static_cast<double>(servers) * std::chrono::duration<double>(steps * step).count();
+  std::deque<double> samples{used_s()};
+  for (std::size_t waited = 0; waited < steps_max; ++waited) {
+    std::this_thread::sleep_for(step);
+    samples.push_back(used_s());
+    if (samples.size() <= steps) continue;
+    if (samples.back() - samples.front() < quiet_s) return;
+    samples.pop_front();
+  }
+  throw std::runtime_error("the servers still work two minutes after the last request");
+}
+
 processor_monitor::processor_monitor()
     : busy_s_(machine_busy_s()), ours_s_(ours_s()), begin_ns_(now_ns()) {}
 
@@ -163,8 +188,6 @@ std::uint64_t resident_bytes_max(pid_t id) { return status_bytes(id, "VmHWM:"); 
 
 // -- ports and directories ------------------------------------------------------------------------
 
-namespace {
-
 bool can_bind(std::uint16_t port) {
   const int socket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
   sockaddr_in own{};
@@ -175,8 +198,6 @@ bool can_bind(std::uint16_t port) {
   ::close(socket);
   return is_bound;
 }
-
-}  // namespace
 
 std::uint16_t free_port() {
   constexpr int first = 10'000, count = 22'000;  // outgoing connections use ports from 32,768 on

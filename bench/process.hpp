@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -38,6 +39,11 @@ double own_processor_s();
 /// The same for a process and all its descendants, including those that have ended.
 double tree_processor_s(pid_t root);
 
+/// Waits until the servers have done the work that follows their responses: for half a second,
+/// which is twice `feed.fan_out_interval_ms`, they have used less than 5 % of a core each. `used_s`
+/// returns their processor time. Throws after two minutes.
+void wait_until_quiet(const std::function<double()>& used_s, std::size_t servers);
+
 /// Measures how much of the processor other programs use during a benchmark.
 class processor_monitor {
  public:
@@ -55,6 +61,8 @@ class processor_monitor {
 std::uint64_t resident_bytes(pid_t id);
 std::uint64_t resident_bytes_max(pid_t id);
 
+/// Returns whether a server could listen on this loopback port.
+bool can_bind(std::uint16_t port);
 /// Returns a free loopback port below those that Linux gives to outgoing connections, or throws.
 /// Successive calls return different ports. Not thread-safe.
 std::uint16_t free_port();

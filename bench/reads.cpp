@@ -1,7 +1,12 @@
 // The benchmark `reads`: linearizable reads of listings by authenticated users on 64 connections.
-// The ceiling is a minimal Beast server that sends the same bytes.
+// The ceiling is a minimal Beast server that sends the same bytes, with one thread or with one for
+// each core, whichever is faster.
 
+#include <algorithm>
+#include <deque>
 #include <fstream>
+#include <set>
+#include <thread>
 
 #include "bench/benchmarks.hpp"
 #include "bench/readers.hpp"
@@ -9,7 +14,23 @@
 namespace resalehub::bench {
 namespace {
 
-constexpr double floor_ratio = 0.45;
+constexpr double floor_ratio = 0.6, goal_ratio = 0.8;
+
+struct bare_server {
+  bare_server(const settings& all, const std::filesystem::path& answer, unsigned thread_count)
+      : threads(thread_count),
+        process({(all.programs / "bench/bare_beast").string(), std::to_string(at.port),
+                 answer.string(), std::to_string(threads)},
+                answer.parent_path() / "beast.log") {
+    wait_for_listener(at, process);
+  }
+
+  unsigned threads;
+  endpoint at{.port = free_port()};
+  child_process process;
+  std::vector<double> per_s;
+  std::uint64_t answers = 0;
+};
 
 }  // namespace
 
@@ -23,20 +44,23 @@ void measure_reads(const settings& all, report& into) {
   std::ofstream(answer) << send_once(node.http(), {.method = "GET",
                                                    .path = "/v1/listings/" + where.listings[0],
                                                    .token = where.people[0].token});
-  const endpoint bare{.port = free_port()};
-  child_process beast(
-      {(all.programs / "bench/bare_beast").string(), std::to_string(bare.port), answer.string()},
-      place.path() / "beast.log");
-  wait_for_listener(bare, beast);
+  std::deque<bare_server> bare;
+  if (!all.compares_programs)
+    for (const auto threads : std::set{1U, std::max(1U, std::thread::hardware_concurrency())})
+      bare.emplace_back(all, answer, threads);
+  wait_until_quiet(node);
 
-  std::vector<double> per_s, ceiling_per_s;
+  std::vector<double> per_s;
   latency_histogram latency;
   usage before, after;
-  std::uint64_t answers = 0, ceiling_answers = 0;
+  std::uint64_t answers = 0;
   for (int round = 0; round < all.rounds; ++round) {
-    const auto ceiling = read_for(all.seconds, {bare}, requests);
-    ceiling_per_s.push_back(ceiling.per_s());
-    ceiling_answers += ceiling.all_answers;
+    all.take_turn();
+    for (auto& one : bare) {
+      const auto run = read_for(all.seconds, {one.at}, requests);
+      one.per_s.push_back(run.per_s());
+      one.answers += run.all_answers;
+    }
     before += usage_of(node);
     const auto run = read_for(all.seconds, {node.http()}, requests);
     after += usage_of(node);
@@ -44,15 +68,18 @@ void measure_reads(const settings& all, report& into) {
     latency.add(run.latency);
     answers += run.all_answers;
   }
-  figure found{.name = "reads.64",
-               .value = median(per_s),
-               .unit = "reads/s",
-               .ceiling = median(ceiling_per_s),
-               .floor = floor_ratio};
+  auto found = median_figure("reads.64", per_s, "reads/s");
+  found.floor = floor_ratio;
+  found.goal = goal_ratio;
   add_latency(found, latency);
   add_costs(found, before, after, answers);
-  found.details.emplace_back("ceiling_us",
-                             1e6 * processor_s(beast.id()) / static_cast<double>(ceiling_answers));
+  for (const auto& one : bare) {
+    found.ceiling = std::max(found.ceiling.value_or(0), median(one.per_s));
+    const auto name = "bare_" + std::to_string(one.threads) + "_threads";
+    found.details.emplace_back(name + "_per_s", median(one.per_s));
+    found.details.emplace_back(
+        name + "_us", 1e6 * processor_s(one.process.id()) / static_cast<double>(one.answers));
+  }
   into.add(std::move(found));
 }
 

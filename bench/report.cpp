@@ -14,6 +14,7 @@ namespace resalehub::bench {
 namespace {
 
 std::string number(double value) {
+  if (std::isnan(value)) return "-";
   std::array<char, 40> text;
   const double size = std::fabs(value);
   const int places = size >= 100 || value == std::floor(value) ? 0 : size >= 10 ? 1 : 3;
@@ -22,16 +23,17 @@ std::string number(double value) {
 }
 
 std::string json_number(double value) {
+  if (!std::isfinite(value)) return "null";
   std::array<char, 40> text;
-  std::snprintf(text.data(), text.size(), "%.6g", std::isfinite(value) ? value : 0);
+  std::snprintf(text.data(), text.size(), "%.6g", value);
   return text.data();
 }
 
 std::string shown(const std::optional<double>& value) { return value ? number(*value) : "-"; }
 
-std::string verdict(const figure& one) {
-  const auto holds = one.holds();
-  return !holds ? "-" : *holds ? "pass" : "FAIL";
+const char* text_of(verdict found) {
+  constexpr const char* texts[] = {"-", "not measured", "MISSED", "pass", "goal reached"};
+  return texts[static_cast<int>(found)];
 }
 
 std::string json_of(const figure& one) {
@@ -44,8 +46,13 @@ std::string json_of(const figure& one) {
   add("ratio", one.ratio());
   add("floor", one.floor);
   add("most", one.most);
-  if (const auto holds = one.holds()) out += *holds ? R"(,"holds":true)" : R"(,"holds":false)";
-  out += R"(,"details":{)";
+  add("goal", one.goal);
+  const auto found = one.judge();
+  if (found >= verdict::missed)
+    out += found == verdict::missed ? R"(,"holds":false)" : R"(,"holds":true)";
+  out += R"(,"verdict":")" + std::string(text_of(found)) + R"(","rounds":[)";
+  for (const auto value : one.rounds) out += (out.back() == '[' ? "" : ",") + json_number(value);
+  out += R"(],"details":{)";
   for (const auto& [name, value] : one.details) {
     if (out.back() != '{') out += ',';
     out += '"' + name + "\":" + json_number(value);
@@ -54,12 +61,17 @@ std::string json_of(const figure& one) {
 }
 
 void print(const figure& one) {
-  std::printf("%-22s %10s %-10s %10s %7s %7s %7s  %s\n", one.name.c_str(),
+  std::printf("%-30s %8s %-11s %8s %6s %6s %6s %6s  %s\n", one.name.c_str(),
               number(one.value).c_str(), one.unit.c_str(), shown(one.ceiling).c_str(),
               shown(one.ratio()).c_str(), shown(one.floor).c_str(), shown(one.most).c_str(),
-              verdict(one).c_str());
+              shown(one.goal).c_str(), text_of(one.judge()));
+  auto details = one.details;
+  if (one.rounds.size() > 1) {
+    const auto [lowest, highest] = std::ranges::minmax(one.rounds);
+    details.insert(details.begin(), {{"lowest", lowest}, {"highest", highest}});
+  }
   std::string line;
-  for (const auto& [name, value] : one.details) {
+  for (const auto& [name, value] : details) {
     line += (line.empty() ? "    " : "  ") + name + ' ' + number(value);
     if (line.size() < 80) continue;
     std::printf("%s\n", line.c_str());
@@ -74,6 +86,7 @@ void print(const figure& one) {
 bool report::disturbed() const { return others_share_ > 0.1; }
 
 double median(std::vector<double> values) {
+  if (values.empty()) return unmeasured;
   std::sort(values.begin(), values.end());
   const auto half = values.size() / 2;
   return values.size() % 2 == 1 ? values[half] : (values[half - 1] + values[half]) / 2;
@@ -84,15 +97,24 @@ std::optional<double> figure::ratio() const {
   return value / *ceiling;
 }
 
-std::optional<bool> figure::holds() const {
-  if (floor) return ratio() && *ratio() >= *floor;
-  if (most) return value <= *most;
-  return std::nullopt;
+verdict figure::judge() const {
+  if (std::isnan(value) || (floor && !ceiling)) return verdict::not_measured;
+  if (!floor && !most) return verdict::no_target;
+  const auto reaches = [&](double target) { return floor ? *ratio() >= target : value <= target; };
+  if (!reaches(floor ? *floor : *most)) return verdict::missed;
+  return goal && reaches(*goal) ? verdict::goal_reached : verdict::passed;
+}
+
+figure median_figure(std::string name, std::vector<double> rounds, std::string unit) {
+  return {.name = std::move(name),
+          .value = median(rounds),
+          .unit = std::move(unit),
+          .rounds = rounds};
 }
 
 void report::print_head() {
-  std::printf("%-22s %10s %-10s %10s %7s %7s %7s  %s\n", "figure", "measured", "", "ceiling",
-              "ratio", "floor", "most", "verdict");
+  std::printf("%-30s %8s %-11s %8s %6s %6s %6s %6s  %s\n", "figure", "measured", "", "ceiling",
+              "ratio", "floor", "most", "goal", "verdict");
 }
 
 void report::add(figure one) {
@@ -113,8 +135,8 @@ void report::end(double others_share) {
 }
 
 bool report::all_hold() const {
-  return !disturbed() && std::all_of(figures_.begin(), figures_.end(),
-                                     [](const figure& one) { return one.holds().value_or(true); });
+  const auto is_missed = [](const figure& one) { return one.judge() == verdict::missed; };
+  return !disturbed() && std::ranges::none_of(figures_, is_missed);
 }
 
 void report::write(const std::filesystem::path& directory) const {

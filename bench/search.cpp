@@ -1,12 +1,11 @@
 // The benchmarks `search.*`. `queries` compares searches over HTTP with the same index called
-// directly, and measures how soon a change is found. `meilisearch` compares them with that program.
-// `fields` compares searches with and without fields. `rebuild` starts a node with many listings.
+// directly, and `meilisearch` compares them with that program. `fields` compares searches with and
+// without fields. `rebuild` starts a node with many listings.
 
 #include <rocksdb/db.h>
 #include <rocksdb/utilities/options_util.h>
 
 #include <ctime>
-#include <future>
 #include <thread>
 
 #include "actors/entity/row_key.hpp"
@@ -46,8 +45,8 @@ std::string without_nulls(std::string json) {
   return json;
 }
 
-catalog publish_samples(const server& node, std::size_t count,
-                        const std::function<void(std::string_view json)>& on_published) {
+void publish_samples(const server& node, std::size_t count,
+                     const std::function<void(std::string_view json)>& on_published) {
   testing::search_samples samples{1, vocabulary};
   catalog made{.paths = std::vector<std::string>(count)};
   for (int i = 0; i < 64; ++i) made.sellers.push_back(sign_up_seller(node.http()));
@@ -74,7 +73,6 @@ catalog publish_samples(const server& node, std::size_t count,
               expect(answer, 200);
               on_published(answer.body);
             }});
-  return made;
 }
 
 /// Writes the rows from which the index is built into the state store of a stopped node. Publishing
@@ -129,64 +127,6 @@ search::results fill_page(search::request wanted, const auto& run) {
 
 double seconds_since(std::int64_t begin_ns) {
   return static_cast<double>(now_ns() - begin_ns) / 1e9;
-}
-
-/// Gives listings a new word at a fixed rate. Measures from the acknowledgement of each change to
-/// the first response that has the listing; the searches have no commit token.
-latency_histogram change_and_search(const server& node, const catalog& made, std::size_t first,
-                                    std::size_t count, std::int64_t interval_ns) {
-  latency_histogram latency;
-  const auto begin = now_ns();
-  std::int64_t acknowledged_at = 0;
-  const auto ask = [&](std::size_t, std::string& out) {
-    if (latency.count() == count) return false;
-    const auto word = "x" + std::to_string(first + latency.count()) + "x";
-    const auto which = (first + latency.count()) % made.paths.size();
-    if (acknowledged_at != 0) {
-      if (seconds_since(acknowledged_at) > 10) throw std::runtime_error("a change is not found");
-      append(out, search_for(word));
-    } else {
-      const auto due = begin + static_cast<std::int64_t>(latency.count()) * interval_ns;
-      std::this_thread::sleep_for(std::chrono::nanoseconds{due - now_ns()});
-      append(out, {.method = "PATCH",
-                   .path = made.paths[which],
-                   .token = made.token_of(which),
-                   .body = R"({"title":")" + word + R"("})"});
-    }
-    return true;
-  };
-  const auto take = [&](std::size_t, const reply& answer) {
-    expect(answer, 200);
-    if (acknowledged_at == 0) acknowledged_at = now_ns();
-    else if (number_in(answer.body, "total") > 0)
-      latency.record(now_ns() - std::exchange(acknowledged_at, 0));
-  };
-  run_load(node.http(), {}, {.ask = ask, .take = take});
-  return latency;
-}
-
-void measure_visibility(const settings& all, const server& node, const catalog& made,
-                        report& into) {
-  constexpr std::size_t editors = 4;
-  constexpr std::chrono::nanoseconds between_changes = std::chrono::milliseconds{5};
-  const auto each = static_cast<std::size_t>(all.seconds * all.rounds * 200 / editors);
-  const auto begin = now_ns();
-  std::vector<std::future<latency_histogram>> running;
-  for (std::size_t i = 0; i < editors; ++i) {
-    running.push_back(std::async(std::launch::async, [&, i] {
-      return change_and_search(node, made, i * each, each, editors * between_changes.count());
-    }));
-    std::this_thread::sleep_for(between_changes);
-  }
-  latency_histogram latency;
-  for (auto& one : running) latency.add(one.get());
-  into.add({.name = "search.visible_p99",
-            .value = latency.quantile_us(0.99) / 1000,
-            .unit = "ms",
-            .most = 10,
-            .details = {
-                {"p50_us", latency.quantile_us(0.5)},
-                {"changes_per_s", static_cast<double>(latency.count()) / seconds_since(begin)}}});
 }
 
 /// Returns settings in which all sample listings have the fields of field_samples as filters.
@@ -288,12 +228,11 @@ void measure_search_queries(const settings& all, report& into) {
   index.use_settings(
       std::make_shared<const market::active_settings>(market::default_settings(), 0));
   std::vector<std::string> queries, requests;
-  const auto made = publish_samples(
-      node, std::min(all.listings, queried_listings_max), [&](std::string_view json) {
-        const auto one = search::make_document(*decode_any_format<listing::view>(json));
-        index.put(0, documents[one.card.id] = one);
-        if (queries.size() < 1000) queries.push_back(samples.next_query(one.card.title));
-      });
+  publish_samples(node, std::min(all.listings, queried_listings_max), [&](std::string_view json) {
+    const auto one = search::make_document(*decode_any_format<listing::view>(json));
+    index.put(0, documents[one.card.id] = one);
+    if (queries.size() < 1000) queries.push_back(samples.next_query(one.card.title));
+  });
   for (const auto& words : queries) append(requests.emplace_back(), search_for(words));
 
   const auto direct_per_s = [&](bool with_json) {
@@ -310,6 +249,7 @@ void measure_search_queries(const settings& all, report& into) {
   std::vector<double> per_s, ceiling_per_s;
   latency_histogram latency;
   for (int round = 0; round < all.rounds; ++round) {
+    all.take_turn();
     ceiling_per_s.push_back(direct_per_s(true));
     const auto run = read_for(all.seconds, {node.http()}, requests);
     per_s.push_back(run.per_s());
@@ -320,16 +260,19 @@ void measure_search_queries(const settings& all, report& into) {
                .unit = "queries/s",
                .ceiling = median(ceiling_per_s),
                .floor = 0.5,
+               .rounds = per_s,
                .details = {{"listings", static_cast<double>(index.size())},
                            {"direct_ids_only_per_s", direct_per_s(false)}}};
   add_latency(found, latency);
   into.add(std::move(found));
   into.note("The ceiling also counts facets and renders 20 hits with snippets, from memory.");
-  measure_visibility(all, node, made, into);
 }
 
 void measure_search_meilisearch(const settings& all, report& into) {
-  if (const auto reason = meilisearch::missing_reason()) return into.note(*reason);
+  if (const auto reason = meilisearch::missing_reason()) {
+    into.add({.name = "search.meilisearch", .value = unmeasured, .unit = "queries/s", .floor = 3});
+    return into.note(*reason);
+  }
   const work_directory place(all.directory);
   const server node(all, place.path());
   std::vector<search::document> listings;
@@ -346,6 +289,7 @@ void measure_search_meilisearch(const settings& all, report& into) {
   }
   std::vector<double> ours, theirs;
   for (int round = 0; round < all.rounds; ++round) {
+    all.take_turn();
     // Each round has other queries, so that the node's caches help only with frequent words.
     const auto turn = std::ssize(our_requests) / all.rounds;
     std::ranges::rotate(our_requests, our_requests.begin() + turn);

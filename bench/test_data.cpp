@@ -24,19 +24,21 @@ std::vector<person> sign_up(const endpoint& to, std::size_t count) {
   return people;
 }
 
-person sign_up_seller(const endpoint& to) {
-  auto seller = std::move(sign_up(to, 1).front());
-  send_all(to, {.count = 1,
+std::vector<person> sign_up_sellers(const endpoint& to, std::size_t count) {
+  auto sellers = sign_up(to, count);
+  send_all(to, {.count = count,
                 .at =
-                    [&](std::size_t) {
+                    [&](std::size_t which) {
                       return request{.method = "POST",
                                      .path = "/v1/me/seller",
-                                     .token = seller.token,
+                                     .token = sellers[which].token,
                                      .body = "{}"};
                     },
                 .take = [](std::size_t, const reply& answer) { expect(answer, 200); }});
-  return seller;
+  return sellers;
 }
+
+person sign_up_seller(const endpoint& to) { return sign_up_sellers(to, 1).front(); }
 
 std::vector<std::string> make_tickets(const endpoint& to, const person& who, std::size_t count) {
   std::vector<std::string> tickets(count);
@@ -70,20 +72,30 @@ request listing_creation(const person& seller, std::int64_t quantity) {
 
 std::vector<std::string> publish_listings(const endpoint& to, const person& seller,
                                           const stock& wanted) {
+  return publish_listings(to, std::vector{seller}, wanted);
+}
+
+std::vector<std::string> publish_listings(const endpoint& to, const std::vector<person>& sellers,
+                                          const stock& wanted) {
+  const auto seller_of = [&](std::size_t which) -> const person& {
+    return sellers[which % sellers.size()];
+  };
   std::vector<std::string> ids(wanted.listings);
-  send_all(to, {.count = ids.size(),
-                .at = [&](std::size_t) { return listing_creation(seller, wanted.quantity); },
-                .take =
-                    [&](std::size_t which, const reply& answer) {
-                      expect(answer, 201);
-                      ids[which] = text_in(answer.body, "id");
-                    }});
+  send_all(
+      to,
+      {.count = ids.size(),
+       .at = [&](std::size_t which) { return listing_creation(seller_of(which), wanted.quantity); },
+       .take =
+           [&](std::size_t which, const reply& answer) {
+             expect(answer, 201);
+             ids[which] = text_in(answer.body, "id");
+           }});
   send_all(to, {.count = ids.size(),
                 .at =
                     [&](std::size_t which) {
                       return request{.method = "POST",
                                      .path = "/v1/listings/" + ids[which] + "/publish",
-                                     .token = seller.token,
+                                     .token = seller_of(which).token,
                                      .body = "{}"};
                     },
                 .take = [](std::size_t, const reply& answer) { expect(answer, 200); }});

@@ -13,7 +13,8 @@ struct person {
   std::string token;
 };
 std::vector<person> sign_up(const endpoint& to, std::size_t count);
-/// Signs up a user with a seller account.
+/// Signs up users with a seller account.
+std::vector<person> sign_up_sellers(const endpoint& to, std::size_t count);
 person sign_up_seller(const endpoint& to);
 /// Returns tickets, each of which opens one WebSocket connection.
 std::vector<std::string> make_tickets(const endpoint& to, const person& who, std::size_t count);
@@ -24,6 +25,9 @@ struct stock {
 };
 /// Creates and publishes listings. Returns their ids.
 std::vector<std::string> publish_listings(const endpoint& to, const person& seller,
+                                          const stock& wanted);
+/// The same for several sellers, in turn.
+std::vector<std::string> publish_listings(const endpoint& to, const std::vector<person>& sellers,
                                           const stock& wanted);
 request listing_creation(const person& seller, std::int64_t quantity);
 

@@ -49,7 +49,7 @@ bool serves(const endpoint& one) {
 
 std::optional<std::string> etcd_nodes::missing_reason() {
   if (::access(program, X_OK) == 0) return std::nullopt;
-  return "Commands have no ceiling, because etcd is not installed (Debian package etcd-server).";
+  return "Not measured: etcd is not installed (Debian package etcd-server).";
 }
 
 etcd_nodes::etcd_nodes(const settings&, const std::filesystem::path& place) {

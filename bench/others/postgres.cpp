@@ -3,19 +3,11 @@
 #include <pwd.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <chrono>
-#include <cmath>
-#include <cstdio>
 #include <fstream>
 #include <iterator>
-#include <numeric>
-#include <sstream>
 #include <stdexcept>
 #include <thread>
-
-#include "bench/others/purchase_sql.hpp"
-#include "bench/shoppers.hpp"
 
 namespace resalehub::bench {
 namespace {
@@ -23,6 +15,7 @@ namespace {
 namespace files = std::filesystem;
 
 constexpr const char* database_user = "postgres";
+constexpr double trial_s = 0.5;  ///< for each size of the pool
 
 /// Returns the programs of the newest installed version, or an empty path.
 files::path newest_programs() {
@@ -32,9 +25,7 @@ files::path newest_programs() {
   for (const auto& entry : files::directory_iterator("/usr/lib/postgresql", none)) {
     const auto found = std::strtod(entry.path().filename().c_str(), nullptr);
     const auto bin = entry.path() / "bin";
-    if (found <= version || ::access((bin / "postgres").c_str(), X_OK) != 0 ||
-        ::access((bin / "pgbench").c_str(), X_OK) != 0)
-      continue;
+    if (found <= version || ::access((bin / "postgres").c_str(), X_OK) != 0) continue;
     version = found;
     newest = bin;
   }
@@ -45,7 +36,7 @@ files::path newest_programs() {
 std::vector<std::string> unprivileged(std::vector<std::string> arguments) {
   if (::geteuid() == 0)
     arguments.insert(arguments.begin(), {"/usr/bin/setpriv", "--reuid", database_user, "--regid",
-                                         database_user, "--clear-groups"});
+                                         database_user, "--clear-groups", "--pdeathsig", "KILL"});
   return arguments;
 }
 
@@ -72,41 +63,35 @@ void wait_for(const char* what, const Condition& holds) {
 std::vector<std::string> server_command(const files::path& programs, const files::path& folder,
                                         const endpoint& at) {
   std::vector<std::string> arguments{(programs / "postgres").string(), "-D", folder.string()};
-  const std::vector<std::string> set{"port=" + std::to_string(at.port),
-                                     "listen_addresses=" + at.address,
-                                     "unix_socket_directories=",
-                                     "max_connections=200",
-                                     "shared_buffers=256MB",
-                                     "fsync=on",
-                                     "synchronous_commit=on"};
+  const std::vector<std::string> set{
+      "port=" + std::to_string(at.port), "listen_addresses=" + at.address,
+      "unix_socket_directories=", "max_connections=100", "shared_buffers=1GB", "fsync=on",
+      "synchronous_commit=on",
+      "hot_standby=off",  // nobody reads there
+      // No checkpoint falls into a run, as hardly a compaction falls into ours.
+      "max_wal_size=16GB", "checkpoint_timeout=1h",
+      // It would also run in our turns. Each run ends with a vacuum of its own.
+      "autovacuum=off",
+      // A plan is made once, when the tables may be empty, and must still suit when they are full.
+      "plan_cache_mode=force_generic_plan", "enable_seqscan=off", "enable_bitmapscan=off",
+      "jit=off"};
   for (const auto& one : set) arguments.insert(arguments.end(), {"-c", one});
   return unprivileged(arguments);
-}
-
-/// Returns the rate of each report "progress: 2.0 s, 634.0 tps, ..." in the output of pgbench.
-std::vector<double> progress_rates(const std::string& output) {
-  std::vector<double> rates;
-  std::istringstream lines(output);
-  for (std::string line; std::getline(lines, line);)
-    if (double rate = 0; std::sscanf(line.c_str(), "progress: %*f s, %lf tps", &rate) == 1)
-      rates.push_back(rate);
-  return rates;
 }
 
 }  // namespace
 
 std::optional<std::string> postgres_pair::missing_reason(const settings& all) {
-  const std::string end = ", so purchases have no ceiling.";
   if (newest_programs().empty())
-    return "PostgreSQL is not installed (Debian package postgresql)" + end;
+    return "Not measured: PostgreSQL is not installed (Debian package postgresql).";
   if (::geteuid() != 0) return std::nullopt;
   if (::getpwnam(database_user) == nullptr)
-    return "PostgreSQL does not run as root, and there is no user postgres" + end;
+    return "Not measured: PostgreSQL does not run as root, and there is no user postgres.";
   files::create_directories(all.directory);
   const auto folder = files::absolute(all.directory);
   child_process look(unprivileged({"/usr/bin/test", "-x", folder.string()}), "/dev/null");
   if (look.wait_for_end() == 0) return std::nullopt;
-  return "The user postgres cannot enter " + folder.string() + end;
+  return "Not measured: the user postgres cannot enter " + folder.string() + '.';
 }
 
 postgres_pair::postgres_pair(const settings& all)
@@ -120,93 +105,72 @@ postgres_pair::postgres_pair(const settings& all)
     if (::chown(place_.path().c_str(), owner->pw_uid, owner->pw_gid) != 0)
       throw std::runtime_error("the folder cannot be given to the user postgres");
   }
+  const auto output = place_.path() / "output";
   run_program(unprivileged({(programs_ / "initdb").string(), "-D", first.string(), "-U",
                             database_user, "-A", "trust", "-E", "UTF8", "--locale", "C"}),
-              output_file());
+              output);
   primary_.emplace(server_command(programs_, first, first_), place_.path() / "first.log");
-  wait_for("the first server", [&] { return ask("SELECT 'here'").starts_with("here"); });
-  sql(purchase_tables(shop_listings));
+  wait_for("the first server", [&] {
+    try {
+      control_.emplace(first_);
+    } catch (const std::runtime_error&) {
+      // The server is still starting.
+    }
+    return control_.has_value();
+  });
+  control_->run(purchase_tables());
   run_program(unprivileged({(programs_ / "pg_basebackup").string(), "-D", second.string(), "-R",
                             "-X", "stream", "-c", "fast", "-h", first_.address, "-p",
                             std::to_string(first_.port), "-U", database_user}),
-              output_file());
+              output);
   standby_.emplace(server_command(programs_, second, second_), place_.path() / "second.log");
-  sql("ALTER SYSTEM SET synchronous_standby_names = '*'");
-  sql("SELECT pg_reload_conf()");
+  control_->run("ALTER SYSTEM SET synchronous_standby_names = '*'");
+  control_->run("SELECT pg_reload_conf()");
   wait_for("the standby",
-           [&] { return ask("SELECT sync_state FROM pg_stat_replication").starts_with("sync"); });
+           [&] { return control_->run("SELECT sync_state FROM pg_stat_replication") == "sync"; });
+  buyers_.emplace(first_);
 }
 
-void postgres_pair::sql(const std::string& text) const {
-  run_program({(programs_ / "psql").string(), "-X", "-q", "-A", "-t", "-v", "ON_ERROR_STOP=1", "-h",
-               first_.address, "-p", std::to_string(first_.port), "-U", database_user, "-c", text},
-              output_file());
-}
-
-/// Returns the result of a query, or an empty string if the server does not answer.
-std::string postgres_pair::ask(const std::string& query) const {
-  try {
-    sql(query);
-  } catch (const std::runtime_error&) {
-    return {};
+void postgres_pair::prepare(sql_shape shape, const purchase_duties& duties) {
+  control_->run(purchase_functions(shape, duties));
+  buyers_->buy(shape, shoppers_count, trial_s);
+  double best_per_s = -1;
+  for (auto connections = shoppers_count; connections >= 8; connections /= 2) {
+    buyers_->drain();
+    const auto per_s = buyers_->buy(shape, connections, trial_s);
+    if (per_s <= best_per_s) continue;
+    best_per_s = per_s;
+    connections_[shape] = connections;
   }
-  return text_of(output_file());
+  buyers_->drain();
+  if (control_->run(count_orders) != std::to_string(buyers_->purchases()))
+    throw std::runtime_error("the tables of PostgreSQL do not agree with the purchases");
+  catch_up();
 }
 
-std::string postgres_pair::run_pgbench(long seconds, shape wanted) const {
-  const auto script = place_.path() / "purchase.sql";
-  std::ofstream(script) << (wanted == shape::one_transaction ? purchase_as_one_transaction()
-                                                             : purchase_as_steps());
-  run_program({(programs_ / "pgbench").string(),
-               "-n",
-               "-M",
-               "prepared",
-               "-c",
-               std::to_string(shoppers_count),
-               "-j",
-               "1",
-               "--max-tries",
-               "100",
-               "-T",
-               std::to_string(seconds),
-               "--progress=1",
-               "-f",
-               script.string(),
-               "-h",
-               first_.address,
-               "-p",
-               std::to_string(first_.port),
-               "-U",
-               database_user,
-               database_user},
-              output_file());
-  return text_of(output_file());
+double postgres_pair::used_s() const {
+  return tree_processor_s(primary_->id()) + tree_processor_s(standby_->id());
 }
 
-/// Each run of pgbench opens new connections, which first fill their caches and prepare their
-/// statements. So the warm-up is part of the same run.
-postgres_pair::outcome postgres_pair::buy_for(double seconds, shape wanted) const {
-  const auto used = [&] {
-    return tree_processor_s(primary_->id()) + tree_processor_s(standby_->id());
-  };
-  const auto warm_up_s = std::lround(std::ceil(seconds / 5));
-  const auto measured_s = std::max(1L, std::lround(seconds));
-  const auto before = used();
-  // One second more, because pgbench may omit the last report.
-  const auto text = run_pgbench(warm_up_s + measured_s + 1, wanted);
-  const auto processor_us = 1e6 * (used() - before);
-  const auto number_after = [&](const std::string& label) {
-    const auto at = text.find(label);
-    if (at == text.npos) throw std::runtime_error("unexpected output of pgbench: " + text);
-    return std::strtod(text.c_str() + at + label.size(), nullptr);
-  };
-  if (number_after("number of failed transactions: ") > 0)
-    throw std::runtime_error("pgbench reports failed transactions: " + text);
-  auto rates = progress_rates(text);
-  if (std::ssize(rates) <= warm_up_s) throw std::runtime_error("pgbench reports no rate: " + text);
-  rates.erase(rates.begin(), rates.begin() + warm_up_s);
-  return {.per_s = std::reduce(rates.begin(), rates.end()) / static_cast<double>(rates.size()),
-          .processor_us = processor_us / number_after("transactions actually processed: ")};
+void postgres_pair::catch_up() {
+  buyers_->drain();
+  control_->run(vacuum_queues);
+  wait_until_quiet([this] { return used_s(); }, 2);
+}
+
+postgres_pair::outcome postgres_pair::buy_for(double seconds, sql_shape shape) {
+  const auto connections = connections_.at(shape);
+  const auto purchases_before = buyers_->purchases();
+  const auto before_s = used_s();
+  const auto per_s = buyers_->buy(shape, connections, seconds);
+  const auto answered_s = used_s();
+  catch_up();
+  const auto after_s = used_s();
+  return {.per_s = per_s,
+          .processor_us = 1e6 * (after_s - before_s) /
+                          static_cast<double>(buyers_->purchases() - purchases_before),
+          .after_load_share = (after_s - answered_s) / (after_s - before_s),
+          .connections = connections};
 }
 
 }  // namespace resalehub::bench

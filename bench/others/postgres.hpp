@@ -1,13 +1,13 @@
 #pragma once
 /// PostgreSQL with one synchronous standby, to compare purchases with. A commit is synced on two
-/// disks, as with a majority of three nodes. pgbench generates the load with prepared statements
-/// and the same number of connections.
+/// servers, as with a majority of three nodes. It gets prepared statements, stored functions, plans
+/// that use the indexes, and the number of connections with which it is fastest.
 
+#include <map>
 #include <optional>
 #include <string>
-#include <vector>
 
-#include "bench/harness.hpp"
+#include "bench/others/postgres_client.hpp"
 
 namespace resalehub::bench {
 
@@ -19,28 +19,31 @@ class postgres_pair {
   /// Starts both servers, fills the tables and waits until the standby is synchronous.
   explicit postgres_pair(const settings& all);
 
-  enum class shape {
-    one_transaction,      ///< a purchase in a single transaction
-    transaction_per_step  ///< one for each request that a purchase in Resale Hub needs
-  };
+  /// Call this once for a shape, before `buy_for`. It creates the functions, warms up all
+  /// connections, tries pools of 64, 32, 16 and 8 of them, and checks what the purchases wrote.
+  void prepare(sql_shape shape, const purchase_duties& duties);
+
   struct outcome {
     double per_s = 0;
-    double processor_us = 0;  ///< of both servers, per purchase, including the warm-up
+    double processor_us = 0;      ///< of both servers, for a purchase
+    double after_load_share = 0;  ///< of that time: the last drain, vacuum, the standby's replay
+    std::size_t connections = 0;
   };
-  /// Measures purchases, after a warm-up of a fifth of the time, rounded up to whole seconds.
-  outcome buy_for(double seconds, shape wanted) const;
+  /// Measures purchases, and waits until both servers are quiet.
+  outcome buy_for(double seconds, sql_shape shape);
 
  private:
-  /// Returns what pgbench has printed.
-  std::string run_pgbench(long seconds, shape wanted) const;
-  void sql(const std::string& text) const;
-  std::string ask(const std::string& query) const;
-  std::filesystem::path output_file() const { return place_.path() / "said"; }
+  double used_s() const;
+  void catch_up();
 
   std::filesystem::path programs_;
   work_directory place_;
   endpoint first_, second_;
   std::optional<child_process> primary_, standby_;
+  // Declared after the servers, which do not stop while they have clients.
+  std::optional<postgres_connection> control_;
+  std::optional<postgres_buyers> buyers_;
+  std::map<sql_shape, std::size_t> connections_;
 };
 
 }  // namespace resalehub::bench
