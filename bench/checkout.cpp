@@ -10,8 +10,6 @@ namespace {
 
 constexpr double flat_within = 2;
 constexpr double log_entries_max = 12;
-constexpr double rows_max = 70, rows_goal = 50;
-constexpr double kilobytes_max = 18, kilobytes_goal = 10;
 
 // -- adding to a cart -----------------------------------------------------------------------------
 
@@ -85,20 +83,6 @@ void report_adding(const settings& all, const endpoint& to, const std::vector<st
 
 // -- purchases ------------------------------------------------------------------------------------
 
-void report_rows(const purchase_series& carts, report& into) {
-  const bool is_counted = carts.each(&usage::rows) > 0;
-  into.add({.name = "checkout.rows",
-            .value = is_counted ? carts.each(&usage::rows) : unmeasured,
-            .unit = "rows",
-            .most = rows_max,
-            .goal = rows_goal});
-  into.add({.name = "checkout.row_bytes",
-            .value = is_counted ? carts.each(&usage::row_bytes) / 1000 : unmeasured,
-            .unit = "kB",
-            .most = kilobytes_max,
-            .goal = kilobytes_goal});
-}
-
 /// Counts the log entries of a purchase. There is only one buyer, because several share entries.
 void report_log_entries(const settings& all, const server& node, const shop& where, report& into) {
   purchase_series alone({.buyers = 1, .seconds = all.seconds});
@@ -128,7 +112,7 @@ void measure_checkout_purchases(const settings& all, report& into) {
   auto found = carts.rate("checkout.purchases");
   if (!ceiling_per_s.empty()) found.ceiling = median(ceiling_per_s) / carts.each(&usage::commits);
   into.add(std::move(found));
-  report_rows(carts, into);
+  carts.report_rows("checkout", into);
 
   all.take_turn();
   purchase_series mixed({.kind = purchase_kind::mixed_cart, .seconds = all.seconds});

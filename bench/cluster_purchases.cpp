@@ -89,6 +89,7 @@ void measure_cluster_purchases(const settings& all, report& into) {
   for (const auto& one : of_carts)
     if (postgres || one.floor) into.add(figure_of(one, carts, one.floor.has_value()));
   into.add(carts.processor_time("cluster.purchase_time"));
+  carts.report_rows("cluster", into);
   into.add(figure_of(of_at_once, at_once, true));
   if (!has_at_once) into.note("Not measured: the program has no purchase in one request.");
   if (!postgres) return;

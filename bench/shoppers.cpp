@@ -6,6 +6,9 @@
 namespace resalehub::bench {
 namespace {
 
+constexpr double rows_max = 70, rows_goal = 50;
+constexpr double row_kilobytes_max = 18, row_kilobytes_goal = 10;
+
 request post(const person& who, std::string path, std::string body) {
   return {.method = "POST",
           .path = std::move(path),
@@ -155,9 +158,15 @@ purchases_outcome buy(const std::vector<endpoint>& endpoints, const shop& where,
 
 void purchase_series::add(const purchases_outcome& run, const usage& before, const usage& answered,
                           const usage& after) {
+  const auto in_round = [&](double usage::*what) {
+    return (after.*what - before.*what) / static_cast<double>(run.count);
+  };
   per_s_.push_back(run.per_s);
-  processor_ms_.push_back(1e3 * (after.server_s - before.server_s) /
-                          static_cast<double>(run.count));
+  processor_ms_.push_back(1000 * in_round(&usage::server_s));
+  if (after.rows > 0) {
+    rows_.push_back(in_round(&usage::rows));
+    row_kilobytes_.push_back(in_round(&usage::row_bytes) / 1000);
+  }
   sum_.latency.add(run.latency);
   sum_.count += run.count;
   sum_.requests += run.requests;
@@ -193,6 +202,17 @@ figure purchase_series::rate(std::string name) const {
 
 figure purchase_series::processor_time(std::string name) const {
   return median_figure(std::move(name), processor_ms_, "ms");
+}
+
+void purchase_series::report_rows(const std::string& group, report& into) const {
+  auto rows = median_figure(group + ".rows", rows_, "rows");
+  rows.most = rows_max;
+  rows.goal = rows_goal;
+  into.add(std::move(rows));
+  auto bytes = median_figure(group + ".row_bytes", row_kilobytes_, "kB");
+  bytes.most = row_kilobytes_max;
+  bytes.goal = row_kilobytes_goal;
+  into.add(std::move(bytes));
 }
 
 }  // namespace resalehub::bench

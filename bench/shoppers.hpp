@@ -90,13 +90,15 @@ class purchase_series {
 
   figure rate(std::string name) const;
   figure processor_time(std::string name) const;  ///< of all nodes, for a purchase
+  /// Adds the figures GROUP.rows and GROUP.row_bytes, with the targets of a cart.
+  void report_rows(const std::string& group, report& into) const;
 
  private:
   void add(const purchases_outcome& run, const usage& before, const usage& answered,
            const usage& after);
 
   purchase_plan plan_;
-  std::vector<double> per_s_, processor_ms_;
+  std::vector<double> per_s_, processor_ms_, rows_, row_kilobytes_;
   purchases_outcome sum_;
   usage before_, answered_, after_;
 };
