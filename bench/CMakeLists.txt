@@ -37,14 +37,14 @@ add_executable(resalehub_bench EXCLUDE_FROM_ALL
   test_data.cpp
   websocket.cpp
 )
-target_link_libraries(resalehub_bench PRIVATE resalehub_search resalehub_actors resalehub_rocksdb pq)
+target_link_libraries(resalehub_bench PRIVATE resalehub_search resalehub_actors rocksdb pq)
 
 # Programs that use only Beast or only RocksDB. Benchmarks print their speed as the upper limit for
 # Resale Hub.
 add_executable(bare_beast EXCLUDE_FROM_ALL others/bare_beast.cpp)
 target_link_libraries(bare_beast PRIVATE resalehub_flags)
 add_executable(bare_rocksdb EXCLUDE_FROM_ALL others/bare_rocksdb.cpp)
-target_link_libraries(bare_rocksdb PRIVATE resalehub_flags resalehub_rocksdb)
+target_link_libraries(bare_rocksdb PRIVATE resalehub_flags rocksdb)
 
 add_custom_target(benchmarks DEPENDS resalehub_bench bare_beast bare_rocksdb)
 if(TARGET resalehub)
