@@ -55,11 +55,70 @@ std::map<std::uint32_t, coupon_limit> coupon_limits_of(const purchase& contents)
   return limits;
 }
 
-// -- decide: start --------------------------------------------------------------------------------
+// -- decide: delivery and payment, at the start or later ------------------------------------------
 
 namespace {
 
 using decision_result = result<decision<event>>;
+
+const reply reply_later{.content = reply_deferred{}};
+
+bool lacks_address(const purchase& contents) {
+  return !contents.address &&
+         std::any_of(contents.shipments.begin(), contents.shipments.end(),
+                     [](const auto& one) { return one.method != shipping_method::pickup; });
+}
+
+std::optional<problem> check_delivery_country(const user::address& address, const context& ctx) {
+  const auto* settings = settings_for_sales(ctx);
+  if (settings == nullptr || settings->allows_country(address.country.value)) return std::nullopt;
+  return invalid_field("/address/country", code::validation_failed,
+                       "this market does not deliver to this country");
+}
+
+/// Sets the address and the shipping methods that the buyer has chosen, but not the total.
+std::optional<problem> choose_delivery(purchase& contents, const update_body& chosen,
+                                       const context& ctx) {
+  if (chosen.address) {
+    TRY_VOID(user::check_address(*chosen.address, "/address"));
+    TRY_VOID(check_delivery_country(*chosen.address, ctx));
+    contents.address = chosen.address;
+  }
+  for (const auto& choice : chosen.shipments.value_or(std::vector<shipping_choice>{})) {
+    const auto seller = id_from_text<user_id>(choice.seller_id.value);
+    const auto found = std::find_if(contents.shipments.begin(), contents.shipments.end(),
+                                    [&](const auto& one) { return one.seller_id == seller; });
+    if (found == contents.shipments.end() || !pricing::find_option(found->options, choice.method))
+      return invalid_field("/shipments", code::validation_failed,
+                           "must name shipments of this checkout and one of their options");
+    found->method = choice.method;
+  }
+  return std::nullopt;
+}
+
+std::optional<problem> check_method(const std::optional<std::string>& method, const money& total) {
+  if (method) return psp::check_payment_method(*method);
+  if (total.amount == 0) return std::nullopt;
+  return invalid_field("/payment_method", code::validation_failed, "is required");
+}
+
+std::optional<problem> check_charge_minimum(const money& total, const context& ctx) {
+  if (!ctx.settings || total.amount == 0) return std::nullopt;
+  for (const auto& least : ctx.settings->limits().minimums)
+    if (least.currency == total.currency && total.amount < least.amount)
+      return problem{code::amount_too_small, "the payment provider does not take so small a total"}
+          .with("min", least);
+  return std::nullopt;
+}
+
+std::optional<problem> check_payable(const purchase& contents, const context& ctx) {
+  if (lacks_address(contents))
+    return invalid_field("/address", code::validation_failed,
+                         "set the address of the checkout first");
+  return check_charge_minimum(contents.total, ctx);
+}
+
+// -- decide: start --------------------------------------------------------------------------------
 
 std::optional<problem> check_wanted_line(const wanted_line& line, const context& ctx) {
   const auto& quote = line.listing;
@@ -153,15 +212,32 @@ std::optional<problem> add_coupons(purchase& contents, const std::vector<coupon:
   return std::nullopt;
 }
 
-decision_result handle(const state& s, const start& c, const context& ctx) {
-  const auto& purchase = s.purchase;
-  if (s.phase != phase::absent) {
-    if (purchase.buyer == ctx.caller && purchase.creation_request == ctx.request)
-      return decision<event>{};
+std::optional<problem> check_completion(const completion& wanted, const purchase& contents,
+                                        const context& ctx) {
+  if (wanted.expected_total && *wanted.expected_total != contents.total)
+    return price_changed_problem(*wanted.expected_total, contents.total);
+  auto refused = check_method(wanted.payment_method, contents.total);
+  if (!refused) return check_payable(contents, ctx);
+  for (auto& field : refused->errors) field.pointer.insert(0, "/complete");
+  return refused;
+}
+
+/// A retry gets here if a new leader has no response for it yet, or if its record has expired.
+decision_result repeat_start(const state& s, const start& c, const context& ctx) {
+  if (s.purchase.buyer != ctx.caller || s.purchase.creation_request != ctx.request)
     return problem{code::already_exists, "a checkout with this id exists already"};
-  }
+  if (s.waiting && s.waiting->is_start) return decision<event>{.reply = reply_later};
+  if (!c.complete || s.phase == phase::completed) return decision<event>{};
+  return problem{code::invalid_transition, "this request has started a checkout that is not paid"}
+      .with("checkout_id", to_text(s.id));
+}
+
+decision_result handle(const state& s, const start& c, const context& ctx) {
+  if (s.phase != phase::absent) return repeat_start(s, c, ctx);
   const user_id buyer{ctx.caller};
   TRY_VOID(check_wanted_lines(c.lines, ctx));
+  if ((c.delivery || c.complete) && !has_purchase_at_once(ctx.format))
+    return *require_format(ctx.format, data_format);
   TRY(lines, sale_lines_of(c, ctx));
   const auto total = sum_line_totals(lines);
   // Without this limit, a hundred purchases could overflow a seller's balance.
@@ -179,23 +255,26 @@ decision_result handle(const state& s, const start& c, const context& ctx) {
                               .email_key = c.email_key};
   TRY_VOID(add_coupons(contents, c.coupons));
   add_shipments(contents, c.lines);
+  if (c.delivery) TRY_VOID(choose_delivery(contents, *c.delivery, ctx));
   contents.total = price_of(contents).totals.total;
+  if (c.complete) TRY_VOID(check_completion(*c.complete, contents, ctx));
+  saga d{s, ctx};
+  d.add_event(started{.id = checkout_id{ctx.self}, .purchase = std::move(contents)});
   // The row never changes. With `add_index_rows`, every step of the saga would compute it twice.
-  store_row row{.index = buyer_checkouts_index(buyer),
-                .key = row_key::newest_first(ctx.now, checkout_id{ctx.self}),
-                .value = {}};
-  return decision<event>{
-      .events = {started{.id = checkout_id{ctx.self}, .purchase = std::move(contents)}},
-      .reply = {.created = true},
-      .effects = {std::move(row)}};
+  d.add_effect(store_row{.index = buyer_checkouts_index(buyer),
+                         .key = row_key::newest_first(ctx.now, checkout_id{ctx.self}),
+                         .value = {}});
+  d.set_reply(c.complete ? reply_later : reply{.created = true});
+  if (c.complete)
+    d.reserve({.request = ctx.request, .by = ctx.caller, .is_start = true},
+              c.complete->reservation_ms, c.complete->payment_method.value_or(""));
+  return std::move(d).take_decision();
 }
 
 // -- decide: reserve, complete, cancel ------------------------------------------------------------
 
 /// Limit of `cancel` requests that wait for a reply; further ones are refused.
 constexpr std::size_t cancelling_max = 8;
-
-const reply reply_later{.content = reply_deferred{}};
 
 /// Returns true if the request is a retry of one that is still in progress.
 bool is_request_in_progress(const state& s, const request_id& request) {
@@ -216,37 +295,11 @@ std::optional<problem> check_not_ended(const state& s, const context& ctx) {
   return std::nullopt;
 }
 
-bool lacks_address(const purchase& contents) {
-  return !contents.address &&
-         std::any_of(contents.shipments.begin(), contents.shipments.end(),
-                     [](const auto& one) { return one.method != shipping_method::pickup; });
-}
-
-std::optional<problem> check_delivery_country(const user::address& address, const context& ctx) {
-  const auto* settings = settings_for_sales(ctx);
-  if (settings == nullptr || settings->allows_country(address.country.value)) return std::nullopt;
-  return invalid_field("/address/country", code::validation_failed,
-                       "this market does not deliver to this country");
-}
-
 decision_result handle(const state& s, const update& c, const context& ctx) {
   TRY_VOID(check_not_ended(s, ctx));
   TRY_VOID(table.next(s.phase, c, role::buyer));
   auto after = s.purchase;
-  if (c.body.address) {
-    TRY_VOID(user::check_address(*c.body.address, "/address"));
-    TRY_VOID(check_delivery_country(*c.body.address, ctx));
-    after.address = c.body.address;
-  }
-  for (const auto& choice : c.body.shipments.value_or(std::vector<shipping_choice>{})) {
-    const auto seller = id_from_text<user_id>(choice.seller_id.value);
-    const auto found = std::find_if(after.shipments.begin(), after.shipments.end(),
-                                    [&](const auto& one) { return one.seller_id == seller; });
-    if (found == after.shipments.end() || !pricing::find_option(found->options, choice.method))
-      return invalid_field("/shipments", code::validation_failed,
-                           "must name shipments of this checkout and one of their options");
-    found->method = choice.method;
-  }
+  TRY_VOID(choose_delivery(after, c.body, ctx));
   if (after == s.purchase) return decision<event>{};
   saga d{s, ctx};
   d.drop_payment();  // it was made for the old prices
@@ -277,36 +330,21 @@ decision_result handle(const state& s, const reserve& c, const context& ctx) {
   return std::move(d).take_decision();
 }
 
-std::optional<problem> check_charge_minimum(const money& total, const context& ctx) {
-  if (!ctx.settings || total.amount == 0) return std::nullopt;
-  for (const auto& least : ctx.settings->limits().minimums)
-    if (least.currency == total.currency && total.amount < least.amount)
-      return problem{code::amount_too_small, "the payment provider does not take so small a total"}
-          .with("min", least);
-  return std::nullopt;
-}
-
 /// Keeps a checkout from being used to try out stolen cards.
 constexpr std::int64_t payment_attempts_max = 10;
 
 decision_result handle(const state& s, const complete& c, const context& ctx) {
   if (is_request_in_progress(s, ctx.request)) return decision<event>{.reply = reply_later};
   TRY_VOID(check_not_ended(s, ctx));
-  if (!c.payment_method && s.purchase.total.amount > 0)
-    return invalid_field("/payment_method", code::validation_failed, "is required");
   if (c.needs_payment && s.purchase.total.amount == 0)
     return invalid_field("/checkout_id", code::validation_failed, "costs nothing; complete it");
-  const auto method = c.payment_method.value_or("");
-  if (auto refused = psp::check_payment_method(method); refused && c.payment_method)
-    return *refused;
+  TRY_VOID(check_method(c.payment_method, s.purchase.total));
   TRY_VOID(table.next(s.phase, c, role::buyer));
   if (s.attempt >= payment_attempts_max)
     return problem{code::limit_exceeded, "this checkout cannot have more payment attempts"}.with(
         "max", payment_attempts_max);
-  if (lacks_address(s.purchase))
-    return invalid_field("/address", code::validation_failed,
-                         "set the address of the checkout first");
-  TRY_VOID(check_charge_minimum(s.purchase.total, ctx));
+  TRY_VOID(check_payable(s.purchase, ctx));
+  const auto method = c.payment_method.value_or("");
   saga d{s, ctx};
   const deferred_request asked{.request = ctx.request, .by = ctx.caller};
   if (s.phase == phase::reserved) d.pay(asked, method);

@@ -23,6 +23,17 @@ namespace resalehub::checkout {
 
 // -- request bodies -------------------------------------------------------------------------------
 
+struct shipping_choice {
+  id_text seller_id;
+  shipping_method method;
+};
+using payment_method_text = text<1, 200, text_form::printable_ascii>;
+struct completion_body {
+  /// A payment method is required unless the checkout's total is 0.
+  std::optional<payment_method_text> payment_method = {};
+  /// The total that the buyer has seen, with fees, discounts and shipping.
+  std::optional<price> expected_total = {};
+};
 /// The body names a cart, a listing with a quantity, or an accepted offer.
 struct start_body {
   std::optional<id_text> cart_id = {};
@@ -33,10 +44,9 @@ struct start_body {
   std::optional<std::vector<coupon::code_text>> coupon_codes = {};
   /// Only with `listing_id`: the price of one piece, with the buyer's fee, that the buyer has seen.
   std::optional<price> buyer_price = {};
-};
-struct shipping_choice {
-  id_text seller_id;
-  shipping_method method;
+  std::optional<user::address> address = {};
+  std::optional<std::vector<shipping_choice>> shipments = {};
+  std::optional<completion_body> complete = {};  ///< reserve and pay in the same request
 };
 /// Omitted fields keep their values.
 struct update_body {
@@ -45,10 +55,12 @@ struct update_body {
 };
 struct complete_body {
   /// A payment method is required unless the checkout's total is 0.
-  std::optional<text<1, 200, text_form::printable_ascii>> payment_method = {};
+  std::optional<payment_method_text> payment_method = {};
 };
-RESALEHUB_DESCRIBE(start_body, cart_id, listing_id, quantity, offer_id, coupon_codes, buyer_price)
 RESALEHUB_DESCRIBE(shipping_choice, seller_id, method)
+RESALEHUB_DESCRIBE(completion_body, payment_method, expected_total)
+RESALEHUB_DESCRIBE(start_body, cart_id, listing_id, quantity, offer_id, coupon_codes, buyer_price,
+                   address, shipments, complete)
 RESALEHUB_DESCRIBE(update_body, address, shipments)
 RESALEHUB_DESCRIBE(complete_body, payment_method)
 
@@ -114,8 +126,11 @@ BOOST_DEFINE_ENUM_CLASS(release_target, open, expired, cancelled)
 struct deferred_request {
   request_id request;
   entity_id by;
+  /// The request has created the checkout, so a refusal must tell its caller the checkout's id.
+  bool is_start = false;
+  static constexpr std::string_view packed_only_if_set[] = {"is_start"};
 };
-RESALEHUB_DESCRIBE(deferred_request, request, by)
+RESALEHUB_DESCRIBE(deferred_request, request, by, is_start)
 
 struct seller_order {
   resalehub::order_id order_id;
@@ -183,7 +198,7 @@ struct state {
   std::map<std::uint32_t, checkout_id> taken_over;
   /// The method for the payment that follows the reservation; nothing if none follows.
   std::optional<std::string> payment_method;
-  std::optional<deferred_request> waiting;  ///< the `reserve` or `complete` whose reply is deferred
+  std::optional<deferred_request> waiting;  ///< the request that waits for the stock or the payment
   std::vector<deferred_request> cancelling;
   std::optional<problem> refusal;  ///< why the reservation has failed
   std::optional<active_payment> charge;
@@ -217,6 +232,12 @@ struct wanted_line {
   /// If set, another price with the buyer's fee is refused with price_changed.
   std::optional<money> buyer_price = {};
 };
+/// Makes `start` go on like `complete`. If the checkout cannot be paid as it is, none is created.
+struct completion {
+  std::optional<std::string> payment_method = {};
+  milliseconds reservation_ms = {};
+  std::optional<money> expected_total = {};  ///< if set, another is refused with price_changed
+};
 /// The lines get the fee rules that are in force now, and keep them.
 struct start {
   std::optional<cart_id> cart = {};
@@ -229,6 +250,9 @@ struct start {
   std::optional<market::listing_fees> offer_fees = {};
   /// A keyed hash of the buyer's e-mail address, if a coupon has a limit for each person.
   std::optional<std::string> email_key = {};
+  /// Like `complete`, it needs `has_purchase_at_once`: an older node would ignore it.
+  std::optional<update_body> delivery = {};
+  std::optional<completion> complete = {};
 };
 struct update {
   update_body body;
@@ -271,7 +295,9 @@ struct retry_step {
   checkout::step step;
 };
 RESALEHUB_DESCRIBE(wanted_line, listing, quantity, buyer_price)
-RESALEHUB_DESCRIBE(start, cart, lines, offer, coupons, terms, offer_fees, email_key)
+RESALEHUB_DESCRIBE(completion, payment_method, reservation_ms, expected_total)
+RESALEHUB_DESCRIBE(start, cart, lines, offer, coupons, terms, offer_fees, email_key, delivery,
+                   complete)
 RESALEHUB_DESCRIBE(update, body)
 RESALEHUB_DESCRIBE(extend, reservation_ms)
 RESALEHUB_DESCRIBE(reserve, reservation_ms)

@@ -193,8 +193,12 @@ void saga::send_pending_steps() {
 }
 
 void saga::reply_to(const deferred_request& asked, reply_content what) {
-  decision_.deferred_replies.push_back(
-      {.request = asked.request, .by = asked.by, .content = std::move(what)});
+  if (auto* why = std::get_if<problem>(&what); why && asked.is_start)
+    why->meta.push_back({.name = "checkout_id", .value = to_text(current_.id)});
+  decision_.deferred_replies.push_back({.request = asked.request,
+                                        .by = asked.by,
+                                        .content = std::move(what),
+                                        .created = asked.is_start});
 }
 
 void saga::reply_to_deferred_requests(const reply_content& to_waiting,
@@ -490,8 +494,11 @@ void saga::on_payment_captured() {
   add_effect(cancel_timer{hold_timer});
   // The buyer does not wait for the listings: only this checkout can end its reservations, so they
   // cannot refuse, and the outbox delivers the commands in any case.
-  for (const auto& [line, round] : current_.holds)
-    add_effect(send_for_line(current_, ctx_, line, listing::convert{round}));
+  for (const auto& [line, round] : current_.holds) {
+    auto sold = send_for_line(current_, ctx_, line, listing::convert{round});
+    sold.is_idempotent = true;  // a repetition finds no reservation
+    add_effect(std::move(sold));
+  }
   send_pending_steps();
 }
 

@@ -3,6 +3,8 @@
 ///
 ///   open -> reserving -> reserved -> awaiting_payment -> completing -> completed
 ///
+/// A `start` with a `completion` passes `open` in its first decision, and is answered at the end.
+///
 /// A failure, a cancellation or the end of the reservation leads through `voiding` (until the
 /// payment is cancelled, or captured after all) and `releasing` (until the listings have their
 /// stock back) to open, expired or cancelled. So no stock stays reserved when a checkout has ended,
@@ -79,6 +81,7 @@ class saga {
 
   // -- for the buyer's commands ---
   void add_event(event e);
+  void add_effect(effect e) { decision_.effects.push_back(std::move(e)); }
   void set_reply(resalehub::reply what) { decision_.reply = std::move(what); }
 
   /// Reserves the stock of all lines. If there is a `payment_method`, the payment follows.
@@ -104,7 +107,6 @@ class saga {
 
   template <class Event>
   void change_phase(Event e);
-  void add_effect(effect e) { decision_.effects.push_back(std::move(e)); }
   void send_pending_steps();
   void reply_to(const deferred_request& asked, reply_content what);
   void reply_to_deferred_requests(const reply_content& to_waiting,

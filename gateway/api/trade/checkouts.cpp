@@ -56,8 +56,8 @@ task<result<checkout::start>> make_command_from_offer(const request_context& con
   co_return out;
 }
 
-task<result<checkout::start>> make_start_command(const request_context& context,
-                                                 const checkout::start_body& body) {
+task<result<checkout::start>> make_command_from_source(const request_context& context,
+                                                       const checkout::start_body& body) {
   if (body.cart_id) {
     CO_TRY(id, parse_id<cart_id>(*body.cart_id));
     co_return co_await make_command_from_cart(context, id);
@@ -70,33 +70,55 @@ task<result<checkout::start>> make_start_command(const request_context& context,
   co_return co_await make_command_from_listing(context, id, body);
 }
 
-handler_result start_checkout(request_context& context, const checkout::start_body& body) {
-  CO_TRY_VOID(checkout::check_field_combination(body));
-  auto start = co_await make_start_command(context, body);
-  if (start)
-    start->terms = context.services().options.order_terms.in_format(
-        context.services().ports.entities.cluster_format());
-  const auto& codes = body.coupon_codes;
-  for (std::size_t i = 0; start && codes && i < codes->size(); ++i) {
-    const auto terms = co_await fetch_coupon(context, (*codes)[i].value);
-    if (terms) start->coupons.push_back(*terms);
-    else start = terms.problem();
-  }
-  if (start) {
-    const auto key = co_await fetch_email_key(context, start->coupons);
-    if (key) start->email_key = *key;
-    else start = key.problem();
-  }
-  const checkout_id id{context.user().slot, context.ulid_from_idempotency_key("checkout")};
-  // Send the command even if the cart or listing could not be read: a retry still gets its first
-  // response, and a first attempt without lines changes nothing.
-  auto request = context.request_to(id, start ? *start : checkout::start{});
-  auto response = co_await context.send(std::move(request));
-  co_return replayed_response_or_problem(std::move(response), start);
-}
-
 milliseconds reservation_duration(const request_context& context) {
   return *context.services().options.set->checkout_reservation_ms;
+}
+
+std::optional<checkout::completion> completion_of(const request_context& context,
+                                                  const checkout::start_body& body) {
+  if (!body.complete) return std::nullopt;
+  const auto& [method, total] = *body.complete;
+  checkout::completion out{.reservation_ms = reservation_duration(context)};
+  if (method) out.payment_method = method->value;
+  if (total) out.expected_total = total->value;
+  return out;
+}
+
+/// Returns the command without its `completion`.
+task<result<checkout::start>> make_start_command(const request_context& context,
+                                                 const checkout::start_body& body) {
+  const auto format = context.services().ports.entities.cluster_format();
+  const bool has_delivery = body.address || body.shipments;
+  if ((has_delivery || body.complete) && !has_purchase_at_once(format))
+    co_return *require_format(format, data_format);
+  if (body.complete && body.complete->payment_method)
+    CO_TRY_VOID(co_await check_recent_declines(context));
+  CO_TRY(start, co_await make_command_from_source(context, body));
+  start.terms = context.services().options.order_terms.in_format(format);
+  if (has_delivery) start.delivery = {.address = body.address, .shipments = body.shipments};
+  for (std::size_t i = 0; body.coupon_codes && i < body.coupon_codes->size(); ++i) {
+    CO_TRY(terms, co_await fetch_coupon(context, (*body.coupon_codes)[i].value));
+    start.coupons.push_back(std::move(terms));
+  }
+  CO_TRY(key, co_await fetch_email_key(context, start.coupons));
+  start.email_key = std::move(key);
+  co_return std::move(start);
+}
+
+/// The first attempt may have bought the cart or used up the coupon. So if the command cannot be
+/// made, one without lines is sent: a retry gets the outcome of the first attempt, and a first
+/// attempt is refused as invalid. Only that refusal proves that nothing is being bought.
+handler_result start_checkout(request_context& context, const checkout::start_body& body) {
+  CO_TRY_VOID(checkout::check_field_combination(body));
+  auto made = co_await make_start_command(context, body);
+  checkout::start command;
+  if (made) command = std::move(*made);
+  command.complete = completion_of(context, body);
+  const checkout_id id{context.user().slot, context.ulid_from_idempotency_key("checkout")};
+  auto response = co_await context.send(context.request_to(id, command));
+  if (!made && !response && response.problem().code == code::validation_failed)
+    co_return std::move(made).problem();
+  co_return to_http_response(std::move(response));
 }
 
 template <class Command>
@@ -145,19 +167,24 @@ api_resource checkout_routes() {
       })",
       .routes = {
           {.at = {post, "/v1/checkouts"},
-           .summary = "Starts a checkout.",
+           .summary = "Starts a checkout, or makes a whole purchase.",
            .description =
-               "Send `cart_id`, `offer_id`, or `listing_id` and `quantity`. Nothing is reserved "
-               "yet. The checkout keeps the fees of this moment, or those of the offer. With "
-               "`listing_id`, "
-               "send the `buyer_price` that you have shown: another one is refused with "
-               "`price_changed`.",
+               "Send `cart_id`, `offer_id`, or `listing_id` and `quantity`. The checkout keeps the "
+               "fees of this moment, or those of the offer. With `listing_id`, send the "
+               "`buyer_price` that you have shown: another one is refused with `price_changed`. "
+               "`address` and `shipments` set the delivery. Without `complete`, nothing is "
+               "reserved yet. With it, the checkout is also reserved and paid, unless its total "
+               "differs from `expected_total`. If a final refusal has `meta.checkout_id`, continue "
+               "with that checkout as after a refused completion; if not, nothing was created.",
            .key = idempotency_key_rule::required,
            .handler = with_body<start_checkout>,
            .responses = {json_response_spec<checkout::view>(201)},
            .problems = {code::not_found, code::forbidden, code::insufficient_stock,
                         code::currency_mismatch, code::invalid_transition, code::already_exists,
-                        code::coupon_unavailable, code::reservation_expired, code::price_changed}},
+                        code::coupon_unavailable, code::reservation_expired, code::price_changed,
+                        code::payment_declined, code::limit_exceeded, code::payment_action_required,
+                        code::provider_error, code::checkout_completed, code::payment_refused,
+                        code::payment_pending, code::amount_too_small}},
           list_route<checkout::view>({.at = {get, "/v1/checkouts"},
                                       .summary = "Lists your checkouts, newest first.",
                                       .handler = list_checkouts}),

@@ -16,4 +16,4 @@ def test_each_command_prints_what_its_comment_says(node, market):
         ["bash", "-euo", "pipefail", "-c", script], text=True, timeout=120 * TIMEOUT_FACTOR,
         env=clean_environment({"SHOP": f"http://{node.http}", "no_proxy": "*"}))
     assert printed.splitlines() == re.findall(r"    # (.*)", script)
-    assert len(market.captures(due=1)) == 1
+    assert len(market.captures(due=2)) == 2

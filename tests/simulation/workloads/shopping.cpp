@@ -29,10 +29,13 @@ struct shopping::purchase_attempt {
   milliseconds hold{0};
   std::uint32_t tries = 0;
   bool pays_by_bank = false;
+  bool is_at_once = false;
 };
 
 shopping::shopping(simulated_cluster& cluster, shop_plan plan)
-    : client_workload(cluster, plan.how), plan_(std::move(plan)) {
+    : client_workload(cluster, plan.how),
+      plan_(std::move(plan)),
+      at_once_(cluster.options().seed, "workload/" + plan_.how.name + "/at once") {
   const auto person = [&](const std::string& what, std::uint32_t number) {
     return user::id_for_signup(plan_.how.name, what + std::to_string(number));
   };
@@ -225,6 +228,7 @@ void shopping::start(const shopper& who) {
   who->number = purchases_.size();
   const checkout_id id{who->buyer.slot, derive_ulid("checkout", key)};
   purchases_.push_back({.buyer = who->buyer, .id = id, .seen = {}, .complete = {}, .last = {}});
+  if (at_once_.below(100) < plan_.at_once_percent) return buy_at_once(who, key);
   send(command_of<checkout::command>(id, who->buyer, checkout::start{who->cart, who->lines}, key),
        [this, who](const client_response& response) {
          record_response(who->number, response);
@@ -234,6 +238,47 @@ void shopping::start(const shopper& who) {
          who->hold = draw_hold_time();
          wait_before_payment(who);
        });
+}
+
+void shopping::buy_at_once(const shopper& who, const std::string& key) {
+  who->is_at_once = true;
+  who->hold = draw_hold_time();
+  const bool has_seen_other_total = at_once_.chance(100'000);
+  money total{has_seen_other_total ? 1 : 0, euro};
+  for (const auto& line : who->lines)
+    total.amount += line.quantity * line.listing.unit_price.amount;
+  const checkout::start wanted{.cart = who->cart,
+                               .lines = who->lines,
+                               .complete = checkout::completion{.payment_method = draw_method(who),
+                                                                .reservation_ms = who->hold,
+                                                                .expected_total = total}};
+  send(
+      command_of<checkout::command>(purchases_[who->number].id, who->buyer, wanted, key),
+      [this, who, has_seen_other_total](const client_response& response) {
+        record_purchase_at_once(who, response);
+        if (has_seen_other_total && purchases_[who->number].started)
+          report_violation("O4", "a purchase was started at a total that its buyer did not expect");
+        paid(who, response);
+      },
+      checkout_retries);
+  maybe_cancel_later(who);
+}
+
+/// The response is a completed checkout, or a refusal that names the checkout if there is one.
+void shopping::record_purchase_at_once(const shopper& who, const client_response& response) {
+  if (!response) return;
+  auto& one = purchases_[who->number];
+  if (!*response) {
+    const meta_entry named{"checkout_id", to_text(one.id)};
+    one.started = std::ranges::count(response->problem().meta, named) == 1;
+    one.refused = !one.started;
+    return;
+  }
+  one.started = true;
+  ++cluster_.counts()["purchases complete at once"];
+  const auto view = decode_any_format<checkout::view>((*response)->bytes);
+  if (view && view->status != checkout::phase::completed)
+    report_violation("O10", "a purchase in one request was accepted, but is not completed");
 }
 
 /// Waits a while, in which other buyers may take the items.
@@ -259,7 +304,7 @@ void shopping::reserve(const shopper& who) {
       checkout_retries);
 }
 
-void shopping::pay(const shopper& who) {
+const char* shopping::draw_method(const shopper& who) {
   const auto dice = random_.below(100);
   auto limit = plan_.declined_percent;
   static constexpr std::array unusual{"pm_sandbox_delayed",
@@ -284,10 +329,19 @@ void shopping::pay(const shopper& who) {
     const bool clocks_fail = cluster_.options().has(fault_class::clocks);
     method = with_fees[random_.below(with_fees.size() - (clocks_fail ? 2 : 0))];
   }
+  return method;
+}
+
+void shopping::pay(const shopper& who) {
+  const auto* method = draw_method(who);
   send(
       command_of<checkout::command>(purchases_[who->number].id, who->buyer,
                                     checkout::complete{method, who->hold}, fresh_key()),
       [this, who](const client_response& response) { paid(who, response); }, checkout_retries);
+  maybe_cancel_later(who);
+}
+
+void shopping::maybe_cancel_later(const shopper& who) {
   if (random_.below(100) >= plan_.cancelled_percent) return;
   cluster_.time().after(random_.between(0, 3'000) * millisecond_ns, [this, who] {
     if (!stopped()) cancel(who, [] {});
@@ -326,7 +380,9 @@ void shopping::cancel(const shopper& who, std::function<void()> then) {
       command_of<checkout::command>(purchases_[who->number].id, who->buyer, checkout::cancel{},
                                     fresh_key()),
       [this, who, then = std::move(then)](const client_response& response) {
-        record_response(who->number, response);
+        // The request that creates the checkout may be refused, or still on its way.
+        if (!who->is_at_once || !refused_with(response, code::not_found))
+          record_response(who->number, response);
         then();
       },
       checkout_retries);

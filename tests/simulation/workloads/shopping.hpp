@@ -26,6 +26,7 @@ struct shop_plan {
   std::int64_t reservation_ms_max = 9'000;
   std::int64_t pause_ms = 300;  ///< mean time before a buyer reserves or pays
   std::uint32_t cart_percent = 50;
+  std::uint32_t at_once_percent = 25;  ///< started and completed by one request
   std::uint32_t declined_percent = 15;
   /// The payment provider responds only after a cancellation.
   std::uint32_t unanswered_percent = 8;
@@ -56,8 +57,9 @@ class shopping : public client_workload {
   struct purchase {
     user_id buyer;
     checkout_id id;
-    bool started = false;                           ///< the start was acknowledged
-    bool cancelled = false;                         ///< by the final check, so that it ends
+    bool started = false;    ///< the start was acknowledged
+    bool refused = false;    ///< the start was refused without naming the checkout
+    bool cancelled = false;  ///< by the final check, so that it ends
     std::map<std::uint64_t, checkout::phase> seen;  ///< the phases seen so far, by version
     std::optional<checkout::view> complete;         ///< the response that said so
     std::optional<checkout::view> last;             ///< read by the final check
@@ -78,9 +80,13 @@ class shopping : public client_workload {
   void read_cart(const shopper& who);
   void quote(const shopper& who, std::size_t next_line);
   void start(const shopper& who);
+  void buy_at_once(const shopper& who, const std::string& key);
+  void record_purchase_at_once(const shopper& who, const client_response& response);
   void wait_before_payment(const shopper& who);
   void reserve(const shopper& who);
+  const char* draw_method(const shopper& who);
   void pay(const shopper& who);
+  void maybe_cancel_later(const shopper& who);
   void paid(const shopper& who, const client_response& response);
   void return_from_bank(const shopper& who, const problem& second_step);
   void cancel(const shopper& who, std::function<void()> then);
@@ -102,6 +108,7 @@ class shopping : public client_workload {
   std::string describe_kept_money();
 
   const shop_plan plan_;
+  random_stream at_once_;  ///< its own, so that a seed draws the same sellers and prices without it
   std::vector<item> items_;
   std::vector<purchase> purchases_;
   std::vector<user_id> sellers_;

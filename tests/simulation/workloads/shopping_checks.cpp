@@ -99,6 +99,7 @@ bool shopping::read_purchase(purchase& one) {
   if (!response || !*response) return false;
   const auto view = decode_any_format<checkout::view>((*response)->bytes);
   if (!view) return false;
+  if (one.refused) report_violation("O10", to_text(one.id) + " exists, but no refusal names it");
   one.last = *view;
   one.seen.emplace(view->version, view->status);
   return true;
