@@ -22,8 +22,11 @@ send report_from_order(const context& ctx, const ledger::sale& sold, order_stage
                       .stage = stage,
                       .placed_at = placed_at,
                       .hold_ms = hold};
-  if (!first_sales || stage != order_stage::received) return send_to<command>(earned, latest);
-  return send_to<command>(earned, report_with_hold{.latest = latest, .first_sales = *first_sales});
+  auto sent = first_sales && stage == order_stage::received
+                  ? send_to<command>(earned, report_with_hold{latest, *first_sales})
+                  : send_to<command>(earned, latest);
+  sent.is_idempotent = true;  // only a report with a higher version counts
+  return sent;
 }
 
 // -- apply ----------------------------------------------------------------------------------------

@@ -4,6 +4,7 @@
 #include <numeric>
 
 #include "actors/entity/row_key.hpp"
+#include "base/format_codec.hpp"
 
 namespace resalehub::ledger {
 
@@ -74,13 +75,14 @@ void post(std::vector<effect>& effects, const context& ctx, reason why, currency
   // The currency is part of the key because a balance claims all its currencies in one decision.
   auto key = key_prefix(ctx.self) + row_key::ascending(ctx.version);
   key.append(name_of(why)).append(unit.text());
+  const transaction posted{.source = ctx.self,
+                           .reason = why,
+                           .at = ctx.now,
+                           .currency = unit,
+                           .entries = std::move(entries)};
   effects.emplace_back(store_row{.index = std::string{transactions_index},
                                  .key = std::move(key),
-                                 .value = packed(transaction{.source = ctx.self,
-                                                             .reason = why,
-                                                             .at = ctx.now,
-                                                             .currency = unit,
-                                                             .entries = std::move(entries)})});
+                                 .value = row_in_format(packed(posted), ctx.format)});
 }
 
 }  // namespace
