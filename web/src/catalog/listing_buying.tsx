@@ -4,16 +4,17 @@ import { useState } from 'react';
 import { Link, useLocation, useNavigate } from 'react-router-dom';
 
 import { openCart } from '../api/cart';
-import { api, bodyOf, keyed } from '../api/client';
+import { api, bodyOf, keyed, Problem } from '../api/client';
 import { reload, showCart, useMe } from '../api/queries';
 import type { Listing } from '../api/types';
 import { useTexts } from '../texts/language';
+import { BuyAtOnce, type Choices, useChoices } from '../trade/buy_at_once';
 import { useAction } from '../ui/action';
 import { Button } from '../ui/button';
 import { OfferForm } from '../ui/forms/offer_form';
 import { Stepper } from '../ui/forms/stepper';
 import { notify } from '../ui/notices';
-import { ProblemNote } from '../ui/problem';
+import { ProblemNote, problemText } from '../ui/problem';
 
 function useAskSeller({ id }: Listing) {
   const navigate = useNavigate();
@@ -66,14 +67,31 @@ export function Buying({ listing }: { listing: Listing }) {
   const quantity = Math.max(1, Math.min(wanted, listing.available));
   const body = { listing_id: listing.id, quantity };
 
-  const buy = useAction(async () => {
-    const request = { params: { header: keyed }, body: { ...body, buyer_price: listing.buyer_price } };
-    const checkout = await bodyOf(api.POST('/v1/checkouts', request)).catch(async (error) => {
+  const choices = useChoices(listing, quantity);
+
+  /** Returns the id of the new checkout. */
+  async function start(paid?: Choices): Promise<string> {
+    const complete = paid && { payment_method: paid.method, expected_total: paid.total };
+    const wanted = { ...body, buyer_price: listing.buyer_price, address: paid?.address, complete };
+    try {
+      return (await bodyOf(api.POST('/v1/checkouts', { params: { header: keyed }, body: wanted }))).id;
+    } catch (error) {
+      if (!(error instanceof Problem)) throw error;
+      // The page of the checkout offers the second step, or another card.
+      if (error.meta.checkout_id) {
+        if (error.code !== 'payment_action_required') notify(problemText(t, error));
+        return error.meta.checkout_id as string;
+      }
+      // During an upgrade, the cluster cannot start and pay in one request yet.
+      if (paid && error.code === 'invalid_transition') return start();
       // A change of the fees sends no live message, so the page may still show the old price.
       if (error.code === 'price_changed') await reload('listing', listing.id);
       throw error;
-    });
-    navigate(`/checkouts/${checkout.id}`);
+    }
+  }
+  const buy = useAction(async (paid: Choices | undefined) => {
+    navigate(`/checkouts/${await start(paid)}`);
+    if (paid) void reload('orders');
   });
   const addToCart = useAction(async () => {
     const cart = await openCart();
@@ -112,6 +130,14 @@ export function Buying({ listing }: { listing: Listing }) {
       {isOnSale && listing.available > 1 && (
         <Stepper label={t.listing.quantity} value={quantity} max={listing.available} onChange={setQuantity} />
       )}
+      {choices && (isOnSale || buy.isPending) && (
+        <BuyAtOnce
+          choices={choices}
+          isPending={buy.isPending}
+          onBuy={() => buy.run(choices)}
+          onCheckOut={() => buy.run(undefined)}
+        />
+      )}
       <div className="buttons buying">
         {own && !isOnSale && (
           <Link className="button primary" to={`/checkouts/${own.id}`}>
@@ -120,9 +146,11 @@ export function Buying({ listing }: { listing: Listing }) {
         )}
         {isOnSale && (
           <>
-            <Button kind="primary" onPress={() => buy.run()} isPending={buy.isPending}>
-              {t.listing.buy}
-            </Button>
+            {!choices && (
+              <Button kind="primary" onPress={() => buy.run(undefined)} isPending={buy.isPending}>
+                {t.listing.buy}
+              </Button>
+            )}
             {cartButton}
             {listing.allow_offers !== false && listing.price.amount > 0 && (
               <Button onPress={() => setOffering(true)}>{t.offers.make}</Button>

@@ -11,6 +11,7 @@ import { Radio, RadioGroup } from 'react-aria-components/RadioGroup';
 import { Link, useNavigate, useParams, useSearchParams } from 'react-router-dom';
 
 import { api, bodyOf, keyed, Problem, serverNow } from '../api/client';
+import { useMe } from '../api/queries';
 import type { Checkout } from '../api/types';
 import { formatCountdown, formatMoney, type Money } from '../texts/format';
 import { type Texts, useTexts } from '../texts/language';
@@ -23,16 +24,10 @@ import { Load, Loading, Message, Page } from '../ui/page';
 import { ProblemNote, problemText } from '../ui/problem';
 import { type PaymentEntry, PaymentForm, stripeKey } from './checkout_card';
 import { SecondStep } from './checkout_second_step';
+import { keepMethod, methods } from './last_method';
 import { Totals } from './totals';
 import { Shipping, shippingMutation } from './checkout_shipping';
 import { PushSwitch } from '../ui/push';
-
-const methods = [
-  'pm_card_visa',
-  'pm_card_visa_chargeDeclined',
-  'pm_card_authenticationRequired',
-  'pm_sandbox_timeout',
-] as const;
 
 /** Instead of a method, for a purchase that costs nothing. */
 const noPayment = 'none';
@@ -75,6 +70,7 @@ export default function CheckoutPage() {
 function Steps({ checkout }: { checkout: Checkout }) {
   const t = useTexts();
   const client = useQueryClient();
+  const me = useMe();
   const params = { path: { id: checkout.id }, header: keyed };
   const show = (next: unknown) => client.setQueryData(checkoutKey(checkout.id), next);
   const reload = () => client.invalidateQueries({ queryKey: checkoutKey(checkout.id) });
@@ -96,6 +92,7 @@ function Steps({ checkout }: { checkout: Checkout }) {
     setTimeout(reload, 1000); // shows that the payment has begun
     try {
       show(await bodyOf(api.POST('/v1/checkouts/{id}/complete', { params, body })));
+      if (me) keepMethod(me.id, payment_method);
       void client.invalidateQueries({ queryKey: ['cart'] });
       void client.invalidateQueries({ queryKey: ['orders'] });
       sessionStorage.removeItem(paying);
