@@ -49,6 +49,7 @@ resalehub_test(actors
   staff/rule_book_test.cpp
   staff/support_ticket_test.cpp
   trade/cart_test.cpp
+  trade/checkout_at_once_test.cpp
   trade/checkout_saga_test.cpp
   trade/checkout_simulation_test.cpp
   trade/checkout_test.cpp
@@ -64,9 +65,11 @@ target_compile_definitions(actors_test PRIVATE
   RESALEHUB_TESTS="${CMAKE_SOURCE_DIR}/tests" RESALEHUB_DOCS="${CMAKE_SOURCE_DIR}/docs")
 
 resalehub_test(runtime
+  runtime/actor_scheduler_test.cpp
   runtime/audit_log_test.cpp
   runtime/chain_test.cpp
   runtime/clock_guard_test.cpp
+  runtime/compact_rows_test.cpp
   runtime/disk_space_test.cpp
   runtime/entity_host_test.cpp
   runtime/erasure_test.cpp

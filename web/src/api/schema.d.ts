@@ -4299,6 +4299,10 @@ export interface components {
         checkout_complete_body_request: {
             payment_method?: string | null;
         };
+        checkout_completion_body_request: {
+            payment_method?: string | null;
+            expected_total?: components["schemas"]["price"] | null;
+        };
         checkout_shipping_choice_request: {
             seller_id: string;
             method: "standard" | "express" | "pickup";
@@ -4310,6 +4314,9 @@ export interface components {
             offer_id?: string | null;
             coupon_codes?: string[] | null;
             buyer_price?: components["schemas"]["price"] | null;
+            address?: components["schemas"]["user_address_request"] | null;
+            shipments?: components["schemas"]["checkout_shipping_choice_request"][] | null;
+            complete?: components["schemas"]["checkout_completion_body_request"] | null;
         };
         checkout_update_body_request: {
             address?: components["schemas"]["user_address_request"] | null;

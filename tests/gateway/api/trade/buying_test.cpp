@@ -159,6 +159,25 @@ TEST_CASE_METHOD(shop, "coupons and one shipment per seller make up the orders",
   }
 }
 
+TEST_CASE_METHOD(shop, "a purchase in one request is refused only if it is known to be new",
+                 "[buying]") {
+  const json wanted{{"listing_id", bike["id"]},
+                    {"quantity", 1},
+                    {"complete", {{"payment_method", "pm_card_visa"}}}};
+  const auto buy = [&] {
+    return call("POST", "/v1/checkouts", {.token = berta.token, .key = "once", .body = wanted});
+  };
+  market.format = 6;
+  CHECK(buy().code() == "invalid_transition");
+  CHECK(get(berta, "/v1/checkouts")["data"].empty());
+  market.format = data_format;
+  CHECK(buy().body["status"] == "completed");
+  market.format = 6;  // a node that has not learnt of the new format yet
+  CHECK(buy().body["status"] == "completed");
+  market.unavailable = {checkout_id::kind};
+  CHECK(buy().code() == "shard_unavailable");
+}
+
 TEST_CASE_METHOD(shop, "an unpaid checkout gives its coupon back", "[buying]") {
   post(anna, "/v1/me/seller/coupons", {{"code", "ONE"}, {"percent_off", 100}, {"uses_max", 1}});
   const json wanted{{"listing_id", lamps["id"]}, {"quantity", 1}, {"coupon_codes", {"ONE"}}};
