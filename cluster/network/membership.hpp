@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "base/data_format.hpp"
 #include "base/described.hpp"
 
 namespace resalehub {
@@ -14,16 +15,31 @@ namespace resalehub {
 /// The number of a node. The controller assigns it when the node joins, and never reuses it. 0
 /// means no node.
 using node_number = std::uint32_t;
-/// The number of a member of a Raft group. The upper half is the member's node; the lower half
-/// distinguishes the replicas that this node has had over time.
+/// The number of a member of a Raft group. It consists of the member's node and the index of the
+/// log entry that added the member, so a later member on the same node has a higher number:
+///
+///   upper 19 bits of the index | 13 bits of the node | lower 32 bits of the index
+///
+/// Programs before data format 7 take all upper 32 bits for the node (decision 0011).
 using member_number = std::uint64_t;
 
+inline constexpr int node_number_bits = 13;
+/// Limit on the index of a log entry that adds a member: 71 years of a million entries a second.
+inline constexpr std::uint64_t added_index_max = UINT64_MAX >> node_number_bits;
+
 /// Makes the number of a new member. `added_at` is the index of the log entry that adds the member.
-constexpr member_number make_member_number(node_number node, std::uint32_t added_at) {
-  return member_number{node} << 32 | added_at;
+constexpr member_number make_member_number(node_number node, std::uint64_t added_at) {
+  return ((added_at >> 32) << node_number_bits | node) << 32 | (added_at & UINT32_MAX);
 }
 constexpr node_number node_of(member_number member) {
-  return static_cast<node_number>(member >> 32);
+  return static_cast<node_number>(member >> 32) & ((1U << node_number_bits) - 1);
+}
+constexpr std::uint64_t added_index_of(member_number member) {
+  return (member >> 32 >> node_number_bits) << 32 | (member & UINT32_MAX);
+}
+/// Returns true if the entry with this index may add a member in a cluster of this data format.
+constexpr bool may_add_member_at(std::uint64_t index, std::uint32_t format) {
+  return index <= (has_automatic_partitions(format) ? added_index_max : UINT32_MAX);
 }
 
 /// The members of a Raft group. All three lists are sorted.

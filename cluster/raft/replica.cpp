@@ -27,9 +27,6 @@ constexpr applied_position first_position{.index = 1, .term = 1};
 /// The number under which the log writer reports that a member's retirement is durable.
 constexpr std::uint64_t retirement_ready = 1;
 
-/// A member id contains the index of the log entry that added the member.
-std::uint64_t log_index_when_added(member_number member) { return member & UINT32_MAX; }
-
 }  // namespace
 
 replica::replica(const replica_options& options, const replica_ports& ports, replica_owner& owner)
@@ -292,7 +289,7 @@ void replica::receive(const membership_ended& ended) {
 /// other members may still need the removed member's vote to elect one.
 std::optional<membership_ended> replica::answer_membership_query(
     const membership_query& query) const {
-  if (!group_ || known_leader_.node == 0 || committed_ < log_index_when_added(query.member))
+  if (!group_ || known_leader_.node == 0 || committed_ < added_index_of(query.member))
     return std::nullopt;
   if (members_.members.has_member(query.member)) return std::nullopt;
   return membership_ended{.partition = options_.partition, .member = query.member};
@@ -354,9 +351,10 @@ void replica::install_snapshot(const snapshot_chunk& last) {
 void replica::compact_log() {
   if (!group_) return;
   auto until = state_synced_;
+  // A member that receives a snapshot needs the entries after it, or it needs another snapshot.
   if (is_leader() && group_->log_bytes() <= 4 * options_.log_tail_bytes_max)
     for (const auto& other : group_->progress())
-      if (other.active && !other.awaits_snapshot) until = std::min(until, other.matched);
+      if (other.active) until = std::min(until, other.awaits_snapshot ? 0 : other.matched);
   const auto term = group_->term_of(until);
   if (term != 0 && group_->compact(until))
     ports_.writer->submit(
@@ -381,10 +379,11 @@ void replica::transfer_leadership(member_number to) {
 /// Proposes new members to the group. New learners get a member id here. When the change is
 /// committed, the group sends them Raft messages, and the first message creates the replica on
 /// their node (`receive(raft_message_batch)`).
-void replica::change_members(const replica_command& command) {
+void replica::change_members(const replica_command& command, std::uint32_t format) {
   if (!group_ || !is_leader() || command.index != members_.index) return;
   membership wanted{.voters = command.voters, .learners = command.learners, .outgoing = {}};
-  const auto added_index = static_cast<std::uint32_t>(group_->last_index() + 1);
+  const auto added_index = group_->last_index() + 1;
+  if (!command.added.empty() && !may_add_member_at(added_index, format)) return;
   for (const auto node : command.added)
     wanted.learners.push_back(make_member_number(node, added_index));
   std::sort(wanted.voters.begin(), wanted.voters.end());
