@@ -66,6 +66,16 @@ std::string format_gate(const format_status& status) {
          format_table({"NODE", "PROGRAM", "DIRECTORY"}, rows);
 }
 
+std::string format_resizing(const resizing_status& status) {
+  const auto& last = status.last_move;
+  return format_table(
+      {"AUTOMATIC", "PHASE", "PARTITIONS", "WORKERS", "LAST_MOVE", "REASON"},
+      {{status.automatic ? "yes" : "no", std::string{name_of(status.phase)},
+        std::to_string(status.partitions),
+        status.workers ? std::to_string(*status.workers) : "unknown",
+        last ? to_rfc3339(last->at) : "none", last ? std::string{name_of(last->reason)} : "none"}});
+}
+
 std::string format_entity(const inspected& entity) {
   std::string out = to_text(entity.id) + ", " + entity.kind + ", version " +
                     std::to_string(entity.version) + ", partition " +
@@ -131,6 +141,7 @@ class ctl_command {
   int transfer_leader();
   int wait_for_new_leader();
   int wait_for_move(const result<parsed_json<move_summary>>& started);
+  int show_or_switch_resizing();
   int purge_nodes();
   int show_or_open_gate();
   int show_or_confirm_restore();
@@ -167,6 +178,7 @@ int ctl_command::run() {
     case ctl_action::transfer: return transfer_leader();
     case ctl_action::split: return wait_for_move(cluster_.start_split(options_.partition));
     case ctl_action::merge: return wait_for_move(cluster_.start_merge(options_.partition));
+    case ctl_action::resizing: return show_or_switch_resizing();
     case ctl_action::verify_index: return verify_index();
     case ctl_action::top: return run_top();
     case ctl_action::purge: return purge_nodes();
@@ -334,6 +346,13 @@ int ctl_command::wait_for_move(const result<parsed_json<move_summary>>& started)
     last_progress = progress;
   }
   return print_refusal("the cluster continues the move: see resalehub ctl partitions");
+}
+
+int ctl_command::show_or_switch_resizing() {
+  const auto status = options_.on || options_.off ? cluster_.switch_resizing(options_.on)
+                                                  : cluster_.read_resizing();
+  if (!status) return print_refusal(status.problem().detail);
+  return print(options_.json ? status->json : format_resizing(status->value));
 }
 
 int ctl_command::show_or_open_gate() {

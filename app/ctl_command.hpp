@@ -25,6 +25,7 @@ enum class ctl_action {
   transfer,
   split,
   merge,
+  resizing,
   purge,
   format,
   restore,
@@ -54,6 +55,8 @@ struct ctl_options {
   bool json = false;
   bool history = false;  ///< `inspect` also prints the entity's events
   bool open = false;     ///< `format` opens the gate
+  bool on = false;       ///< `resizing` turns automatic splits and merges on
+  bool off = false;
   bool confirm = false;  ///< `restore` ends the pause of refunds and payouts
   bool dead = false;     ///< `remove` accepts a node that is lost and cannot be drained
 };

@@ -24,6 +24,7 @@
 #include "base/json.hpp"
 #include "cluster/node/node.hpp"
 #include "cluster/node/node_settings.hpp"
+#include "config/cores.hpp"
 #include "config/load.hpp"
 
 namespace resalehub {
@@ -118,6 +119,10 @@ class up_command {
   result<done> open_or_create_cluster();
   result<done> init_first_node();
   result<done> start_node(const local_node& node);
+  /// Returns the value of node.cores for nodes that share this machine.
+  std::string cores_of_each(std::int64_t nodes) const {
+    return std::to_string(std::max<std::int64_t>(cores_ / nodes, 1));
+  }
 
   // -- wait until ready ---------------------------------------------------------------------------
   bool wait_until_ready();
@@ -138,6 +143,8 @@ class up_command {
   std::string config_file_;  ///< absolute path of the nodes' TOML file; empty if there is none
   std::uint32_t partitions_ = 0;
   market_parts parts_;
+  market_record market_;
+  std::int64_t cores_ = 1;  ///< of this machine
   std::size_t replication_ = 0;
   std::vector<std::string> homes_;
   std::optional<local_cluster> cluster_;
@@ -188,7 +195,12 @@ result<done> up_command::read_node_options() {
   if (auto wrong = load_all_options(node_options, {.config_file = config_file_, .given = {}},
                                     ports_.environment))
     return problem{code::internal, *std::move(wrong)};
-  partitions_ = static_cast<std::uint32_t>(*node_options.cluster_partitions);
+  detect_cores(node_options);
+  cores_ = *node_options.node_cores;
+  if (auto wrong = node_options.node_cores.set(cores_of_each(options_.nodes), "resalehub up"))
+    return problem{code::internal, *std::move(wrong)};
+  partitions_ = new_cluster_partitions(node_options, static_cast<std::uint32_t>(options_.nodes));
+  market_ = new_market_record(node_options);
   parts_ = new_cluster_parts(node_options);
   replication_ = static_cast<std::size_t>(*node_options.cluster_replication);
   homes_ = *node_options.cluster_homes;
@@ -229,13 +241,13 @@ result<done> up_command::init_first_node() {
     TRY(is_initialised, data_directory::is_initialised(node.dir));
     if (is_initialised) return done{};
   }
-  TRY_VOID(node::init_cluster(nodes.front().dir, partitions_, parts_, {.first_format = data_format},
-                              ports_.entropy));
+  TRY_VOID(node::init_cluster(nodes.front().dir, partitions_, parts_, market_, ports_.entropy));
   return done{};
 }
 
 result<done> up_command::start_node(const local_node& node) {
   auto command = cluster_->serve_command_line(node, program_, config_file_);
+  command.push_back("--node.cores=" + cores_of_each(std::ssize(cluster_->nodes())));
   if (!homes_.empty()) {  // the nodes take the regions in turn
     const auto& all = cluster_->nodes();
     const std::size_t number = std::ranges::find(all, node.node, &local_node::node) - all.begin();

@@ -114,6 +114,7 @@ std::string identity_to_json(const directory_identity& identity) {
                                 {"node", identity.node},
                                 {"partitions", identity.partitions},
                                 {"chat_slots", identity.chat_slots},
+                                {"automatic_partitions", identity.market.automatic_partitions},
                                 {"first_format", identity.market.first_format},
                                 {"payment_provider", identity.market.payments.provider},
                                 {"payment_mode", identity.market.payments.mode}}
@@ -148,6 +149,7 @@ result<directory_identity> parse_identity(const std::string& path, const std::st
   const auto node = number("node");
   const auto partitions = number("partitions");
   const auto chat_slots = number("chat_slots").value_or(0);
+  const auto automatic = json.find("automatic_partitions");
   if (cluster == json.end() || !cluster->is_string() || !node || !partitions ||
       *partitions > UINT32_MAX || chat_slots >= slots_max)
     return damaged();
@@ -159,7 +161,8 @@ result<directory_identity> parse_identity(const std::string& path, const std::st
       .chat_slots = static_cast<std::uint32_t>(chat_slots),
       .market = {.first_format = static_cast<std::uint32_t>(
                      number("first_format").value_or(oldest_data_format)),
-                 .payments = {.provider = text("payment_provider"), .mode = text("payment_mode")}}};
+                 .payments = {.provider = text("payment_provider"), .mode = text("payment_mode")},
+                 .automatic_partitions = automatic != json.end() && *automatic == true}};
 }
 
 // -- encryption -----------------------------------------------------------------------------------

@@ -30,11 +30,13 @@ struct market_record {
   /// The data format with which the market was created, if that is 7 or newer.
   std::uint32_t first_format = oldest_data_format;
   payment_mode payments = {};
+  /// The controller splits and merges partitions, unless an operator has decided otherwise since.
+  bool automatic_partitions = false;
 
   /// An older market keeps the defaults with which it has always run.
   bool has_safe_defaults() const { return first_format >= 7; }
 };
-RESALEHUB_DESCRIBE(market_record, first_format, payments)
+RESALEHUB_DESCRIBE(market_record, first_format, payments, automatic_partitions)
 
 /// Returns the id of the market: 32 hex digits. It is a hash of the cluster's secret, which joining
 /// nodes and restores inherit, so markets and backups of every format have one.

@@ -1,5 +1,7 @@
 #include "actors/runtime/partition_map.hpp"
 
+#include <algorithm>
+
 #include "base/check.hpp"
 
 namespace resalehub {
@@ -25,6 +27,11 @@ partition_map partition_map::initial(std::uint32_t partitions) {
 
 std::uint32_t partition_map::group_count() const {
   return added.empty() ? static_cast<std::uint32_t>(ranges.size()) : added.back().partition + 1U;
+}
+
+std::uint32_t partition_map::used_count() const {
+  return static_cast<std::uint32_t>(std::ssize(ranges) -
+                                    std::ranges::count_if(ranges, &slot_range::empty));
 }
 
 partition_map partition_map::next() const {

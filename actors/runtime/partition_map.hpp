@@ -65,6 +65,8 @@ struct partition_map {
   static partition_map initial(std::uint32_t partitions);
   /// Returns the number of Raft groups, which includes a new partition that has no slots yet.
   std::uint32_t group_count() const;
+  /// Returns the number of partitions that have slots.
+  std::uint32_t used_count() const;
   bool is_copying() const { return move && version < move->version; }
   /// Returns the version after this one. There must be a move.
   partition_map next() const;

@@ -30,9 +30,10 @@ RESALEHUB_DESCRIBE(leadership_announcement, partitions, load, recent, map_versio
 RESALEHUB_DESCRIBE(remote_pushes, pushes, missed)
 RESALEHUB_DESCRIBE(snapshot_part, session, number, from, to, chunk)
 RESALEHUB_DESCRIBE(snapshot_acknowledgement, partition, session, number, from, to, arrived, ended)
-RESALEHUB_DESCRIBE(group_report, partition, members, leader, index, active, caught_up, load)
+RESALEHUB_DESCRIBE(group_report, partition, members, leader, index, active, caught_up, load, bytes)
 RESALEHUB_DESCRIBE(format_report, program, directory, delay_passed)
-RESALEHUB_DESCRIBE(node_report, leads, holds, stopping, disk_low, indexing, format, clock_wrong)
+RESALEHUB_DESCRIBE(node_report, leads, holds, stopping, disk_low, indexing, format, clock_wrong,
+                   workers)
 RESALEHUB_DESCRIBE(replica_command, partition, index, kind, voters, learners, added, to)
 
 std::string encoded(const node_message& message) { return packed(message); }

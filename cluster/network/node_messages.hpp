@@ -198,6 +198,7 @@ struct group_report {
   std::vector<member_number> active;     ///< the leader, and members that answered it recently
   std::vector<member_number> caught_up;  ///< members that lack few log entries or none
   std::uint64_t load = 0;                ///< requests decided since the last report
+  std::optional<std::uint64_t> bytes = {};  ///< see partition_sizes.hpp
 };
 /// A node's progress towards a new data format (cluster/node/format_gate.hpp).
 struct format_report {
@@ -215,7 +216,8 @@ struct node_report {
   bool disk_low = false;
   bool indexing = false;  ///< the node is building its search index: it should lead nothing yet
   format_report format = {};
-  bool clock_wrong = false;  ///< its clock differs from the others: it should lead nothing
+  bool clock_wrong = false;   ///< its clock differs from the others: it should lead nothing
+  std::uint32_t workers = 1;  ///< the threads that run its actors
 };
 
 enum class replica_command_kind : std::uint8_t { change, lead };
@@ -254,10 +256,11 @@ struct roster {
   /// Has its own version, of which a node also keeps the highest. Empty while that is 0.
   partition_map map = {};
   std::optional<restore_record> restore = {};
+  std::optional<bool> automatic_partitions = {};  ///< overrules that of the `market_record`
 };
 
 RESALEHUB_DESCRIBE(known_node, node, name, region, address, http, admin, standing)
-RESALEHUB_DESCRIBE(roster, version, nodes, format, map, restore)
+RESALEHUB_DESCRIBE(roster, version, nodes, format, map, restore, automatic_partitions)
 
 /// Returns the nodes that `self` connects to: all but itself and removed ones.
 std::vector<peer> peers_of(const roster& known, node_number self);

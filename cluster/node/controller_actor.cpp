@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <caf/actor_cast.hpp>
 #include <caf/send.hpp>
+#include <functional>
 #include <utility>
 
 #include "base/log.hpp"
@@ -15,6 +16,8 @@ namespace resalehub {
 namespace {
 
 constexpr int report_ticks = 5;  ///< ticks between two reports, and between two rounds of placement
+/// After so many rounds, every running node has reported to a new controller.
+constexpr int first_reports_rounds = 3;
 constexpr milliseconds request_deadline{5000};
 
 /// The tickets of requests to the controller entity. Each kind of request has one, because only one
@@ -24,7 +27,9 @@ enum controller_request_ticket : std::uint64_t {
   reading_record,
   recording_map,
   opening_format,
-  recording_members
+  recording_members,
+  recording_resizing,
+  starting_resizing
 };
 
 /// Sends responses of the controller entity to this actor.
@@ -62,12 +67,55 @@ placement::group_view group_view_of(const group_report& report) {
   return group;
 }
 
+/// Emptied partitions have no work, so they are balanced by themselves. Otherwise a node could get
+/// them in place of its share of the others.
+std::vector<placement::action> plan_placement(placement::cluster_view cluster,
+                                              const partition_map& map) {
+  const auto is_emptied = [&](const placement::group_view& group) {
+    return group.partition < map.ranges.size() && map.ranges[group.partition].empty() &&
+           !(map.move && map.move->target == group.partition);
+  };
+  auto emptied = cluster;
+  std::erase_if(cluster.groups, is_emptied);
+  std::erase_if(emptied.groups, std::not_fn(is_emptied));
+  auto actions = placement::next_actions(cluster);
+  if (!emptied.groups.empty())
+    std::ranges::move(placement::next_actions(emptied), std::back_inserter(actions));
+  return actions;
+}
+
+bool is_placing_replicas(const placement::cluster_view& cluster,
+                         const std::vector<placement::action>& actions) {
+  const auto is_changing = [](const placement::group_view& group) {
+    return group.leader == 0 || !group.members.learners.empty() ||
+           group.members.is_joint_consensus();
+  };
+  const auto changes_members = [](const placement::action& action) {
+    return !std::holds_alternative<placement::lead>(action.what);
+  };
+  return std::ranges::any_of(cluster.groups, is_changing) ||
+         std::ranges::any_of(actions, changes_members);
+}
+
+counter runtime_metrics::*counter_of(placement::move_reason reason) {
+  switch (reason) {
+    case placement::move_reason::workers: return &runtime_metrics::splits_for_workers;
+    case placement::move_reason::placement: return &runtime_metrics::splits_for_placement;
+    case placement::move_reason::load: return &runtime_metrics::splits_for_load;
+    case placement::move_reason::size: return &runtime_metrics::splits_for_size;
+    default: return &runtime_metrics::merges_of_surplus;
+  }
+}
+
 }  // namespace
 
 controller_actor::controller_actor(caf::actor_config& config, node_context& node)
     : event_based_actor(config),
       node_(node),
-      sink_(std::make_shared<controller_response_sink>(address())) {}
+      sink_(std::make_shared<controller_response_sink>(address())),
+      sizes_(node, {.reader = node.reader.get(), .send_to_actor = [&node](finished_read read) {
+                      caf::anon_send(node.controller, std::move(read));
+                    }}) {}
 
 caf::behavior controller_actor::make_behavior() {
   exit_node_on_exception(*this, node_.ports.on_fatal_error);
@@ -78,6 +126,7 @@ caf::behavior controller_actor::make_behavior() {
             runs_since_us_ = now_us();
             reports_.clear();
             published_nodes_.clear();
+            measured_.reset();
           },
           [this](partition_report& report) {
             add_to_own_report(report);
@@ -85,8 +134,12 @@ caf::behavior controller_actor::make_behavior() {
           },
           [this](const idleness_change& change) { cached_reports_.erase(change.partition); },
           [this](peer_report_received& peer) {
-            if (is_active_controller()) reports_[peer.node] = {std::move(peer.report), now_us()};
+            if (!is_active_controller()) return;
+            for (const auto& group : peer.report.leads)
+              if (measured_) load_.add(group.partition, group.load);
+            reports_[peer.node] = {std::move(peer.report), now_us()};
           },
+          [](finished_read& read) { read.deliver(); },
           [this](std::vector<response_envelope>& answers) {
             for (const auto& answer : answers) on_controller_response(answer);
           },
@@ -99,6 +152,7 @@ caf::behavior controller_actor::make_behavior() {
 // -- on every node --------------------------------------------------------------------------------
 
 void controller_actor::tick() {
+  sizes_.tick();
   if (++ticks_ % report_ticks != 0) return;
   send_node_report();
   if (!node_.registered.load(std::memory_order_relaxed)) announce_this_node();
@@ -119,6 +173,8 @@ void controller_actor::send_node_report() {
   own_report_.disk_low = !has_disk_space(node_.host, disk_space_level::enough);
   own_report_.clock_wrong = !node_.clock.describe_fault().empty();
   own_report_.format = node_.own_format_report();
+  own_report_.workers = node_.options.workers;
+  for (auto& group : own_report_.leads) group.bytes = sizes_.bytes_of(group.partition);
   if (node_.cluster_format < own_report_.format.program)  // see format_gate.hpp
     caf::anon_send(node_.peer_router, message_to_all{own_report_});
   if (partition_zero_leader_ != 0)
@@ -197,6 +253,8 @@ void controller_actor::on_controller_response(const response_envelope& answer) {
     }
   } else if (answer.ticket == recording_members && answer.outcome) {
     read_record();
+  } else if (answer.ticket == starting_resizing && answer.outcome) {
+    if (slot_move move; unpack(answer.outcome->bytes, move)) on_resizing_started(move);
   } else if (answer.ticket == reading_record && answer.outcome && is_active_controller()) {
     controller::view record;
     if (unpack(answer.outcome->bytes, record)) run_placement_round(record);
@@ -216,9 +274,14 @@ void controller_actor::run_placement_round(const controller::view& record) {
   // late command can give it at most a learner. The round starts again after the recording.
   if (record_members(record)) return;
   const auto reports = newest_report_by_partition();
-  for (const auto& action : placement::next_actions(cluster_view_of(record)))
+  const auto cluster = cluster_view_of(record);
+  const auto actions = plan_placement(cluster, record.map);
+  for (const auto& action : actions)
     if (const auto found = reports.find(action.partition); found != reports.end())
       send_replica_command(action, *found->second);
+  if (has_automatic_resizing(record))
+    resize_partitions(record, cluster, is_placing_replicas(cluster, actions));
+  else measured_.reset();
 }
 
 /// The peer router passes a changed list on to all nodes, which then accept connections of new
@@ -227,6 +290,7 @@ void controller_actor::publish_roster(const controller::view& record) {
   roster current{.version = record.version, .nodes = {}};
   current.format = record.format;
   current.restore = record.restore;
+  current.automatic_partitions = record.resizing.automatic;
   for (const auto& node : record.nodes)
     current.nodes.push_back({.node = node.number,
                              .name = node.name,
@@ -235,8 +299,10 @@ void controller_actor::publish_roster(const controller::view& record) {
                              .http = node.http,
                              .admin = node.admin,
                              .standing = std::string(name_of(node.standing))});
+  const auto known = node_.local_view();
   if (current.nodes == published_nodes_ && current.format == node_.cluster_format &&
-      current.restore == node_.local_view()->restore)
+      current.restore == known->restore &&
+      has_automatic_resizing(record) == known->market.automatic_partitions)
     return;
   published_nodes_ = current.nodes;
   caf::anon_send(node_.peer_router, std::move(current));
@@ -354,6 +420,76 @@ void controller_actor::send_replica_command(const placement::action& action,
   }
   caf::anon_send(node_.peer_router,
                  message_to_node{.to = node_of(group.leader), .message = std::move(command)});
+}
+
+// -- automatic splits and merges ------------------------------------------------------------------
+
+bool controller_actor::has_automatic_resizing(const controller::view& record) const {
+  return record.resizing.automatic.value_or(node_.options.market.automatic_partitions);
+}
+
+void controller_actor::resize_partitions(const controller::view& record,
+                                         const placement::cluster_view& cluster, bool is_placing) {
+  auto view = resizing_view_of(record, cluster);
+  if (view.controller_age < node_.options.tick * report_ticks * first_reports_rounds) return;
+  const auto workers = placement::count_workers(view.nodes);
+  const auto now = node_.ports.clock->steady_now();
+  const std::pair subject{view.map.version, workers};
+  if (std::exchange(measured_, subject) != subject || placement::find_obstacle(view))
+    load_.restart(now);
+  load_.advance(now, view.options.window);
+  view.rates = load_.rates();
+  view.is_placing = is_placing;
+  const auto plan = placement::plan_resizing(view);
+  if (plan.step && !pending_.contains(starting_resizing)) {
+    pending_reason_ = plan.step->reason;
+    const controller::resize command{.version = record.version, .step = *plan.step};
+    send_to_controller_entity(starting_resizing, request_mode::command,
+                              packed_as<controller::command>(command));
+  } else if (!plan.step &&
+             (plan.phase != record.resizing.phase || workers != record.resizing.workers)) {
+    const controller::record_resizing command{.phase = plan.phase, .workers = workers};
+    send_to_controller_entity(recording_resizing, request_mode::command,
+                              packed_as<controller::command>(command));
+  }
+}
+
+placement::resizing_view controller_actor::resizing_view_of(
+    const controller::view& record, const placement::cluster_view& cluster) const {
+  placement::resizing_view view{.options = node_.options.resizing,
+                                .record = record.resizing,
+                                .now = node_.ports.clock->now(),
+                                .controller_age = milliseconds{(now_us() - runs_since_us_) / 1000},
+                                .format = record.format,
+                                .map = controller::map_of(record),
+                                .parts = node_.options.parts,
+                                .preferences = cluster.options.preferences};
+  for (std::size_t i = 0; i < record.nodes.size(); ++i) {
+    const auto& node = record.nodes[i];
+    if (node.standing == node_standing::removed ||
+        node.profile.role == controller::node_role::gateway)
+      continue;
+    placement::data_node one{.is_draining = node.standing == node_standing::draining,
+                             .is_usable = cluster.nodes[i].usable()};
+    if (const auto found = reports_.find(node.number); found != reports_.end()) {
+      one.workers = found->second.report.workers;
+      one.program_format = found->second.report.format.program;
+    }
+    view.nodes.push_back(one);
+  }
+  for (const auto& [partition, group] : newest_report_by_partition())
+    if (group->bytes) view.bytes[partition] = *group->bytes;
+  return view;
+}
+
+void controller_actor::on_resizing_started(const slot_move& move) {
+  count(&node_.counters, counter_of(pending_reason_));
+  log_event(log_level::info, "automatic_move_started",
+            {{"reason", name_of(pending_reason_)},
+             {"source", move.source},
+             {"target", move.target},
+             {"first_slot", move.slots.first},
+             {"slots", move.slots.size()}});
 }
 
 }  // namespace resalehub

@@ -3,7 +3,7 @@
 /// partitions are doing. On the node that leads partition 0, it also collects the reports of all
 /// nodes, compares them with the record in the controller entity
 /// (cluster/placement/controller.hpp), and sends commands to the partitions' leaders so that every
-/// partition has enough replicas in the right places.
+/// partition has enough replicas in the right places. It also starts automatic splits and merges.
 ///
 /// The reports are not stored. A node that starts to run the cluster waits for new ones first.
 
@@ -17,12 +17,13 @@
 
 #include "cluster/node/node_context.hpp"
 #include "cluster/node/partition_actor.hpp"
+#include "cluster/node/partition_sizes.hpp"
 #include "cluster/placement/controller.hpp"
 
 namespace resalehub {
 
 // The actor also receives `leader_hint` for partition 0, `partition_report`,
-// `idleness_change` and `peer_report_received`.
+// `idleness_change`, `finished_read` and `peer_report_received`.
 struct controller_tick {};
 /// Sent when this node is about to stop and should not get any leaderships.
 struct node_stopping {};
@@ -59,6 +60,12 @@ class controller_actor : public caf::event_based_actor {
   placement::cluster_view cluster_view_of(const controller::view& record) const;
   std::map<keys::partition_number, const group_report*> newest_report_by_partition() const;
   void send_replica_command(const placement::action& action, const group_report& group);
+  bool has_automatic_resizing(const controller::view& record) const;
+  void resize_partitions(const controller::view& record, const placement::cluster_view& cluster,
+                         bool is_placing);
+  placement::resizing_view resizing_view_of(const controller::view& record,
+                                            const placement::cluster_view& cluster) const;
+  void on_resizing_started(const slot_move& move);
 
   std::int64_t now_us() const { return node_.ports.clock->monotonic_us(); }
 
@@ -68,11 +75,16 @@ class controller_actor : public caf::event_based_actor {
   int ticks_ = 0;
   node_report own_report_;  ///< collected from this node's partitions since the last report
   std::map<keys::partition_number, partition_report> cached_reports_;  ///< of idle partitions
+  partition_sizes sizes_;
   bool stopping_ = false;
   std::set<std::uint64_t> pending_;  ///< tickets of requests to the controller entity
   std::map<node_number, received_report> reports_;
   std::int64_t runs_since_us_ = 0;  ///< time at which this node began to run the cluster
   std::vector<known_node> published_nodes_;
+  placement::load_meter load_;
+  /// The version of the map and the number of workers that `load_` describes.
+  std::optional<std::pair<std::uint64_t, std::uint32_t>> measured_;
+  placement::move_reason pending_reason_ = {};  ///< of the last `controller::resize`
 };
 
 }  // namespace resalehub

@@ -82,6 +82,18 @@ scanned_writes read_foreign_rows(const state_store& store, index_rule_lookup rul
   return found;
 }
 
+counted_rows count_movable_rows(const state_store& store, index_rule_lookup rules,
+                                keys::partition_number partition, partition_cursor from,
+                                std::size_t bytes) {
+  counted_rows found;
+  found.next = scan_partition(store, partition, std::move(from), bytes,
+                              [&](family column_family, auto key, auto value) {
+                                if (slot_of_row(rules, column_family, key, value))
+                                  found.bytes += key.size() + value.size();
+                              });
+  return found;
+}
+
 write_list copy_writes(std::string_view entry, index_rule_lookup rules, const slot_move& move) {
   moving_writes copies(rules, move);
   check(visit(entry, copies), "a leader can read its own log entry");

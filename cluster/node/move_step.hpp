@@ -43,6 +43,11 @@ struct scanned_writes {
   partition_cursor next;
 };
 
+struct counted_rows {
+  std::uint64_t bytes = 0;
+  partition_cursor next = {};
+};
+
 /// Reads about `bytes` of the source's rows, and returns the target's copies of those that move.
 scanned_writes read_copies(const state_store& store, index_rule_lookup rules, const slot_move& move,
                            partition_cursor from, std::size_t bytes);
@@ -50,6 +55,11 @@ scanned_writes read_copies(const state_store& store, index_rule_lookup rules, co
 scanned_writes read_foreign_rows(const state_store& store, index_rule_lookup rules,
                                  keys::partition_number partition, slot_range owned,
                                  partition_cursor from, std::size_t bytes);
+/// Reads about `bytes` of rows, and adds up those that belong to a slot. Others, like the feed,
+/// stay in their partition.
+counted_rows count_movable_rows(const state_store& store, index_rule_lookup rules,
+                                keys::partition_number partition, partition_cursor from,
+                                std::size_t bytes);
 /// Returns the writes of a log entry of the source that the target must repeat.
 write_list copy_writes(std::string_view entry, index_rule_lookup rules, const slot_move& move);
 

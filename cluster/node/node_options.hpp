@@ -39,6 +39,8 @@ struct node_actors_options {
   milliseconds replace_after;
   milliseconds format_delay;
   placement::placement_options placement;
+  placement::resizing_options resizing;
+  std::uint32_t workers;  ///< as in `node_options`; the controller counts them
   /// Limit on the age of reads from the nearest replica; 0 if only leaders answer.
   milliseconds read_age_max;
 
@@ -75,6 +77,7 @@ struct node_options {
   milliseconds handover;  ///< time limit for handing over leaderships at shutdown
   int workers;            ///< number of threads that run actors
   int reader_threads;     ///< number of threads that read the state store
+  int search_threads;     ///< number of threads that update the search index and answer searches
   /// With fewer free bytes, disk space counts as low; 0 turns the check off.
   std::uint64_t free_bytes_min;
   milliseconds purge_interval;

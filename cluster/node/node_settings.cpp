@@ -1,10 +1,16 @@
 #include "cluster/node/node_settings.hpp"
 
+#include <numeric>
+
 #include "cluster/network/link_settings.hpp"
+#include "config/cores.hpp"
 #include "config/payment_keys.hpp"
 
 namespace resalehub {
 namespace {
+
+/// Without cluster.partitions, cluster.chat_partitions counts these parts of the slots.
+constexpr std::uint32_t chat_share_parts = 64;
 
 retention_times retention_times_of(const options& set, bool with_defaults) {
   const auto read = [with_defaults](const option<milliseconds>& time) {
@@ -19,7 +25,7 @@ retention_times retention_times_of(const options& set, bool with_defaults) {
 
 host_limits host_limits_of(const options& set) {
   return {.memory_bytes =
-              static_cast<std::size_t>(*set.entities_memory_bytes / *set.cluster_partitions),
+              static_cast<std::size_t>(*set.entities_memory_bytes) / new_cluster_partitions(set),
           .pending_requests_max = set.limits_requests_per_partition,
           .outbox_in_flight = set.outbox_in_flight,
           .chain_steps_max = set.outbox_chain_steps,
@@ -29,9 +35,12 @@ host_limits host_limits_of(const options& set) {
 }
 
 node_actors_options actors_options_of(const options& set) {
+  auto market = new_market_record(set);
+  market.payments = payment_mode_of(set);
   return {
-      .partitions = set.cluster_partitions,
+      .partitions = new_cluster_partitions(set),
       .parts = new_cluster_parts(set),
+      .market = std::move(market),
       .tick = *set.cluster_tick_ms,
       .raft = {.election_ticks = set.cluster_election_ticks,
                .heartbeat_ticks = set.cluster_heartbeat_ticks},
@@ -41,6 +50,11 @@ node_actors_options actors_options_of(const options& set) {
       .format_delay = *set.cluster_format_delay_ms,
       .placement = {.replication = set.cluster_replication,
                     .preferences = placement::divide_into_homes(*set.cluster_homes)},
+      .resizing = {.window = *set.cluster_resize_window_ms,
+                   .hold = *set.cluster_resize_hold_ms,
+                   .split_requests_per_s = set.cluster_split_requests_per_s,
+                   .split_bytes = set.cluster_split_bytes},
+      .workers = static_cast<std::uint32_t>(thread_counts_of(set).workers),
       .read_age_max = set.cluster_homes->empty() ? milliseconds{0} : *set.cluster_read_age_max_ms,
       .limits = host_limits_of(set),
       .entities_memory_bytes = set.entities_memory_bytes,
@@ -58,8 +72,25 @@ std::string host_and_port(const std::string& address, std::uint16_t port) {
   return (is_v6 ? "[" + address + "]" : address) + ":" + std::to_string(port);
 }
 
+std::uint32_t new_cluster_partitions(const options& set, std::uint32_t nodes) {
+  if (*set.cluster_partitions != 0) return set.cluster_partitions;
+  // No partition may ever have slots of both chat and trade.
+  if (const std::uint32_t chat = set.cluster_chat_partitions; chat != 0)
+    return chat_share_parts / std::gcd(chat, chat_share_parts);
+  // Equal partitions would not end where homes and labels end.
+  if (!set.cluster_homes->empty() || !set.cluster_placement->empty()) return 1;
+  return placement::initial_partitions_for(
+      nodes * static_cast<std::uint32_t>(thread_counts_of(set).workers));
+}
+
 market_parts new_cluster_parts(const options& set) {
-  return market_parts::of_partitions(set.cluster_chat_partitions, set.cluster_partitions);
+  const std::uint32_t chosen = set.cluster_partitions;
+  return market_parts::of_partitions(set.cluster_chat_partitions,
+                                     chosen != 0 ? chosen : chat_share_parts);
+}
+
+market_record new_market_record(const options& set) {
+  return {.first_format = data_format, .automatic_partitions = *set.cluster_partitions == 0};
 }
 
 payment_mode payment_mode_of(const options& set) {
@@ -71,6 +102,7 @@ payment_mode payment_mode_of(const options& set) {
 
 node_options node_options_of(const options& set) {
   const auto role = *enum_from_name<controller::node_role>(*set.node_role);
+  const auto threads = thread_counts_of(set);
   return {
       .directory = *set.data_dir,
       .name = *set.node_name,
@@ -90,8 +122,9 @@ node_options node_options_of(const options& set) {
       .links_port_may_change = set.links_port.source() == "default",
       .links_advertise = *set.links_advertise,
       .handover = *set.cluster_handover_ms,
-      .workers = set.cluster_workers,
+      .workers = threads.workers,
       .reader_threads = set.storage_reader_threads,
+      .search_threads = threads.search_threads,
       .free_bytes_min = set.storage_free_min_bytes,
       .purge_interval = *set.storage_purge_interval_ms,
       .log_store = {.directory = {},

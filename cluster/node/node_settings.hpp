@@ -14,8 +14,12 @@ node_options node_options_of(const options& set);
 /// because the real port is not known before the listener is open.
 std::string host_and_port(const std::string& address, std::uint16_t port);
 
-/// Returns the parts for a new cluster. An existing one has them in its data directories.
+/// These three describe a new cluster. An existing one has the values in its data directories.
+/// `nodes` is the number of nodes with these options that are known to start together.
+std::uint32_t new_cluster_partitions(const options& set, std::uint32_t nodes = 1);
 market_parts new_cluster_parts(const options& set);
+/// The payment mode is left empty, because the first start records it.
+market_record new_market_record(const options& set);
 
 payment_mode payment_mode_of(const options& set);
 

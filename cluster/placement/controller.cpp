@@ -296,42 +296,39 @@ decision<event> start_move(partition_map map, placement::partition_number source
   return {{map_changed{std::move(map)}}, {reply_bytes{packed(move)}}, {}, {}};
 }
 
-decision_result on(const state& s, const split& c) {
-  TRY_VOID(check_move_from(s, c.partition));
+/// Moves the slots from `first` on to an emptied or a new partition.
+decision_result start_split(const state& s, placement::partition_number partition,
+                            slot_number first) {
   auto map = map_of(s);
-  auto upper = map.ranges[c.partition];
-  if (c.slots != 0 && c.slots != upper.size())
-    return problem{code::invalid_transition, "this partition has another number of slots"};
-  if (upper.size() < 2)
-    return problem{code::invalid_transition, "a partition needs two slots to be split"};
-  upper.first = static_cast<slot_number>((upper.first + upper.end) / 2);
+  const slot_range upper{.first = first, .end = map.ranges[partition].end};
+  if (upper.empty() || first <= map.ranges[partition].first)
+    return problem{code::invalid_transition, "a split must leave slots on both sides"};
   const auto target = std::ranges::find_if(map.ranges, &slot_range::empty) - map.ranges.begin();
-  if (target < std::ssize(map.ranges))
-    return start_move(std::move(map), c.partition, target, upper);
+  if (target < std::ssize(map.ranges)) return start_move(std::move(map), partition, target, upper);
 
   if (map.added.size() == added_partitions_max)
     return problem{code::limit_exceeded, "splits have added too many partitions"};
   added_group group{.partition = static_cast<placement::partition_number>(target), .founders = {}};
-  partition_members first{.partition = group.partition, .members = {}, .index = 1};
-  if (const auto* source = recorded_members_of(s, c.partition))
+  partition_members founding{.partition = group.partition, .members = {}, .index = 1};
+  if (const auto* source = recorded_members_of(s, partition))
     for (const auto& one : s.nodes) {
       if (is_removed(one) || std::ranges::count(source->members.voters, one.number, node_of) == 0)
         continue;
       group.founders.push_back(one.number);
-      first.members.voters.push_back(make_member_number(one.number, 1));
+      founding.members.voters.push_back(make_member_number(one.number, 1));
     }
   if (group.founders.empty())
     return problem{code::shard_unavailable, "the replicas of this partition are not known yet"};
   map.added.push_back(std::move(group));
-  auto made = start_move(std::move(map), c.partition, target, upper);
-  made.events.emplace_back(members_recorded{{first}});
+  auto made = start_move(std::move(map), partition, target, upper);
+  made.events.emplace_back(members_recorded{{founding}});
   return made;
 }
 
-decision_result on(const state& s, const merge& c, market_parts parts) {
-  TRY_VOID(check_move_from(s, c.partition));
+decision_result start_merge(const state& s, placement::partition_number partition,
+                            market_parts parts) {
   const auto map = map_of(s);
-  const auto slots = map.ranges[c.partition];
+  const auto slots = map.ranges[partition];
   if (slots.empty()) return problem{code::invalid_transition, "this partition has no slots"};
   if (slots.first == parts.trade_slots())
     return problem{code::invalid_transition, "a partition of chat cannot merge into one of trade"};
@@ -339,7 +336,67 @@ decision_result on(const state& s, const merge& c, market_parts parts) {
       map.ranges, [&](slot_range other) { return !other.empty() && other.end == slots.first; });
   if (below == map.ranges.end())
     return problem{code::invalid_transition, "partition 0 stays: merge its neighbour instead"};
-  return start_move(map, c.partition, below - map.ranges.begin(), slots);
+  return start_move(map, partition, below - map.ranges.begin(), slots);
+}
+
+decision_result with_move_reason(const state& s, decision_result move, placement::move_reason why,
+                                 instant now) {
+  if (!move || !has_automatic_partitions(s.format)) return move;
+  auto resizing = s.resizing;
+  resizing.phase = placement::resizing_phase::moving;
+  resizing.last_move = placement::started_move{.reason = why, .at = now};
+  move->events.emplace_back(resizing_changed{resizing});
+  return move;
+}
+
+decision_result on(const state& s, const split& c, const context& ctx) {
+  TRY_VOID(check_move_from(s, c.partition));
+  const auto slots = map_of(s).ranges[c.partition];
+  if (c.slots != 0 && c.slots != slots.size())
+    return problem{code::invalid_transition, "this partition has another number of slots"};
+  if (slots.size() < 2)
+    return problem{code::invalid_transition, "a partition needs two slots to be split"};
+  const auto middle = static_cast<slot_number>((slots.first + slots.end) / 2);
+  return with_move_reason(s, start_split(s, c.partition, middle), placement::move_reason::manual,
+                          ctx.now);
+}
+
+decision_result on(const state& s, const merge& c, const context& ctx) {
+  TRY_VOID(check_move_from(s, c.partition));
+  return with_move_reason(s, start_merge(s, c.partition, ctx.parts), placement::move_reason::manual,
+                          ctx.now);
+}
+
+decision_result on(const state& s, const resize& c, const context& ctx) {
+  const auto& [reason, partition, split_at] = c.step;
+  TRY_VOID(require_format(s.format, 7));
+  TRY_VOID(check_move_from(s, partition));
+  if (c.version != s.version)
+    return problem{code::invalid_transition, "the cluster has changed since this was planned"};
+  return with_move_reason(
+      s, split_at ? start_split(s, partition, *split_at) : start_merge(s, partition, ctx.parts),
+      reason, ctx.now);
+}
+
+decision_result change_resizing(const state& s, const placement::resizing_record& wanted) {
+  TRY_VOID(require_format(s.format, 7));
+  if (wanted == s.resizing) return decision_with_empty_reply({});
+  return decision_with_empty_reply({resizing_changed{wanted}});
+}
+
+decision_result on(const state& s, const set_resizing& c) {
+  auto wanted = s.resizing;
+  wanted.automatic = c.automatic;
+  wanted.phase = placement::resizing_phase::measuring;
+  if (c.automatic) wanted.last_move.reset();
+  return change_resizing(s, wanted);
+}
+
+decision_result on(const state& s, const record_resizing& c) {
+  auto wanted = s.resizing;
+  wanted.phase = c.phase;
+  wanted.workers = c.workers;
+  return change_resizing(s, wanted);
 }
 
 decision_result on(const state& s, const record_map& c) {
@@ -350,9 +407,10 @@ decision_result on(const state& s, const record_map& c) {
 }  // namespace
 
 senders senders_of(const state&, const command& c) {
-  if (is_one_of<join, announce, record_members, record_map>(c)) return sent_by::runtime;
+  if (is_one_of<join, announce, record_members, record_map, record_resizing, resize>(c))
+    return sent_by::runtime;
   if (is_one_of<drain, cancel_drain, remove, remove_dead, open_format, split, merge,
-                confirm_restore>(c))
+                confirm_restore, set_resizing>(c))
     return sent_by::runtime | sent_by::operator_;
   return sent_by::nobody;
 }
@@ -360,7 +418,7 @@ senders senders_of(const state&, const command& c) {
 result<decision<event>> decide(const state& s, const command& c, const context& ctx) {
   return visit_one(
       [&](const auto& one) {
-        if constexpr (requires { on(s, one, ctx.parts); }) return on(s, one, ctx.parts);
+        if constexpr (requires { on(s, one, ctx); }) return on(s, one, ctx);
         else return on(s, one);
       },
       c);
@@ -381,12 +439,13 @@ void apply_event(state& s, const founded& e) {
 }
 void apply_event(state& s, const format_opened& e) { s.format = e.format; }
 void apply_event(state& s, const map_changed& e) { s.map = e.map; }
-
+void apply_event(state& s, const resizing_changed& e) { s.resizing = e.resizing; }
 void apply_event(state& s, const restore_recorded& e) { s.restore = e.restore; }
 void apply_event(state& s, const joined& e) {
   s.nodes.push_back({e.number, e.name, e.key, e.region, e.address, e.http, e.admin,
                      node_standing::active, e.profile});
   s.next_number = e.number + 1;
+  s.resizing.phase = placement::resizing_phase::measuring;
 }
 void apply_event(state& s, const addresses_changed& e) {
   for (auto& one : s.nodes) {
@@ -418,6 +477,7 @@ void apply_event(state& s, const members_recorded& e) {
 view view_of(const state& s) {
   view made{s.partitions_count, {}, s.partitions, s.version};
   made.map = map_of(s);
+  made.resizing = s.resizing;
   made.format = s.format;
   made.restore = s.restore;
   for (const auto& one : s.nodes)

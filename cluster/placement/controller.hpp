@@ -15,6 +15,7 @@
 #include "actors/runtime/partition_map.hpp"
 #include "cluster/network/restore_record.hpp"
 #include "cluster/placement/placement.hpp"
+#include "cluster/placement/resizing.hpp"
 
 namespace resalehub {
 
@@ -25,6 +26,7 @@ namespace controller {
 
 /// Limit on the nodes of a cluster, including removed ones.
 inline constexpr std::size_t nodes_max = 4096;
+static_assert(nodes_max < 1U << node_number_bits);
 inline constexpr std::uint32_t partitions_max = slots_max;
 /// Limit on the partitions in one `record_members`.
 inline constexpr std::size_t recorded_partitions_max = 4096;
@@ -79,9 +81,10 @@ struct state {
   std::uint32_t format = oldest_data_format;  ///< the data format of the cluster
   partition_map map = {};                     ///< empty until the first split or merge
   std::optional<restore_record> restore = {};
+  placement::resizing_record resizing = {};
 };
 RESALEHUB_DESCRIBE(state, partitions_count, next_number, nodes, partitions, version, format, map,
-                   restore)
+                   restore, resizing)
 
 // -- commands: accepted from the system only, not from users --------------------------------------
 
@@ -161,10 +164,26 @@ struct record_map {
 /// Sent by an operator who has compared a restored market with its payment provider. The reply is
 /// empty. Refused if the cluster did not start from a restore.
 struct confirm_restore {};
+/// Sent by an operator to turn automatic splits and merges on or off. The reply is empty. Turning
+/// them on also ends the hold after the last move.
+struct set_resizing {
+  bool automatic = false;
+};
+/// Sent by the node that leads partition 0 when its plan has another phase. The reply is empty.
+struct record_resizing {
+  placement::resizing_phase phase = placement::resizing_phase::measuring;
+  std::uint32_t workers = 0;
+};
+/// Sent by the node that leads partition 0 to start an automatic split or merge. The reply is a
+/// packed `slot_move`. Refused if the record has changed since the `version` that was planned for.
+struct resize {
+  std::uint64_t version = 0;
+  placement::resizing_step step;
+};
 
-using command =
-    std::variant<join, announce, drain, cancel_drain, remove, remove_dead, record_members,
-                 open_format, split, merge, record_map, confirm_restore>;
+using command = std::variant<join, announce, drain, cancel_drain, remove, remove_dead,
+                             record_members, open_format, split, merge, record_map, confirm_restore,
+                             set_resizing, record_resizing, resize>;
 RESALEHUB_DESCRIBE(join, key, name, region, address, http, admin, partitions, replaces, format,
                    profile, restore, market, payments)
 RESALEHUB_DESCRIBE(announce, number, key, region, address, http, admin, profile)
@@ -177,6 +196,9 @@ RESALEHUB_DESCRIBE(record_members, changed)
 RESALEHUB_DESCRIBE(split, partition, slots)
 RESALEHUB_DESCRIBE(merge, partition)
 RESALEHUB_DESCRIBE(record_map, map)
+RESALEHUB_DESCRIBE(set_resizing, automatic)
+RESALEHUB_DESCRIBE(record_resizing, phase, workers)
+RESALEHUB_DESCRIBE(resize, version, step)
 
 // -- events ---------------------------------------------------------------------------------------
 
@@ -215,9 +237,13 @@ struct map_changed {
 struct restore_recorded {
   restore_record restore;
 };
+struct resizing_changed {
+  placement::resizing_record resizing;
+};
 
-using event = std::variant<founded, joined, addresses_changed, drain_begun, drain_cancelled,
-                           removed, members_recorded, format_opened, map_changed, restore_recorded>;
+using event =
+    std::variant<founded, joined, addresses_changed, drain_begun, drain_cancelled, removed,
+                 members_recorded, format_opened, map_changed, restore_recorded, resizing_changed>;
 RESALEHUB_DESCRIBE(founded, partitions, format)
 RESALEHUB_DESCRIBE(joined, number, key, name, region, address, http, admin, profile)
 RESALEHUB_DESCRIBE(addresses_changed, number, region, address, http, admin, profile)
@@ -228,6 +254,7 @@ RESALEHUB_DESCRIBE(format_opened, format)
 RESALEHUB_DESCRIBE(members_recorded, changed)
 RESALEHUB_DESCRIBE(map_changed, map)
 RESALEHUB_DESCRIBE(restore_recorded, restore)
+RESALEHUB_DESCRIBE(resizing_changed, resizing)
 
 // -- queries --------------------------------------------------------------------------------------
 
@@ -266,11 +293,13 @@ struct view {
   std::uint32_t format = oldest_data_format;
   partition_map map = {};  ///< empty only if a node of the previous version responds
   std::optional<restore_record> restore = {};
+  placement::resizing_record resizing = {};
 };
 RESALEHUB_DESCRIBE(peer_node, number, name, address)
 RESALEHUB_DESCRIBE(join_outcome, number, replaces, partitions, peers, format, restore)
 RESALEHUB_DESCRIBE(node_summary, number, name, region, address, http, admin, standing, profile)
-RESALEHUB_DESCRIBE(view, partitions_count, nodes, partitions, version, format, map, restore)
+RESALEHUB_DESCRIBE(view, partitions_count, nodes, partitions, version, format, map, restore,
+                   resizing)
 
 // -- rules ----------------------------------------------------------------------------------------
 

@@ -73,6 +73,8 @@ class named_values {
 
 bool run_options::has_regions() const { return std::ranges::count(workloads, "regions") > 0; }
 
+bool run_options::has_resizing() const { return std::ranges::count(workloads, "resizing") > 0; }
+
 bool run_options::has(fault_class which) const {
   return std::find(faults.begin(), faults.end(), which) != faults.end();
 }
@@ -107,6 +109,12 @@ run_options with_splits(run_options drawn) {
   drawn.fault_phase_ms = 8'000 + drawn.fault_phase_ms / 10;
   for (const auto always : {fault_class::links_cut, fault_class::pauses, fault_class::crashes})
     if (!drawn.has(always)) drawn.faults.push_back(always);
+  return drawn;
+}
+
+run_options with_resizing(run_options drawn) {
+  drawn = with_splits(std::move(drawn));
+  drawn.workloads.emplace_back("resizing");
   return drawn;
 }
 

@@ -32,6 +32,7 @@ struct run_options {
   std::int64_t region_round_trip_ms = 80;
 
   bool has_regions() const;
+  bool has_resizing() const;
   bool has(fault_class which) const;
   friend bool operator==(const run_options&, const run_options&) = default;
 };
@@ -41,6 +42,8 @@ run_options draw_options(std::uint64_t seed, std::span<const std::string_view> o
 
 /// Keeps two workloads, adds "splits", cut links, pauses and crashes, and shortens the run.
 run_options with_splits(run_options drawn);
+/// The same with "resizing", so that the controller starts the moves instead of an operator.
+run_options with_resizing(run_options drawn);
 
 std::string to_text(const run_options& options);
 /// Returns nothing if the line is not exactly in the form that `to_text` writes.

@@ -51,6 +51,14 @@ node_actors_options options_for(const run_options& of) {
     out.placement.preferences = placement::divide_into_homes(region_names);
     out.read_age_max = *options{}.cluster_read_age_max_ms;
   }
+  out.market.automatic_partitions = false;  // the workload "resizing" turns them on
+  if (of.has_resizing()) {
+    random_stream thresholds(of.seed, "options/resizing");
+    out.resizing = {.window = milliseconds{250},
+                    .hold = milliseconds{thresholds.between(500, 4000)},
+                    .split_requests_per_s = static_cast<std::uint64_t>(thresholds.between(4, 30)),
+                    .split_bytes = std::uint64_t{128 << 10} << thresholds.below(4)};
+  }
   if (of.limits == size_limits::small) {
     out.log_tail_bytes_max = 4096 * of.partitions;
     out.sync_every_bytes = 16'384;

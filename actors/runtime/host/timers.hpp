@@ -41,7 +41,7 @@ class timers {
   /// Call this after a change of leadership, when the reads are cancelled.
   void clear();
 
-  static constexpr int fired_max = 256;
+  static constexpr int fired_max = 1024;
 
  private:
   keys::partition_number partition_;

@@ -321,6 +321,30 @@ handler_result list_moves(request_context& context) {
   co_return json_response(200, moves);
 }
 
+handler_result read_resizing(request_context& context) {
+  CO_TRY(cluster, co_await read_cluster(context));
+  const auto& record = cluster.record.resizing;
+  const auto view = context.services().ports.cluster->local_view();
+  resizing_status status{.automatic = record.automatic.value_or(view->market.automatic_partitions),
+                         .phase = placement::resizing_phase::off,
+                         .partitions = cluster.record.map.used_count(),
+                         .workers = {},
+                         .last_move = record.last_move};
+  if (status.automatic) status.phase = record.phase;
+  if (status.automatic && record.workers > 0) status.workers = record.workers;
+  co_return json_response(200, status);
+}
+
+handler_result switch_resizing(request_context& context) {
+  // A controller of the previous version could not even decode the command.
+  CO_TRY_VOID(require_format(context.services().ports.entities.cluster_format(), 7));
+  const controller::set_resizing command{.automatic = context.row.at.pattern.ends_with("/on")};
+  auto request = context.make_request(controller_id(), request_mode::command,
+                                      packed_as<controller::command>(command));
+  CO_TRY_VOID(co_await context.send(std::move(request)));
+  co_return co_await read_resizing(context);
+}
+
 // -- entities -------------------------------------------------------------------------------------
 
 problem invalid_entity_id_problem() {
@@ -382,6 +406,9 @@ handler_result serve_purge(request_context& context) {
 
 api_resource cluster_admin_routes() {
   using enum http_method;
+  constexpr auto resizing_example = R"({
+    "automatic": true, "phase": "settled", "partitions": 3, "workers": 3, "reason": "workers"
+  })";
   return {
       .name = "Cluster",
       .description =
@@ -488,6 +515,30 @@ api_resource cluster_admin_routes() {
                        .summary = "Lists the running split or merge, if there is one.",
                        .handler = list_moves,
                        .responses = {json_response_spec<std::vector<move_summary>>()}}),
+          admin_route({.at = {get, "/admin/resizing"},
+                       .summary = "Returns the state of automatic splits and merges.",
+                       .description = "`partitions` counts those that have slots. In the phase "
+                                      "`settled`, no move is due.",
+                       .handler = read_resizing,
+                       .responses = {json_response_spec<resizing_status>()},
+                       .example_values = resizing_example}),
+          admin_route({.at = {post, "/admin/resizing/on"},
+                       .summary = "Lets the cluster split and merge partitions by itself.",
+                       .description = "It also ends the hold after an earlier move.",
+                       .handler = switch_resizing,
+                       .responses = {json_response_spec<resizing_status>()},
+                       .problems = {code::invalid_transition},
+                       .example_values = resizing_example}),
+          admin_route({.at = {post, "/admin/resizing/off"},
+                       .summary = "Makes the cluster keep its partitions.",
+                       .description = "A running move continues to its end.",
+                       .handler = switch_resizing,
+                       .responses = {json_response_spec<resizing_status>()},
+                       .problems = {code::invalid_transition},
+                       .example_values = R"({
+                         "automatic": false, "phase": "off", "partitions": 3, "workers": null,
+                         "last_move": null
+                       })"}),
           admin_route(
               {.at = {get, "/admin/where/{id}"},
                .summary = "Returns the partition and the nodes of an entity.",

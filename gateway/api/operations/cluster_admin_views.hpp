@@ -10,6 +10,7 @@
 #include "base/bounded.hpp"
 #include "base/described.hpp"
 #include "base/id.hpp"
+#include "cluster/placement/resizing.hpp"
 
 namespace resalehub {
 
@@ -53,6 +54,16 @@ struct move_summary {
   std::uint64_t copied_bytes;  ///< by the source's current leader
 };
 RESALEHUB_DESCRIBE(move_summary, source, target, first_slot, slots, phase, copied_bytes)
+
+/// The state of automatic splits and merges.
+struct resizing_status {
+  bool automatic;
+  placement::resizing_phase phase;
+  std::uint32_t partitions;              ///< those that have slots
+  std::optional<std::uint32_t> workers;  ///< of all nodes; counted only while `automatic` is true
+  std::optional<placement::started_move> last_move;
+};
+RESALEHUB_DESCRIBE(resizing_status, automatic, phase, partitions, workers, last_move)
 
 struct split_body {
   std::optional<bounded_integer<2, slots_max>> slots;  ///< as in `controller::split`

@@ -330,6 +330,62 @@ TEST_CASE("a split adds a partition, a merge empties one, and the next split reu
   CHECK((ranges_after(split{0}) == ranges{{0, 4096}, {4096, 8192}, {8192, 32768}}));
 }
 
+TEST_CASE("an automatic move starts only from the record that it was planned for") {
+  using placement::move_reason;
+  auto cluster = with({founded{2, 7}, one_joined(1, "ann", "k1")});
+  cluster.at(instant{500}).after(system, record_members{{members_on(0, {1}, 5)}});
+  const auto split_at = [&](slot_number slot) {
+    return resize{seen(cluster).version, {move_reason::load, 0, slot}};
+  };
+  for (const slot_number outside : {0, 16384, 20000})
+    cluster.when(system, split_at(outside)).refused(code::invalid_transition);
+  cluster.when(system, resize{seen(cluster).version, {.partition = 2}}).refused(code::not_found);
+  const auto outdated = split_at(100);
+  cluster.after(system, set_resizing{false});
+  cluster.when(system, outdated).refused(code::invalid_transition);
+
+  cluster.after(system, split_at(100));
+  CHECK((seen(cluster).map.move->slots == slot_range{100, 16384}));
+  CHECK((seen(cluster).resizing.last_move == placement::started_move{move_reason::load, {500}}));
+  cluster.when(system, split_at(50)).refused(code::invalid_transition);
+  cluster.after(system, record_map{seen(cluster).map.next().next()});
+  cluster.after(system, resize{seen(cluster).version, {.partition = 2}});
+  CHECK(seen(cluster).map.move->target == 0);
+}
+
+TEST_CASE("the controller records an operator's move until resizing is turned on again") {
+  trio().when(system, set_resizing{true}).refused(code::invalid_transition);  // an older format
+  auto cluster = with({founded{2, 7}, one_joined(1, "ann", "k1")});
+  cluster.after(system, merge{1});
+  CHECK(seen(cluster).resizing.last_move->reason == placement::move_reason::manual);
+  cluster.after(system, set_resizing{true});
+  CHECK((seen(cluster).resizing == placement::resizing_record{.automatic = true}));
+  const record_resizing settled{placement::resizing_phase::settled, 1};
+  cluster.after(system, settled).when(system, settled).then();
+  auto bob = joining("bob", "k2");
+  bob.format = 7;
+  cluster.after(system, bob);
+  CHECK(seen(cluster).resizing.phase == placement::resizing_phase::measuring);
+}
+
+TEST_CASE("member numbers keep their old values, and grow beyond 2^32 log entries") {
+  constexpr std::uint64_t wrap = std::uint64_t{1} << 32;
+  for (const node_number node : {node_number{1}, node_number{nodes_max}}) {
+    CHECK(make_member_number(node, wrap - 1) == node * wrap + wrap - 1);
+    member_number earlier = 0;
+    for (const auto index : {std::uint64_t{7}, wrap - 1, wrap, wrap + 7, added_index_max}) {
+      const auto member = make_member_number(node, index);
+      CHECK(node_of(member) == node);
+      CHECK(added_index_of(member) == index);
+      CHECK(member > earlier);
+      earlier = member;
+    }
+  }
+  CHECK(may_add_member_at(wrap - 1, 6));
+  CHECK_FALSE(may_add_member_at(wrap, 6));
+  CHECK_FALSE(may_add_member_at(added_index_max + 1, 7));
+}
+
 TEST_CASE("queries return everything but the keys") {
   auto controller = draining();
   controller.after(system, record_members{{members_on(7, {1, 2}, 5)}});
@@ -437,7 +493,9 @@ TEST_CASE("golden bytes of controller events decode") {
        addresses_changed{1, "west", "ann:7001", "ann:8081", "ann:9081"}, drain_begun{1},
        drain_cancelled{1}, removed{1}, members_recorded{{changing}}, format_opened{6},
        map_changed{{1, {{0, 32768}}, {{1, {1, 2}}}, slot_move{2, 0, 1, {16384, 32768}}}},
-       restore_recorded{{{1000}, {2000}, "old", true}}});
+       restore_recorded{{{1000}, {2000}, "old", true}},
+       resizing_changed{{true, placement::resizing_phase::moving, 3,
+                         placement::started_move{placement::move_reason::load, {1000}}}}});
 }
 
 }  // namespace resalehub::controller

@@ -19,7 +19,7 @@ GAP_MAX = 1.5
 # If a thread or an fsync of the test itself was delayed by more than this, the machine was busy
 # with other things, and the gap does not count.
 DELAY_MAX = 0.1
-PARTITIONS = 64  # the default
+PARTITIONS = 64
 
 
 @pytest.fixture

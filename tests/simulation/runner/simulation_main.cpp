@@ -20,6 +20,7 @@ struct arguments {
   std::string regressions;
   std::string variants;
   bool has_splits = false;
+  bool has_resizing = false;
 };
 
 arguments parse_arguments(int count, char** values) {
@@ -38,6 +39,8 @@ arguments parse_arguments(int count, char** values) {
                   "comma-separated workloads that replace those drawn by the seeds")
       ->delimiter(',');
   program.add_flag("--splits", out.has_splits, "split and merge partitions in every run");
+  program.add_flag("--resizing", out.has_resizing,
+                   "let the controller split and merge in every run");
   const auto everything = [&](std::int64_t) { out.how_much = detail::trace; };
   program.add_flag_function("--trace", everything, "with --seed: print each event of the run");
   program
@@ -78,6 +81,11 @@ int main(int count, char** values) {
   if (given.has_splits) {
     what.options = [](std::uint64_t seed) { return with_splits(linked_scenario().options(seed)); };
     if (!given.plan.workloads.empty()) given.plan.workloads.emplace_back("splits");
+  }
+  if (given.has_resizing) {
+    what.options = [](auto seed) { return with_resizing(linked_scenario().options(seed)); };
+    auto& chosen = given.plan.workloads;
+    if (!chosen.empty()) chosen.insert(chosen.end(), {"splits", "resizing"});
   }
   if (!given.variants.empty() && !given.seed)
     return run_broken_variants(what, given.variants, given.plan);

@@ -2,7 +2,7 @@
 // each, beside the other workloads of the run. Its own clients change the stock of listings. Checks
 // that searches and lists over all partitions have each listing once; that the events of a listing
 // reach its seller in order and with different ids; that every move ends; and that each stored row
-// is then in the partition that owns its slot.
+// is then in the partition that owns its slot. Beside "resizing", the operator does nothing.
 
 #include <set>
 
@@ -30,7 +30,8 @@ class split_workload final : public client_workload {
 
   void start() override {
     client_workload::start();
-    cluster_.time().at(faults_start_, [this] { operate(); });
+    if (cluster_.options().has_resizing()) has_operator_finished_ = true;
+    else cluster_.time().at(faults_start_, [this] { operate(); });
   }
 
   bool idle() const override { return has_operator_finished_ && client_workload::idle(); }
@@ -50,8 +51,7 @@ class split_workload final : public client_workload {
     const auto map = cluster_.newest_map();
     const bool are_faults_over = cluster_.time().now() >= faults_end_;
     if (map.move) return operate_later();
-    const std::size_t used =
-        map.ranges.size() - std::ranges::count_if(map.ranges, &slot_range::empty);
+    const std::size_t used = map.used_count();
     if (const auto before = std::exchange(used_partitions_, used); used != before) {
       (used > before ? has_split_ : has_merged_) = true;
       ++cluster_.counts()[used > before ? "completed splits" : "completed merges"];

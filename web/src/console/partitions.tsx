@@ -20,6 +20,60 @@ interface Move {
   phase: string;
 }
 
+interface Resizing {
+  automatic: boolean;
+  phase: keyof typeof phases;
+  last_move?: { reason: keyof typeof reasons; at: string } | null;
+}
+
+const phases = {
+  off: 'Automatic splits and merges are off.',
+  settled: 'Splits and merges are automatic, and none is due.',
+  measuring: 'The cluster is measuring its partitions before it splits or merges one.',
+  moving: 'Automatic splits and merges continue after the running one.',
+  placing: 'Automatic splits and merges wait until the replicas are in place.',
+  held: 'Automatic splits and merges pause, because an operator has made one.',
+  node_unavailable: 'Automatic splits and merges wait for a node.',
+  draining: 'Automatic splits and merges wait until the drained node is removed.',
+  upgrading: 'Automatic splits and merges wait for the end of the upgrade.',
+};
+const reasons = {
+  manual: 'by an operator',
+  workers: 'to give each worker an equal share',
+  placement: 'to follow a home or a label',
+  load: 'because a partition was busy',
+  size: 'because a partition was large',
+  surplus: 'because a partition was not needed',
+};
+
+/** Shows whether the cluster splits and merges by itself, and turns that on or off. */
+function AutomaticResizing() {
+  const command = useCommand();
+  const status = useAdmin<Resizing>('/admin/resizing', pollMs).data;
+  if (!status) return null;
+  const last = status.last_move;
+  const wanted = status.automatic ? 'off' : 'on';
+  return (
+    <>
+      <div className="spread">
+        <p className="quiet">
+          {phases[status.phase]}
+          {last && ` The last move began on ${new Date(last.at).toLocaleString()}, ${reasons[last.reason]}.`}
+        </p>
+        <Button
+          onPress={() =>
+            confirm(`Turn automatic splits and merges ${wanted}?`) &&
+            command.run([`/admin/resizing/${wanted}`, 'POST', {}])
+          }
+        >
+          Turn {wanted}
+        </Button>
+      </div>
+      <Alert error={command.error} />
+    </>
+  );
+}
+
 /** Shows the partitions in the order of their slots, and splits or merges the chosen one. */
 export function Slots({ partitions }: { partitions: Partition[] }) {
   const [number, choose] = useState(0);
@@ -68,6 +122,7 @@ export function Slots({ partitions }: { partitions: Partition[] }) {
         </div>
       </div>
       <Alert error={command.error} />
+      <AutomaticResizing />
     </section>
   );
 }
