@@ -246,6 +246,15 @@ result<parsed_json<std::vector<move_summary>>> admin_client::moves() {
   return fetch<std::vector<move_summary>>({"GET", "/admin/moves", ""});
 }
 
+result<parsed_json<resizing_status>> admin_client::read_resizing() {
+  return fetch<resizing_status>({"GET", "/admin/resizing", ""});
+}
+
+result<parsed_json<resizing_status>> admin_client::switch_resizing(bool automatic) {
+  return fetch<resizing_status>(
+      {"POST", automatic ? "/admin/resizing/on" : "/admin/resizing/off", "{}"});
+}
+
 result<parsed_json<partition_summary>> admin_client::start_leader_transfer(
     std::uint32_t partition, const std::string& node) {
   const auto path = "/admin/partitions/" + std::to_string(partition) + "/transfer";

@@ -78,6 +78,8 @@ class admin_client {
   result<parsed_json<move_summary>> start_split(std::uint32_t partition);
   result<parsed_json<move_summary>> start_merge(std::uint32_t partition);
   result<parsed_json<std::vector<move_summary>>> moves();
+  result<parsed_json<resizing_status>> read_resizing();
+  result<parsed_json<resizing_status>> switch_resizing(bool automatic);
   result<parsed_json<format_status>> read_format();
   /// Starts the change to the new data format. Returns before it has happened.
   result<parsed_json<format_status>> open_format();

@@ -268,6 +268,10 @@ void add_ctl_actions(CLI::App& ctl, ctl_options& set) {
       add("split", "Move half of a partition's slots to another partition.", ctl_action::split);
   auto* merge =
       add("merge", "Move all slots of a partition to its lower neighbour.", ctl_action::merge);
+  auto* resizing = add("resizing", "Show whether partitions split and merge by themselves.",
+                       ctl_action::resizing);
+  resizing->add_flag("--on", set.on, "Let the cluster split and merge them from now on.")
+      ->excludes(resizing->add_flag("--off", set.off, "Keep the partitions as they are."));
   auto* top = add("top", "Show every second what the nodes are doing.", ctl_action::top);
   auto* index = ctl.add_subcommand("index", "Check the search index.");
   index->require_subcommand(1)->fallthrough();

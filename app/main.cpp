@@ -14,6 +14,7 @@
 #include "app/system_ports.hpp"
 #include "cluster/node/node.hpp"
 #include "cluster/node/node_settings.hpp"
+#include "config/cores.hpp"
 #include "config/explain.hpp"
 #include "config/load.hpp"
 #include "gateway/server/http_server_settings.hpp"
@@ -22,9 +23,8 @@ namespace resalehub {
 namespace {
 
 int init_cluster(const options& set, entropy_port& entropy) {
-  const auto partitions = static_cast<std::uint32_t>(*set.cluster_partitions);
-  const auto created = node::init_cluster(*set.data_dir, partitions, new_cluster_parts(set),
-                                          {.first_format = data_format}, entropy);
+  const auto created = node::init_cluster(*set.data_dir, new_cluster_partitions(set),
+                                          new_cluster_parts(set), new_market_record(set), entropy);
   if (!created) return print_error(created.problem().detail);
   return print("created the cluster " + created->cluster + " of " +
                std::to_string(created->partitions) +
@@ -86,6 +86,7 @@ int run(int count, char** words) {
     return print_error(*error);
   if (line.chosen == subcommand::config_explain)
     return print(line.explain_as_json ? options_as_json(set) : options_as_table(set));
+  detect_cores(set);
   if (line.chosen == subcommand::cluster_init) return init_cluster(set, entropy);
   if (line.chosen == subcommand::doctor) return run_doctor(line, set, clock, entropy);
   const backup_ports ports{.clock = clock, .entropy = entropy, .signals = signals};

@@ -28,6 +28,7 @@ add_library(resalehub_placement STATIC
   placement/leadership_balancer.cpp
   placement/placement.cpp
   placement/preference.cpp
+  placement/resizing.cpp
   raft/election.cpp
 )
 target_link_libraries(resalehub_placement PUBLIC resalehub_runtime)
@@ -49,6 +50,7 @@ add_library(resalehub_cluster STATIC
   node/node_settings.cpp
   node/partition_actor.cpp
   node/partition_backup.cpp
+  node/partition_sizes.cpp
   node/peer_router_actor.cpp
   node/replica_age.cpp
   node/request_forwarder.cpp

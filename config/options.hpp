@@ -45,6 +45,14 @@ struct options {
       "A gateway node serves clients and holds no replicas. A data node has no public listener."};
   option<std::vector<std::string>> node_labels{
       all, "node.labels", {}, "Labels of this node, to which cluster.placement refers."};
+  option<std::int64_t> node_cores{
+      all,
+      "node.cores",
+      0,
+      {0, 4096},
+      "Processor cores from which this node derives cluster.workers, http.threads and "
+      "search.threads. 0: all that its processor affinity and its container's limit allow. "
+      "`resalehub up` divides them among its nodes."};
   option<std::int64_t> node_up_pid{
       all,
       "node.up_pid",
@@ -153,9 +161,10 @@ struct options {
   option<std::int64_t> http_threads{
       all,
       "http.threads",
-      1,
-      {1, 256},
-      "Threads that serve the connections of the public listener and the admin listener."};
+      0,
+      {0, 256},
+      "Threads that serve the connections of the public listener and the admin listener. 0: a "
+      "third of node.cores, from 1 to 32; two thirds on a gateway node, and 1 on a data node."};
   option<std::vector<std::string>> http_origins{
       all,
       "http.origins",
@@ -287,7 +296,7 @@ struct options {
   option<std::int64_t> limits_requests_per_partition{
       all,
       "limits.requests_per_partition",
-      4096,
+      16'384,
       {1, 1'000'000},
       "Unanswered requests that a partition accepts. Further ones are refused with 503."};
 
@@ -546,12 +555,40 @@ struct options {
       "The .p8 file from Apple, with which the shop signs its client secret for each sign-in."};
 
   // -- cluster and entities -----------------------------------------------------------------------
-  option<std::int64_t> cluster_partitions{
+  option<std::int64_t> cluster_partitions{all,
+                                          "cluster.partitions",
+                                          0,
+                                          {0, 32'768},
+                                          "Number of partitions of a new cluster, which then keeps "
+                                          "them. 0: it starts with one for each "
+                                          "worker, and splits and merges them by itself."};
+  option<milliseconds> cluster_resize_window_ms{
       all,
-      "cluster.partitions",
-      64,
-      {1, 32'768},
-      "Number of partitions of a new cluster. `resalehub ctl split` adds more later."};
+      "cluster.resize_window_ms",
+      5000,
+      {250, 3'600'000},
+      "How long the controller watches nodes and load before each automatic split or merge. A "
+      "split for load needs six such windows."};
+  option<milliseconds> cluster_resize_hold_ms{
+      all,
+      "cluster.resize_hold_ms",
+      3'600'000,
+      {0, 2'592'000'000},
+      "How long no automatic merge follows a split for load or size, and no automatic move follows "
+      "one by an operator."};
+  option<std::int64_t> cluster_split_requests_per_s{
+      all,
+      "cluster.split_requests_per_s",
+      1000,
+      {1, 1'000'000'000},
+      "A partition with so many requests is split automatically if it has much more than its "
+      "share."};
+  option<std::int64_t> cluster_split_bytes{
+      all,
+      "cluster.split_bytes",
+      2048 * mib,
+      {64 * 1024, no_limit},
+      "A partition with so many bytes of rows, before compression, is split automatically."};
   option<milliseconds> cluster_tick_ms{all,
                                        "cluster.tick_ms",
                                        50,
@@ -562,7 +599,8 @@ struct options {
       "cluster.chat_partitions",
       0,
       {0, 32'767},
-      "Partitions of a new cluster that hold only chat rooms. 0: a room is stored with its buyer."};
+      "Partitions of a new cluster that hold only chat rooms; without cluster.partitions, 64ths of "
+      "the slots. 0: a room is stored with its buyer."};
   option<std::vector<std::string>> cluster_placement{
       all,
       "cluster.placement",
@@ -634,9 +672,17 @@ struct options {
   option<std::int64_t> cluster_workers{
       all,
       "cluster.workers",
-      1,
-      {1, 256},
-      "Threads that run the actors: partitions and their entities."};
+      0,
+      {0, 256},
+      "Threads that run the actors: partitions and their entities. 0: half of node.cores, from 1 "
+      "to 32; an eighth on a gateway node."};
+  option<std::int64_t> search_threads{
+      all,
+      "search.threads",
+      0,
+      {0, 256},
+      "Searches that this node answers at the same time. 0: a quarter of node.cores, from 1 to 32; "
+      "1 on a gateway node."};
   option<std::int64_t> entities_memory_bytes{
       all,
       "entities.memory_bytes",

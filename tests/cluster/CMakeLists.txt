@@ -18,6 +18,7 @@ resalehub_test(placement
   placement/labels_test.cpp
   placement/placement_convergence_test.cpp
   placement/placement_test.cpp
+  placement/resizing_test.cpp
   raft/election_test.cpp
   ../support/placement_simulator.cpp
 )

@@ -86,6 +86,8 @@ add_library(resalehub_simulated_cluster STATIC
   workloads/shopping_checks.cpp
   workloads/sign_in_workload.cpp
   workloads/split_workload.cpp
+  workloads/resizing_workload.cpp
+  workloads/straggler_workload.cpp
   workloads/takeover_workload.cpp
   workloads/timer_workload.cpp
   workloads/webhook_workload.cpp

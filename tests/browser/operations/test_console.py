@@ -70,6 +70,11 @@ def test_operator_splits_and_merges_a_partition(browse):
         expect(slots).to_contain_text("slots 16384 to 32767")
         button(slots, "Merge").click()
         expect(slots).to_contain_text("slots 0 to 32767")
+        expect(slots).to_contain_text("merges are off. The last move began")
+        button(slots, "Turn on").click()
+        expect(slots).to_contain_text("Splits and merges are automatic, and none is due.")
+        button(slots, "Turn off").click()
+        expect(slots).to_contain_text("merges are off.")
 
 
 def test_operator_follows_an_order_and_refunds_it_in_the_sandbox(browse, market):

@@ -275,6 +275,48 @@ TEST_CASE("a leader with a partial snapshot sends its state only when complete")
   CHECK(pass() > 0);
 }
 
+TEST_CASE("a group with more than 2^32 entries gives a returning node a higher member number") {
+  constexpr std::uint64_t far = (std::uint64_t{1} << 32) + 3;
+  lone_replica leader(1);
+  leader.write_log();
+  snapshot_part part{.session = 1, .number = 1, .from = source, .to = source};
+  part.chunk = {.partition = partition,
+                .as_of = {.index = far, .term = 2},
+                .members = packed(stored_membership{.members = {.voters = {source}}}),
+                .last = 1};
+  leader.one.receive(std::move(part));
+  leader.one.on_applied({.chunks = 1});
+  leader.write_log();
+  REQUIRE(leader.one.is_leader());
+  const auto learners_after = [&](std::vector<node_number> added, std::uint32_t format) {
+    replica_command order{.partition = partition, .index = leader.one.membership_log_index()};
+    order.voters = {source};
+    order.added = std::move(added);
+    leader.one.on_applied({.index = leader.owner.commits_to});
+    leader.one.change_members(order, format);
+    leader.write_log();
+    return leader.one.members().learners;
+  };
+  CHECK(learners_after({2}, 6).empty());  // the previous version would misread the number
+  const auto first = learners_after({2}, 7).at(0);
+  CHECK(node_of(first) == 2);
+  CHECK(first > make_member_number(2, UINT32_MAX));
+  CHECK_FALSE(leader.one.answer_membership_query({partition, first}));
+  REQUIRE(learners_after({}, 7).empty());
+  CHECK(leader.one.answer_membership_query({partition, first}));
+  CHECK(leader.one.answer_membership_query({partition, make_member_number(2, 5)}));
+  CHECK_FALSE(leader.one.answer_membership_query({partition, make_member_number(2, far + 100)}));
+  CHECK(learners_after({2}, 7).at(0) > first);
+
+  lone_replica returned(2);
+  returned.add(make_member_number(2, UINT32_MAX));
+  returned.add(first);
+  returned.write_log();
+  returned.one.on_applied({.state_synced = true});
+  returned.add(first);
+  CHECK(returned.one.member() == first);
+}
+
 TEST_CASE("many large entries travel in messages of limited size") {
   const auto second = make_member_number(2, 1);
   const stored_membership both{.members = {.voters = {source, second}}, .index = 1};

@@ -34,6 +34,7 @@ TEST_OPTIONS = {
     "auth.argon2_memory_bytes": 8_192,
     "auth.argon2_passes": 1,
     "auth.argon2_queue": 10_000,
+    "cluster.partitions": 8,  # so that requests cross partitions, whatever the machine has
 }
 # Earlier releases refuse these. A test of payouts need not wait for the end of the return period.
 NEWER_TEST_OPTIONS = {"orders.hold_until_completed": "false"}

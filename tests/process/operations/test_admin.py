@@ -9,6 +9,8 @@ from harness.client import Client
 from harness.node import Node, run_program
 from harness.waiting import wait_until
 
+PARTITIONS = 8  # as in harness/node.py
+
 TOKEN = "operators-only-4711"
 TRACE = "0af7651916cd43dd8448eb211c80319c"
 TRACEPARENT = f"00-{TRACE}-b7ad6b7169203331-01"
@@ -31,7 +33,7 @@ class ProtectedNode(Node):
 @pytest.fixture
 def admin(node):
     client = Client(node.admin)
-    wait_until(lambda: (client.get("/admin/nodes").json or [{}])[0].get("replicas") == 64,
+    wait_until(lambda: (client.get("/admin/nodes").json or [{}])[0].get("replicas") == PARTITIONS,
                "the controller knows all partitions")
     yield client
     client.close()
@@ -47,7 +49,7 @@ def test_unknown_paths_are_not_found(admin):
     for path in ("/admin/nodes/n9/drain", "/admin/nodes/n9/keep"):
         admin.post(path, {}).expect_problem(404, "not_found")
     admin.delete("/admin/nodes/n9").expect_problem(404, "not_found")
-    for number in ("64", "-1", "x", "1.5", "99999999999999999999"):
+    for number in (str(PARTITIONS), "-1", "x", "1.5", "99999999999999999999"):
         admin.post(f"/admin/partitions/{number}/transfer", {"to": "n1"}).expect_problem(
             404, "not_found"
         )
@@ -104,9 +106,9 @@ def test_admin_requests_without_the_token_are_refused():
 def test_node_and_partition_counts_are_consistent(admin):
     [node] = admin.get("/admin/nodes").expect(200)
     assert node["node"] == "n1" and node["state"] == "active" and node["reachable"] is True
-    assert node["leaders"] == node["replicas"] == 64
+    assert node["leaders"] == node["replicas"] == PARTITIONS
     partitions = admin.get("/admin/partitions").expect(200)
-    assert [one["partition"] for one in partitions] == list(range(64))
+    assert [one["partition"] for one in partitions] == list(range(PARTITIONS))
     assert all(one["leader"] == "n1" and one["replicas"] == ["n1"] and one["learners"] == []
                for one in partitions)
     assert admin.post("/admin/partitions/7/transfer", {"to": "n1"}).expect(200) == partitions[7]
@@ -186,11 +188,11 @@ def test_every_component_has_metrics(node, admin):
     page = admin.get("/metrics").body.decode()
     for name in (
         "ready 1",
-        "leaderships 64",
-        "replicas 64",
+        f"leaderships {PARTITIONS}",
+        f"replicas {PARTITIONS}",
         "members_unreachable 0",
         "entity_requests_queued ",
-        "elections_won_total 64",
+        f"elections_won_total {PARTITIONS}",
         "log_syncs_total ",
         "links_up 0",
         'link_faults_total{fault="expired"} 0',

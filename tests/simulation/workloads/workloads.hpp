@@ -38,6 +38,8 @@ std::unique_ptr<workload> make_feed_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_notification_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_sign_in_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_question_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_resizing_workload(simulated_cluster& cluster);
+std::unique_ptr<workload> make_straggler_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_wish_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_takeover_workload(simulated_cluster& cluster);
 std::unique_ptr<workload> make_webhook_workload(simulated_cluster& cluster);
@@ -46,14 +48,16 @@ struct workload_row {
   std::string_view name;
   std::unique_ptr<workload> (*make)(simulated_cluster& cluster);
 };
-/// No seed draws the first rows: `--splits` adds one of them, and `--workloads` chooses the others.
-inline constexpr std::size_t undrawn_workloads = 5;
+/// No seed draws the first rows: `--splits` and `--resizing` add some, `--workloads` the others.
+inline constexpr std::size_t undrawn_workloads = 7;
 inline constexpr std::array workload_rows{
     workload_row{"splits", make_split_workload},
+    workload_row{"resizing", make_resizing_workload},
     workload_row{"deadlines", make_deadline_workload},
     workload_row{"fees", make_fee_workload},
     workload_row{"fields", make_field_search_workload},
     workload_row{"search_aids", make_search_aids_workload},
+    workload_row{"stragglers", make_straggler_workload},
     workload_row{"registers", make_register_workload},
     workload_row{"emails", make_email_workload},
     workload_row{"outbox", make_outbox_workload},
